@@ -15,15 +15,14 @@ mod overview;
 mod presets;
 mod removable;
 mod rules;
-mod settings;
 mod spec;
 mod stage;
 
 pub use message::{Broadcast, Msg};
 pub use node::Node;
 use quorumscope_engine::registry::{Extras, System};
-pub use settings::Settings;
 pub use spec::SPEC;
+pub use spec::settings::Settings;
 
 /// The broadcast algorithms and their presets.
 pub const SYSTEM: System = System {

@@ -2,7 +2,7 @@
 
 use super::hold_back::HoldBack;
 use super::message::{Id, word_label};
-use super::settings::{self, Algorithm};
+use super::spec::settings::{self, Algorithm};
 use super::spec::{BROADCAST, DELIVERED, EXTENSIONS, HELD};
 use super::{Broadcast, Msg, SPEC, Settings, flaw, rules, stage};
 use quorumscope_engine::base::persistent_list::PersistentList;

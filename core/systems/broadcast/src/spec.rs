@@ -3,15 +3,16 @@
 pub(super) mod action;
 pub(super) mod metrics;
 pub(super) mod properties;
+pub(crate) mod settings;
 
 use super::message::{Id, KINDS};
-use super::settings::{self, Algorithm};
 use super::{Node, rules};
 use quorumscope_engine::model::extensions::Extensions;
 use quorumscope_engine::model::membership::Role;
 use quorumscope_engine::model::spec::{Sentences, Spec, Stage, Words};
 use quorumscope_engine::shared::stages::stage;
 use quorumscope_engine::{t, text};
+use settings::Algorithm;
 
 /// Broadcast with a choice of delivery orders.
 pub const SPEC: &Spec = &Spec {

@@ -2,8 +2,8 @@
 
 use super::message::Id;
 use super::node::Awaited;
-use super::settings::Algorithm;
 use super::spec::properties::Integrity;
+use super::spec::settings::Algorithm;
 use super::{Broadcast, Msg, Node, SPEC};
 use quorumscope_engine::analysis::logical_time;
 use quorumscope_engine::analysis::opening::{Opening, Panel};

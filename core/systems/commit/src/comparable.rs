@@ -1,6 +1,6 @@
 //! How atomic commit compares with other systems.
 
-use super::settings;
+use super::spec::settings;
 use quorumscope_engine::analysis::comparable::{Comparable, Counterpart};
 use quorumscope_engine::text;
 use serde_json::json;

@@ -15,7 +15,6 @@ mod overview;
 mod presets;
 mod removable;
 mod rules;
-mod settings;
 mod spec;
 mod stage;
 
@@ -23,8 +22,8 @@ pub use message::{Msg, Phase};
 pub use node::{Node, Timer};
 use quorumscope_engine::analysis::common_charts::COST;
 use quorumscope_engine::registry::{Extras, System};
-pub use settings::Settings;
 pub use spec::SPEC;
+pub use spec::settings::Settings;
 
 /// Atomic commit and its presets.
 pub const SYSTEM: System = System {

@@ -3,7 +3,8 @@
 mod three_phase;
 
 use super::message::{KINDS, Msg, Phase};
-use super::{SPEC, Settings, flaw, rules, settings, stage};
+use super::spec::settings;
+use super::{SPEC, Settings, flaw, rules, stage};
 use quorumscope_engine::model::extensions::Extensions;
 use quorumscope_engine::model::knob::Args;
 use quorumscope_engine::model::membership::Membership;

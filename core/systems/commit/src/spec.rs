@@ -3,8 +3,9 @@
 pub(super) mod metrics;
 mod non_triviality;
 pub(super) mod properties;
+pub(crate) mod settings;
 
-use super::{Node, message, rules, settings};
+use super::{Node, message, rules};
 use quorumscope_engine::model::decision::Decision;
 use quorumscope_engine::model::membership::{Place, Role};
 use quorumscope_engine::model::spec::{Sentences, Spec, Stage, Words};

@@ -14,7 +14,6 @@ mod overview;
 mod presets;
 mod removable;
 mod rules;
-mod settings;
 mod spec;
 mod stage;
 

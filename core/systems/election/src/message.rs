@@ -1,6 +1,6 @@
 //! The messages of the election algorithms.
 
-use crate::settings::Identifier;
+use crate::spec::settings::Identifier;
 use quorumscope_engine::base::json::object::object;
 use quorumscope_engine::model::protocol::About::Number;
 use quorumscope_engine::model::protocol::{Kind, Label, Message, NodeId};

@@ -6,7 +6,7 @@ mod duplicates;
 mod ring_list;
 
 use crate::message::{ELECTION, Lap, Msg, label};
-use crate::settings::{Algorithm, Identifier, Settings};
+use crate::spec::settings::{Algorithm, Identifier, Settings};
 use crate::spec::{ADOPTED, ELECTED, EXTENSIONS, STARTED};
 use crate::{SPEC, rules, stage};
 use duplicates::SeenLaps;

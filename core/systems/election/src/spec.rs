@@ -4,11 +4,12 @@ pub(crate) mod closed_forms;
 mod guarantee;
 pub(super) mod metrics;
 mod properties;
+pub(crate) mod settings;
 
 use crate::message::{self, identifier_in};
 use crate::node::Node;
+use crate::rules;
 use crate::stage::illustration::illustrate;
-use crate::{rules, settings};
 use quorumscope_engine::fault::Fault;
 use quorumscope_engine::model::extensions::{ACTION, Extensions};
 use quorumscope_engine::model::knob::{NodeFilter, Parameter, ParameterType};

@@ -4,8 +4,8 @@ pub(crate) mod illustration;
 
 use crate::message::Msg;
 use crate::node::{Node, Status};
-use crate::settings::{Algorithm, Identifier};
 use crate::spec::metrics::protocol_messages;
+use crate::spec::settings::{Algorithm, Identifier};
 use quorumscope_engine::base::json::object::object;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::{

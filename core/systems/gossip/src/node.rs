@@ -1,7 +1,7 @@
 //! The state machine of a node: rounds, calls, and the status of rumour mongering.
 
 use crate::message::Msg;
-use crate::settings::{Settings, Spread};
+use crate::spec::settings::{Settings, Spread};
 use crate::spec::{EXTENSIONS, MERGED, RECOVERED, UPDATED};
 use crate::state::{Operation, State, UpdateId};
 use crate::{SPEC, rules, stage};

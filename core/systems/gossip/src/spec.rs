@@ -7,10 +7,11 @@ pub(crate) mod convergence;
 pub(crate) mod delivery;
 pub(crate) mod metrics;
 mod properties;
+pub(crate) mod settings;
 
 use crate::stage::illustration::illustrate;
 use crate::value::Value;
-use crate::{Node, message, rules, settings};
+use crate::{Node, message, rules};
 use quorumscope_engine::model::extensions::Extensions;
 use quorumscope_engine::model::membership::Role;
 use quorumscope_engine::model::spec::{Sentences, Spec, Stage, Words};

@@ -5,9 +5,9 @@ pub(crate) mod illustration;
 
 use crate::message::Msg;
 use crate::node::Node;
-use crate::settings::{DataType, Spread};
 use crate::spec::delivery::Delivery;
 use crate::spec::metrics::states_sent;
+use crate::spec::settings::{DataType, Spread};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::{
     Arrangement, Figure, Flow, Group, Headline, MessageLabel, Observer, Staging, Text,

@@ -2,7 +2,7 @@
 
 use crate::flaw;
 use crate::node::Context;
-use crate::settings::DataType;
+use crate::spec::settings::DataType;
 use crate::value::{Letter, Value};
 use quorumscope_engine::base::json::object::object;
 use quorumscope_engine::base::rng::mix;

@@ -16,7 +16,6 @@ mod overview;
 mod presets;
 mod removable;
 mod rules;
-mod settings;
 mod spec;
 mod stage;
 mod store;

@@ -3,7 +3,7 @@
 use crate::block::Block;
 use crate::message::Msg;
 use crate::node::Node;
-use crate::settings::Settings;
+use crate::spec::settings::Settings;
 use crate::spec::{EXTENDED, FOUND, REORGANIZED};
 use crate::store::Store;
 use crate::{flaw, rules};

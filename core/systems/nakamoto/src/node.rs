@@ -3,7 +3,7 @@
 use crate::attacker::Attacker;
 use crate::message::Msg;
 use crate::miner::Miner;
-use crate::settings::Settings;
+use crate::spec::settings::Settings;
 use crate::spec::{EXTENSIONS, strategy};
 use crate::{SPEC, stage};
 use quorumscope_engine::base::rng::{mix, unit};

@@ -1,6 +1,6 @@
 //! What the page's first screen shows of this system, and the experiments that it offers.
 
-use crate::settings::{Settings, attackers_miner};
+use crate::spec::settings::{Settings, attackers_miner};
 use quorumscope_engine::analysis::experiment::Experiment;
 use quorumscope_engine::analysis::opening::{Opening, Panel};
 use quorumscope_engine::analysis::overview::{Bound, Overview, Topic};

@@ -4,12 +4,13 @@ pub(crate) mod closed_forms;
 pub(crate) mod comparable;
 pub(crate) mod metrics;
 mod properties;
+pub(crate) mod settings;
 
 use crate::attacker::Strategy;
 use crate::block::name_in;
 use crate::node::Node;
 use crate::stage::illustration::illustrate;
-use crate::{message, rules, settings};
+use crate::{message, rules};
 use quorumscope_engine::fault::{Behaviour, Fault};
 use quorumscope_engine::model::extensions::{ACTION, Extensions};
 use quorumscope_engine::model::knob::{Args, NodeFilter, Parameter, ParameterType};

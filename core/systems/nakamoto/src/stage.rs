@@ -6,8 +6,8 @@ use crate::attacker::Strategy;
 use crate::block::BlockId;
 use crate::message::Msg;
 use crate::node::Node;
-use crate::settings::percent;
 use crate::spec::metrics;
+use crate::spec::settings::percent;
 use quorumscope_engine::base::json::object::object;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::{

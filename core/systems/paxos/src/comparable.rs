@@ -1,7 +1,7 @@
 //! How Paxos compares with other systems.
 
-use super::settings;
 use super::spec::ACCEPTORS;
+use super::spec::settings;
 use quorumscope_engine::analysis::comparable::{Comparable, Counterpart};
 use quorumscope_engine::text;
 use serde_json::json;

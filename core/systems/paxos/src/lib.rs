@@ -19,7 +19,6 @@ mod proposer;
 mod quorums;
 mod removable;
 mod rules;
-mod settings;
 mod spec;
 mod stage;
 mod value;
@@ -29,8 +28,8 @@ pub use message::{Ballot, Msg, Proposal, Table};
 pub use node::Node;
 use quorumscope_engine::analysis::common_charts::COST;
 use quorumscope_engine::registry::{Extras, System};
-pub use settings::Settings;
 pub use spec::SPEC;
+pub use spec::settings::Settings;
 pub use value::Value;
 
 /// Paxos and its presets.

@@ -3,8 +3,9 @@
 use super::acceptor::Acceptor;
 use super::learner::{Decisions, Learner};
 use super::proposer::{Proposer, Request};
+use super::spec::settings;
 use super::spec::{ACCEPTORS, EXTENSIONS, PROPOSERS};
-use super::{Msg, SPEC, Settings, settings, stage};
+use super::{Msg, SPEC, Settings, stage};
 use quorumscope_engine::model::extensions::Extensions;
 use quorumscope_engine::model::knob::Args;
 use quorumscope_engine::model::membership::Membership;

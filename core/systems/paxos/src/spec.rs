@@ -3,8 +3,9 @@
 pub(super) mod action;
 pub(super) mod metrics;
 pub(super) mod properties;
+pub(crate) mod settings;
 
-use super::{Node, Proposal, Value, message, rules, settings};
+use super::{Node, Proposal, Value, message, rules};
 use quorumscope_engine::model::decision::Decision;
 use quorumscope_engine::model::extensions::Extensions;
 use quorumscope_engine::model::membership::{Place, Role};

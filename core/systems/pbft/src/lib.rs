@@ -25,6 +25,7 @@ mod display;
 pub mod flaw;
 mod kinds;
 mod message;
+mod node;
 mod node_view;
 mod overview;
 mod presets;
@@ -37,20 +38,10 @@ mod stage;
 
 use client::Client;
 pub use message::Msg;
-use quorumscope_engine::base::copy_on_write::make_mut;
-use quorumscope_engine::model::knob::Args;
-use quorumscope_engine::model::membership::Membership;
-use quorumscope_engine::model::protocol::{
-    Absorb, AuthenticatedSender, DiskState, Input, Moment, NodeDetails, NodeId, NodeSummary, Out,
-    Protocol,
-};
-use quorumscope_engine::model::spec::Spec;
-use quorumscope_engine::model::stage::Staging;
+use node::NodeContext;
+pub use node::{Pbft, Timer};
 use quorumscope_engine::registry::{Extras, System};
-use quorumscope_engine::text;
-use replica::Replica;
 pub use spec::{SPEC, Settings};
-use std::rc::Rc;
 
 /// pBFT with its presets, lessons, metrics and charts.
 pub const SYSTEM: System = System {
@@ -73,140 +64,6 @@ pub const EXTRAS: Extras = Extras {
     rule_terms: rules::TERMS,
     ..Extras::NONE
 };
-
-/// A node's identity, membership and settings.
-type NodeContext = quorumscope_engine::model::protocol::NodeContext<Settings>;
-
-/// A node of pBFT: a replica, or a client of the service.
-#[derive(Clone, Debug)]
-pub enum Pbft {
-    /// Orders and executes requests.
-    Replica(Rc<Replica>),
-    /// Submits requests, and accepts f + 1 matching replies.
-    Client(Rc<Client>),
-}
-
-/// The timers of pBFT.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Timer {
-    /// The view-change timer: a backup waits for a request to execute, or for NEW-VIEW.
-    View,
-    /// Retransmits VIEW-CHANGE until the new view starts.
-    #[doc(alias = "Retransmit")]
-    Repeat,
-    /// A lagging replica requests a state transfer.
-    CatchUp,
-    /// A client waits for its reply.
-    Retry,
-    /// The next periodic STATUS message.
-    Status,
-}
-
-/// The fast path for PREPARE and COMMIT; returns whether it handled the message. It is skipped
-/// while a simulation snapshot shares the replica's state.
-#[inline(always)]
-fn absorb(node: &mut Pbft, from: AuthenticatedSender, msg: &Msg) -> bool {
-    if let Pbft::Replica(replica) = node
-        && let Some(replica) = Rc::get_mut(replica)
-    {
-        return replica.absorb(from, msg);
-    }
-    false
-}
-
-impl Protocol for Pbft {
-    type Msg = Msg;
-    type Timer = Timer;
-    type Settings = Settings;
-    const SPEC: &'static Spec = SPEC;
-    const STAGING: Staging<Self> = stage::STAGING;
-    const ABSORB: Option<Absorb<Self>> = Some(absorb);
-
-    fn settings(args: &Args, _: &Membership) -> Settings {
-        spec::settings(args)
-    }
-
-    fn new(context: NodeContext) -> Self {
-        if context.serves() {
-            Self::Replica(Rc::new(Replica::new(context)))
-        } else {
-            Self::Client(Rc::new(Client::new(context)))
-        }
-    }
-
-    #[inline(always)]
-    fn step(&mut self, input: Input<'_, Self>, _: &Moment, out: &mut Out<Self>) {
-        match self {
-            Self::Replica(replica) => make_mut(replica).step(input, out),
-            Self::Client(client) => make_mut(client).step(input, out),
-        }
-    }
-
-    fn rebooted(&self, kept: DiskState) -> Self {
-        match self {
-            Self::Replica(replica) => {
-                Self::Replica(Rc::new(replica::disk::rebooted(replica, kept)))
-            }
-            Self::Client(client) => Self::Client(Rc::new(client.rebooted(kept))),
-        }
-    }
-
-    fn sketch(&self) -> NodeSummary {
-        match self {
-            Self::Replica(replica) => node_view::summary(replica),
-            Self::Client(client) => client.summary(),
-        }
-    }
-
-    fn portrait(&self) -> NodeDetails {
-        match self {
-            Self::Replica(replica) => node_view::details(replica),
-            Self::Client(client) => client.details(),
-        }
-    }
-
-    fn bytes(&self) -> usize {
-        match self {
-            Self::Replica(replica) => replica.bytes(),
-            Self::Client(_) => size_of::<Client>(),
-        }
-    }
-
-    fn timer_name(timer: Timer) -> &'static str {
-        match timer {
-            Timer::View => text!("view"),
-            Timer::Repeat => text!("repeat"),
-            Timer::CatchUp => text!("catch-up"),
-            Timer::Retry => text!("retry"),
-            Timer::Status => text!("status"),
-        }
-    }
-
-    fn lie(&self, lie: &str, msg: &Msg, _to: NodeId, bits: u64, _: &[&Self]) -> Vec<Msg> {
-        match self {
-            Self::Replica(replica) => replica::lies::lie(replica, lie, msg, bits),
-            Self::Client(client) => replica::lies::client_lie(client, lie, msg, bits),
-        }
-    }
-
-    fn alternative(&self, choice: &str, msg: &Msg, _: &[&Self]) -> Option<Msg> {
-        match self {
-            Self::Replica(replica) => replica::lies::alternative(replica, choice, msg),
-            Self::Client(client) => replica::lies::another_request(client, choice, msg),
-        }
-    }
-
-    fn step_as_twin(&mut self, input: Input<'_, Self>, moment: &Moment, out: &mut Out<Self>) {
-        if let Self::Replica(replica) = self {
-            replica::lies::equivocate_as_twin(make_mut(replica), &input, out);
-        }
-        self.step(input, moment, out);
-    }
-
-    fn provocation() -> Option<Timer> {
-        Some(Timer::View)
-    }
-}
 
 #[cfg(test)]
 mod tests;

@@ -24,7 +24,9 @@ mod display;
 pub mod flaw;
 mod history;
 mod kinds;
+mod labels;
 mod message;
+mod node;
 mod node_view;
 mod overview;
 mod presets;
@@ -35,22 +37,12 @@ mod server;
 mod spec;
 mod stage;
 
-use client::Client;
+use labels::{label, term_label};
 pub use message::Msg;
-use quorumscope_engine::base::copy_on_write::make_mut;
-use quorumscope_engine::model::extensions::Extensions;
-use quorumscope_engine::model::knob::Args;
-use quorumscope_engine::model::membership::Membership;
-use quorumscope_engine::model::protocol::{
-    DiskState, Input, Label, Moment, NodeDetails, NodeId, NodeSummary, Op, Out, Protocol,
-};
-use quorumscope_engine::model::spec::Spec;
-use quorumscope_engine::model::stage::Staging;
+use node::NodeContext;
+pub use node::{Raft, Timer};
 use quorumscope_engine::registry::{Extras, System};
-use quorumscope_engine::text;
-use server::Server;
 pub use spec::{SPEC, Settings};
-use std::rc::Rc;
 
 /// Raft with its presets, lessons, metrics and charts.
 pub const SYSTEM: System = System {
@@ -72,124 +64,6 @@ pub const EXTRAS: Extras = Extras {
     rule_terms: rules::TERMS,
     ..Extras::NONE
 };
-
-/// A node's identity, membership and settings.
-type NodeContext = quorumscope_engine::model::protocol::NodeContext<Rc<Settings>>;
-
-/// A server or a client.
-#[derive(Clone, Debug)]
-pub enum Raft {
-    /// Keeps the log.
-    Server(Rc<Server>),
-    /// Submits commands.
-    Client(Rc<Client>),
-}
-
-/// Timers.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Timer {
-    /// The election timeout [2].
-    Election,
-    /// The leader's next heartbeat or retransmission [10].
-    Heartbeat,
-    /// The leader's next CheckQuorum [36].
-    #[doc(alias = "CheckQuorum")]
-    Majority,
-    /// A client's request timeout [30].
-    Retry,
-}
-
-impl Protocol for Raft {
-    type Msg = Msg;
-    type Timer = Timer;
-    type Settings = Rc<Settings>;
-    const SPEC: &'static Spec = SPEC;
-    const STAGING: Staging<Self> = stage::STAGING;
-    const EXTENSIONS: &'static Extensions = stage::EXTENSIONS;
-
-    fn settings(args: &Args, membership: &Membership) -> Rc<Settings> {
-        spec::settings(args, membership).into()
-    }
-
-    fn new(context: NodeContext) -> Self {
-        match context.serves() {
-            true => Self::Server(Rc::new(Server::new(context))),
-            false => Self::Client(Rc::new(Client::new(context))),
-        }
-    }
-
-    #[inline]
-    fn step(&mut self, input: Input<'_, Self>, moment: &Moment, out: &mut Out<Self>) {
-        match self {
-            Self::Server(server) => make_mut(server).step(input, moment, out),
-            Self::Client(client) => make_mut(client).step(input, out),
-        }
-    }
-
-    fn rebooted(&self, kept: DiskState) -> Self {
-        match self {
-            Self::Server(server) => Self::Server(Rc::new(server.rebooted(kept))),
-            Self::Client(client) => Self::Client(Rc::new(client.rebooted())),
-        }
-    }
-
-    fn sketch(&self) -> NodeSummary {
-        match self {
-            Self::Server(server) => server.summary(),
-            Self::Client(client) => client.sketch(),
-        }
-    }
-
-    fn portrait(&self) -> NodeDetails {
-        match self {
-            Self::Server(server) => server.details(),
-            Self::Client(client) => client.portrait(),
-        }
-    }
-
-    fn timer_name(timer: Timer) -> &'static str {
-        match timer {
-            Timer::Election => text!("election"),
-            Timer::Heartbeat => text!("heartbeat"),
-            Timer::Majority => text!("majority"),
-            Timer::Retry => text!("retry"),
-        }
-    }
-
-    fn lie(&self, lie: &str, msg: &Msg, to: NodeId, bits: u64, _: &[&Self]) -> Vec<Msg> {
-        vec![server::lies::lie(lie, msg, to, bits).unwrap_or_else(|| msg.clone())]
-    }
-
-    fn alternative(&self, choice: &str, msg: &Msg, _: &[&Self]) -> Option<Msg> {
-        server::lies::lie(choice, msg, NodeId(1), 1)
-    }
-
-    fn provocation() -> Option<Timer> {
-        Some(Timer::Election)
-    }
-
-    fn configurations(nodes: &[Self]) -> Vec<(Rc<[NodeId]>, usize)> {
-        server::reconfiguration::configurations(nodes).unwrap_or_default()
-    }
-}
-
-/// The trace label of an operation.
-fn label(op: Op) -> Label {
-    Label {
-        view: 0,
-        sequence: op.number.into(),
-        digest: quorumscope_engine::check::consistency::write_id(op.client, op.number),
-    }
-}
-
-/// The trace label of a step that concerns a term but no entry.
-const fn term_label(term: u32) -> Label {
-    Label {
-        view: term,
-        sequence: 0,
-        digest: 0,
-    }
-}
 
 #[cfg(test)]
 quorumscope_testkit::register!(crate);

@@ -14,7 +14,6 @@ mod overview;
 mod presets;
 mod removable;
 mod rules;
-mod settings;
 mod spec;
 mod stage;
 mod topology;
@@ -22,8 +21,8 @@ mod topology;
 pub use message::Msg;
 pub use node::{Node, Timer};
 use quorumscope_engine::registry::{Extras, System};
-pub use settings::Settings;
 pub use spec::SPEC;
+pub use spec::settings::Settings;
 
 /// Snapshots and their presets.
 pub const SYSTEM: System = System {

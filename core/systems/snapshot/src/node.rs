@@ -1,8 +1,9 @@
 //! The state machine of a node: it transfers money, and records its state and its channels.
 
 use super::message::label;
+use super::spec::settings;
 use super::spec::{COMPLETE, EXTENSIONS, IN_CHANNEL, RECEIVED, RECORDED};
-use super::{Msg, SPEC, Settings, flaw, rules, settings, stage};
+use super::{Msg, SPEC, Settings, flaw, rules, stage};
 use litemap::LiteMap;
 use quorumscope_engine::base::rng::below;
 use quorumscope_engine::base::time::Span;

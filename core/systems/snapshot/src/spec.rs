@@ -3,8 +3,9 @@
 pub(super) mod actions;
 pub(super) mod metrics;
 pub(super) mod properties;
+pub(crate) mod settings;
 
-use super::{Node, message, rules, settings};
+use super::{Node, message, rules};
 use quorumscope_engine::model::extensions::{Cuts, Extensions};
 use quorumscope_engine::model::membership::Role;
 use quorumscope_engine::model::spec::{Sentences, Spec, Stage, Words};

@@ -6,7 +6,7 @@ mod reliability;
 use crate::message::Id;
 use crate::node::SEQUENCER;
 use crate::rules::NOTES;
-use crate::settings::{self, Algorithm, Settings};
+use crate::spec::settings::{self, Algorithm, Settings};
 use order::{CausalOrder, FifoOrder, TotalOrder};
 use quorumscope_engine::base::persistent_list::PersistentList;
 use quorumscope_engine::check::assumptions::{FaultAssumptions, FaultEffect};

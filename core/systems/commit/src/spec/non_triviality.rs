@@ -1,8 +1,9 @@
 //! The property that rules out needless aborts.
 
 use super::properties::{entered, intact_logs};
+use crate::Phase;
 use crate::rules::BOOK;
-use crate::{Phase, settings};
+use crate::spec::settings;
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::check::assumptions::FaultAssumptions;
 use quorumscope_engine::check::property::{

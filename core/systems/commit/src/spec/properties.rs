@@ -3,7 +3,8 @@
 use super::non_triviality::NON_TRIVIALITY;
 use crate::node::COORDINATOR;
 use crate::rules::GRAY;
-use crate::{Msg, Phase, settings};
+use crate::spec::settings;
+use crate::{Msg, Phase};
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::check::assumptions::{FaultAssumptions, FaultEffect};
 use quorumscope_engine::check::property::{

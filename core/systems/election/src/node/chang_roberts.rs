@@ -2,7 +2,7 @@
 
 use super::{Node, Status};
 use crate::message::{ELECTION, Lap, Msg, label};
-use crate::settings::Identifier;
+use crate::spec::settings::Identifier;
 use crate::{flaw, rules};
 use quorumscope_engine::model::protocol::{Moment, Out};
 use quorumscope_engine::skips;

@@ -2,8 +2,8 @@
 
 use super::{Node, Status, Timer};
 use crate::message::{ELECTION, Lap, Msg, highest, label};
-use crate::settings::Identifier;
 use crate::spec::FINISHED;
+use crate::spec::settings::Identifier;
 use crate::{flaw, rules};
 use quorumscope_engine::model::protocol::{NodeId, Out};
 use quorumscope_engine::shared::stages::reached;

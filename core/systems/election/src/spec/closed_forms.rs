@@ -1,6 +1,6 @@
 //! What theory predicts for the messages and the duration of one election, for sweeps.
 
-use crate::settings::{Algorithm, Settings};
+use crate::spec::settings::{Algorithm, Settings};
 use quorumscope_engine::analysis::sweep::ClosedForm;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::model::protocol::NodeId;

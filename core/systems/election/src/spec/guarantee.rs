@@ -1,7 +1,7 @@
 //! The assumptions under which each algorithm elects exactly one leader.
 
 use super::properties::Agreement;
-use crate::settings::{Algorithm, Settings};
+use crate::spec::settings::{Algorithm, Settings};
 use quorumscope_engine::check::assumptions::{FaultAssumptions, FaultEffect};
 use quorumscope_engine::check::property::Guarantee;
 use quorumscope_engine::scenario::is_fifo;

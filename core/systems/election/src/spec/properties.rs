@@ -4,7 +4,7 @@ use super::guarantee::guarantee;
 use super::{ADOPTED, ELECTED, FINISHED, STARTED};
 use crate::message::{COORDINATOR, ELECTION, identifier_in};
 use crate::rules::COULOURIS;
-use crate::settings::{Algorithm, Identifier, Settings};
+use crate::spec::settings::{Algorithm, Identifier, Settings};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::check::property::{
     CheckContext, Checker, ClaimFilter, EnvironmentChange, Evaluation, EvaluationContext, Property,

@@ -3,7 +3,7 @@
 use super::{Run, live, named_leader, tone};
 use crate::message::{COORDINATOR, ELECTION, OK};
 use crate::node::{Node, Status};
-use crate::settings::Algorithm;
+use crate::spec::settings::Algorithm;
 use quorumscope_engine::model::illustration::{Arrow, Disc, Illustration, Placement, Route, Shape};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::{Hue, Text, Tone};

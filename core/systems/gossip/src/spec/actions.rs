@@ -1,6 +1,6 @@
 //! The actions `update` and `gossip`.
 
-use crate::settings::Settings;
+use crate::spec::settings::Settings;
 use crate::value::LETTERS;
 use quorumscope_engine::fault::Fault;
 use quorumscope_engine::model::extensions::ACTION;

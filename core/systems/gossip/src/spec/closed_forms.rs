@@ -1,6 +1,6 @@
 //! What theory predicts for the spread of one update: for sweeps, and for the curve on the stage.
 
-use crate::settings::{Settings, Spread};
+use crate::spec::settings::{Settings, Spread};
 use libm::{exp, log, log2};
 use quorumscope_engine::analysis::sweep::ClosedForm;
 use quorumscope_engine::scenario::Scenario;

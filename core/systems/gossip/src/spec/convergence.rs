@@ -1,7 +1,7 @@
 //! The checkers of `strong-convergence` and `right-count`.
 
 use crate::node::{Cause, Change};
-use crate::settings::Settings;
+use crate::spec::settings::Settings;
 use crate::state::{Operation, State, UpdateId};
 use crate::value::Value;
 use quorumscope_engine::base::persistent_map::PersistentMap;

@@ -1,7 +1,7 @@
 //! The checker of `eventual-delivery`. Metrics and the stage read from it how updates have spread.
 
 use crate::node::{Cause, Change};
-use crate::settings::{Settings, Spread};
+use crate::spec::settings::{Settings, Spread};
 use crate::state::{State, UpdateId};
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::check::property::{

@@ -3,7 +3,7 @@
 use super::convergence::{Convergence, RightCount};
 use super::delivery::Delivery;
 use crate::rules::{DEMERS, SHAPIRO};
-use crate::settings::{DataType, Settings, Spread};
+use crate::spec::settings::{DataType, Settings, Spread};
 use quorumscope_engine::check::assumptions::{FaultAssumptions, FaultEffect};
 use quorumscope_engine::check::property::{ClaimFilter, Guarantee, Property};
 use quorumscope_engine::t;

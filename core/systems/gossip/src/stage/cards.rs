@@ -1,8 +1,8 @@
 //! A replica's card: its value, and the cells of the state behind it.
 
 use super::{MAX_CARDS, Run};
-use crate::settings::DataType;
 use crate::spec::convergence::RightCount;
+use crate::spec::settings::DataType;
 use crate::state::{Assignment, Entries, Operation, Payload, Tagged, UpdateId};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::{Card, Cell, Cells, Fill, Hue, Row, Text, Tone};

@@ -1,6 +1,6 @@
 //! What theory predicts for stale blocks, double spends and selfish mining, for sweeps.
 
-use crate::settings::Settings;
+use crate::spec::settings::Settings;
 use quorumscope_engine::analysis::sweep::ClosedForm;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::model::removable::removed;

@@ -3,7 +3,7 @@
 use super::REORGANIZED;
 use crate::block::{Block, name_in};
 use crate::rules::NAKAMOTO;
-use crate::settings::Settings;
+use crate::spec::settings::Settings;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::check::assumptions::FaultAssumptions;
 use quorumscope_engine::check::property::{

@@ -2,11 +2,12 @@
 
 use crate::quorums::Quorums;
 use crate::rules::PAPER;
+use crate::spec::settings;
 use crate::spec::{
     ACCEPTED, ACCEPTORS, DECIDED, LEARNED, LEARNERS, PREPARING, PROPOSED, PROPOSERS,
 };
 use crate::votes::Votes;
-use crate::{Proposal, Value, settings};
+use crate::{Proposal, Value};
 use litemap::LiteMap;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::check::assumptions::{FaultAssumptions, FaultEffect};

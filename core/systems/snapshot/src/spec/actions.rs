@@ -1,6 +1,6 @@
 //! The actions `transfer` and `snapshot`.
 
-use crate::settings::MAX_MONEY;
+use crate::spec::settings::MAX_MONEY;
 use quorumscope_engine::base::time::MAX_MS;
 use quorumscope_engine::fault::Fault;
 use quorumscope_engine::model::extensions::ACTION;

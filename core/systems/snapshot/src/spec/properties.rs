@@ -1,7 +1,7 @@
 //! The properties of snapshots: a consistent cut, conservation of money, and termination.
 
 use crate::rules::PAPER;
-use crate::settings;
+use crate::spec::settings;
 use crate::spec::{COMPLETE, IN_CHANNEL, RECEIVED, RECORDED, money};
 use litemap::LiteMap;
 use quorumscope_engine::base::time::Time;

@@ -1,12 +1,12 @@
 //! The settings of broadcast: their definitions and their parsed values.
 
-use super::flaw;
+use crate::flaw;
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::model::knob::{Args, DefaultValue, Parameter, ParameterType};
 
 /// From the weakest delivery order to the strongest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Algorithm {
+pub(crate) enum Algorithm {
     BestEffort,
     Reliable,
     Uniform,
@@ -29,14 +29,14 @@ const ALGORITHMS: &[&str] = &[
 /// The settings of one run.
 #[derive(Clone, Copy, Debug)]
 pub struct Settings {
-    pub(super) algorithm: Algorithm,
+    pub(crate) algorithm: Algorithm,
     /// Whether nodes relay eagerly [2].
-    pub(super) relays: bool,
-    pub(super) messages: u32,
-    pub(super) gap: Span,
+    pub(crate) relays: bool,
+    pub(crate) messages: u32,
+    pub(crate) gap: Span,
 }
 
-pub(super) const PARAMETERS: &[Parameter] = &[
+pub(crate) const PARAMETERS: &[Parameter] = &[
     Parameter::setting(
         "algorithm",
         "Algorithm",
@@ -84,7 +84,7 @@ pub(super) const PARAMETERS: &[Parameter] = &[
     flaw::SETTING,
 ];
 
-pub(super) fn read(args: &Args) -> Settings {
+pub(crate) fn read(args: &Args) -> Settings {
     let algorithm = match args.name("algorithm") {
         Some("best-effort") => Algorithm::BestEffort,
         Some("reliable") => Algorithm::Reliable,

@@ -73,7 +73,7 @@ pub struct Settings {
     pub(crate) updates: u16,
 }
 
-pub(super) const PARAMETERS: &[Parameter] = &[
+pub(crate) const PARAMETERS: &[Parameter] = &[
     Parameter::setting(
         "spread",
         "Spreading",
@@ -150,7 +150,7 @@ impl Settings {
     }
 }
 
-pub(super) fn check(args: &Args, membership: &Membership) -> Result<(), ValidationError> {
+pub(crate) fn check(args: &Args, membership: &Membership) -> Result<(), ValidationError> {
     match Settings::read(args, membership).period {
         Some(period) if period < Span::from_ms(1) => Err(ValidationError::new(
             "period_ms",

@@ -1,6 +1,6 @@
 //! The settings of Nakamoto consensus: their definitions and their parsed values.
 
-use super::flaw;
+use crate::flaw;
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::model::knob::{
     Args, DefaultValue, Parameter, ParameterType, ValidationError, Value,
@@ -24,7 +24,7 @@ pub struct Settings {
     pub(crate) switch_per_mille: u32,
 }
 
-pub(super) const PARAMETERS: &[Parameter] = &[
+pub(crate) const PARAMETERS: &[Parameter] = &[
     Parameter::setting(
         "power",
         "Mining power",
@@ -127,14 +127,14 @@ pub(crate) fn attackers_miner(args: &Args, membership: &Membership) -> NodeId {
     NodeId((args.number("attacker").unwrap_or(0) as u16).min(membership.total() - 1))
 }
 
-pub(super) fn derived_default(name: &str, args: &Args, membership: &Membership) -> Option<Value> {
+pub(crate) fn derived_default(name: &str, args: &Args, membership: &Membership) -> Option<Value> {
     (name == "attacker_percent").then(|| {
         let share = Settings::read(args, membership).share([attackers_miner(args, membership)]);
         Value::Number(percent(share).into())
     })
 }
 
-pub(super) fn check(args: &Args, membership: &Membership) -> Result<(), ValidationError> {
+pub(crate) fn check(args: &Args, membership: &Membership) -> Result<(), ValidationError> {
     let count = usize::from(membership.total());
     if ![1, count].contains(&args.numbers("power").len()) {
         let message = t!(

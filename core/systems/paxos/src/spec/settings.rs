@@ -1,8 +1,8 @@
 //! The settings of Paxos: their definitions and their parsed values.
 
-use super::flaw;
-use super::quorums::{self, Quorums};
-use super::spec::{ACCEPTORS, PROPOSERS};
+use crate::flaw;
+use crate::quorums::{self, Quorums};
+use crate::spec::{ACCEPTORS, PROPOSERS};
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::model::knob::{
     Args, DefaultValue, Parameter, ParameterType, ValidationError, Value,
@@ -14,20 +14,20 @@ use quorumscope_engine::t;
 /// The settings of one run.
 #[derive(Clone, Copy, Debug)]
 pub struct Settings {
-    pub(super) multi: bool,
+    pub(crate) multi: bool,
     /// Whether acceptors tell the learners directly [6].
-    pub(super) all_learn: bool,
-    pub(super) starters: u16,
+    pub(crate) all_learn: bool,
+    pub(crate) starters: u16,
     /// `None` if a proposer never retries.
-    pub(super) retry: Option<Span>,
-    pub(super) backoff: Span,
-    pub(super) quorums: Quorums,
+    pub(crate) retry: Option<Span>,
+    pub(crate) backoff: Span,
+    pub(crate) quorums: Quorums,
 }
 
 const QUORUMS: [&str; 3] = ["quorum", "prepare_quorum", "accept_quorum"];
 const QUORUM_SIZE: ParameterType = ParameterType::Number { min: 1, max: 200 };
 
-pub(super) const PARAMETERS: &[Parameter] = &[
+pub(crate) const PARAMETERS: &[Parameter] = &[
     Parameter::setting(
         "multi",
         "Multi-Paxos",
@@ -89,11 +89,11 @@ pub(super) const PARAMETERS: &[Parameter] = &[
 ];
 
 /// A ballot takes four message delays.
-pub(super) fn default_timeout(name: &str, _: &Args, delay: Span) -> Option<Span> {
+pub(crate) fn default_timeout(name: &str, _: &Args, delay: Span) -> Option<Span> {
     (name == "retry_ms").then(|| fitting(Span::from_ms(200), Span::ZERO, 4, delay))
 }
 
-pub(super) fn read(args: &Args, membership: &Membership) -> Settings {
+pub(crate) fn read(args: &Args, membership: &Membership) -> Settings {
     Settings {
         multi: args.flag("multi"),
         all_learn: args.name("learn") == Some("all"),
@@ -104,12 +104,12 @@ pub(super) fn read(args: &Args, membership: &Membership) -> Settings {
     }
 }
 
-pub(super) fn meant(name: &str, args: &Args, membership: &Membership) -> Option<Value> {
+pub(crate) fn meant(name: &str, args: &Args, membership: &Membership) -> Option<Value> {
     let size = || Value::Number(quorums::size(name, args, membership).into());
     QUORUMS.contains(&name).then(size)
 }
 
-pub(super) fn check(args: &Args, membership: &Membership) -> Result<(), ValidationError> {
+pub(crate) fn check(args: &Args, membership: &Membership) -> Result<(), ValidationError> {
     let count = membership.count(ACCEPTORS);
     let is_too_large = |name: &&str| args.number(name) > Some(count.into());
     if let Some(name) = QUORUMS.into_iter().find(is_too_large) {

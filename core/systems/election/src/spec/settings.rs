@@ -1,6 +1,6 @@
 //! The settings of elections: their definitions and their parsed values.
 
-use super::flaw;
+use crate::flaw;
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::model::knob::{
     Args, DefaultValue, Parameter, ParameterType, ValidationError,
@@ -35,7 +35,7 @@ pub struct Settings {
     pub(crate) probe: Option<Span>,
 }
 
-pub(super) const PARAMETERS: &[Parameter] = &[
+pub(crate) const PARAMETERS: &[Parameter] = &[
     Parameter::setting(
         "algorithm",
         "Algorithm",
@@ -135,7 +135,7 @@ impl Settings {
     }
 }
 
-pub(super) fn check(args: &Args, membership: &Membership) -> Result<(), ValidationError> {
+pub(crate) fn check(args: &Args, membership: &Membership) -> Result<(), ValidationError> {
     let (ids, count) = (args.numbers("ids"), usize::from(membership.total()));
     if !ids.is_empty() && ids.len() != count {
         let message = t!("must have one identifier for each node: {count}", count);
@@ -160,7 +160,7 @@ pub(super) fn check(args: &Args, membership: &Membership) -> Result<(), Validati
 }
 
 /// Names the nodes after their identifiers, unless those are their numbers.
-pub(super) fn node_names(args: &Args, nodes: u16, _seed: u64) -> Vec<String> {
+pub(crate) fn node_names(args: &Args, nodes: u16, _seed: u64) -> Vec<String> {
     let ids = args.numbers("ids");
     match ids.iter().copied().eq(0..nodes.into()) {
         true => Vec::new(),

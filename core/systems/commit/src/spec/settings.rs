@@ -1,6 +1,6 @@
 //! The settings of atomic commit: their definitions and their parsed values.
 
-use super::flaw;
+use crate::flaw;
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::model::knob::{
     Args, DefaultValue, Parameter, ParameterType, ValidationError,
@@ -13,17 +13,17 @@ use quorumscope_engine::t;
 /// The settings of one run.
 #[derive(Clone, Debug)]
 pub struct Settings {
-    pub(super) three_phases: bool,
-    pub(super) vote_no: Vec<NodeId>,
-    pub(super) acks: bool,
-    pub(super) cooperative: bool,
+    pub(crate) three_phases: bool,
+    pub(crate) vote_no: Vec<NodeId>,
+    pub(crate) acks: bool,
+    pub(crate) cooperative: bool,
     /// T: how long a coordinator waits for replies.
-    pub(super) timeout: Span,
+    pub(crate) timeout: Span,
     /// D: how long a participant waits for the coordinator.
-    pub(super) doubt: Span,
+    pub(crate) doubt: Span,
 }
 
-pub(super) const PARAMETERS: &[Parameter] = &[
+pub(crate) const PARAMETERS: &[Parameter] = &[
     Parameter::setting(
         "phases",
         "Phases",
@@ -72,7 +72,7 @@ pub(super) const PARAMETERS: &[Parameter] = &[
 ];
 
 /// Each timeout outlasts a round trip. In 3PC, D also outlasts the two rounds of a coordinator.
-pub(super) fn default_timeout(name: &str, args: &Args, delay: Span) -> Option<Span> {
+pub(crate) fn default_timeout(name: &str, args: &Args, delay: Span) -> Option<Span> {
     let own = read(args);
     let (preferred_ms, timers) = match name {
         "timeout_ms" => (100, Span::ZERO),
@@ -83,7 +83,7 @@ pub(super) fn default_timeout(name: &str, args: &Args, delay: Span) -> Option<Sp
     Some(fitting(Span::from_ms(preferred_ms), timers, 2, delay))
 }
 
-pub(super) fn read(args: &Args) -> Settings {
+pub(crate) fn read(args: &Args) -> Settings {
     Settings {
         three_phases: args.number("phases") == Some(3),
         vote_no: args.nodes("vote_no").to_vec(),
@@ -94,8 +94,8 @@ pub(super) fn read(args: &Args) -> Settings {
     }
 }
 
-pub(super) fn check(args: &Args, _: &Membership) -> Result<(), ValidationError> {
-    match args.nodes("vote_no").contains(&super::node::COORDINATOR) {
+pub(crate) fn check(args: &Args, _: &Membership) -> Result<(), ValidationError> {
+    match args.nodes("vote_no").contains(&crate::node::COORDINATOR) {
         true => Err(ValidationError::new(
             "vote_no",
             t!("must list only participants: the coordinator does not vote"),

@@ -1,7 +1,7 @@
 //! The settings of snapshots: their definitions and their parsed values.
 
-use super::flaw;
-use super::topology::{self, Topology};
+use crate::flaw;
+use crate::topology::{self, Topology};
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::model::knob::{
     Args, DefaultValue, Parameter, ParameterType, ValidationError, Value,
@@ -9,23 +9,23 @@ use quorumscope_engine::model::knob::{
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::t;
 
-pub(super) const MAX_MONEY: i64 = 1_000_000_000;
+pub(crate) const MAX_MONEY: i64 = 1_000_000_000;
 
 /// The settings of one run.
 #[derive(Clone, Debug)]
 pub struct Settings {
-    pub(super) is_naive: bool,
-    pub(super) is_ring: bool,
-    pub(super) topology: Topology,
+    pub(crate) is_naive: bool,
+    pub(crate) is_ring: bool,
+    pub(crate) topology: Topology,
     /// The initial balance of each node.
-    pub(super) balances: Vec<u64>,
-    pub(super) transfers: u32,
-    pub(super) gap: Span,
+    pub(crate) balances: Vec<u64>,
+    pub(crate) transfers: u32,
+    pub(crate) gap: Span,
     /// When node 0 initiates snapshot 1, if it does.
-    pub(super) snapshot_at: Option<Span>,
+    pub(crate) snapshot_at: Option<Span>,
 }
 
-pub(super) const PARAMETERS: &[Parameter] = &[
+pub(crate) const PARAMETERS: &[Parameter] = &[
     Parameter::setting(
         "algorithm",
         "Algorithm",
@@ -84,7 +84,7 @@ pub(super) const PARAMETERS: &[Parameter] = &[
     flaw::SETTING,
 ];
 
-pub(super) fn read(args: &Args, membership: &Membership) -> Settings {
+pub(crate) fn read(args: &Args, membership: &Membership) -> Settings {
     let balances = args
         .numbers("balances")
         .iter()
@@ -101,7 +101,7 @@ pub(super) fn read(args: &Args, membership: &Membership) -> Settings {
     }
 }
 
-pub(super) fn check(args: &Args, membership: &Membership) -> Result<(), ValidationError> {
+pub(crate) fn check(args: &Args, membership: &Membership) -> Result<(), ValidationError> {
     let count = usize::from(membership.total());
     match [1, count].contains(&args.numbers("balances").len()) {
         true => topology::check(args, membership),

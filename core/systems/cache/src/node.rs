@@ -1,0 +1,107 @@
+//! The state machine of a node.
+
+use crate::client::Client;
+use crate::edge::Edge;
+use crate::message::Msg;
+use crate::origin::Origin;
+use crate::spec::{SPEC, Settings};
+use crate::{spec, stage};
+use quorumscope_engine::model::knob::Args;
+use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::model::protocol::{
+    DiskState, Input, Moment, NodeDetails, NodeId, NodeSummary, Out, Protocol,
+};
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::model::stage::Staging;
+use quorumscope_engine::text;
+use std::rc::Rc;
+
+pub(crate) type NodeContext = quorumscope_engine::model::protocol::NodeContext<Rc<Settings>>;
+
+/// The origin server.
+pub(crate) const ORIGIN: NodeId = NodeId(0);
+/// The role index of the edge caches.
+pub(crate) const EDGES: usize = 1;
+
+/// The stages of a key at an edge cache, as indices into `Spec::stages`.
+pub(crate) mod stages {
+    pub(crate) const FETCHING: u8 = 0;
+    pub(crate) const CACHED: u8 = 1;
+    pub(crate) const SERVED: u8 = 2;
+    pub(crate) const CLOSED: u8 = 3;
+}
+
+/// The origin, an edge or a client.
+#[derive(Clone, Debug)]
+pub enum Cache {
+    /// The origin server, which holds the latest version of each key.
+    Origin(Rc<Origin>),
+    /// An edge cache.
+    Edge(Rc<Edge>),
+    /// A client, which sends GETs and PUTs.
+    Client(Rc<Client>),
+}
+
+/// Timers.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Timer {
+    /// The node's earliest deadline; all its timeouts share this timer.
+    Deadline,
+}
+
+impl Protocol for Cache {
+    type Msg = Msg;
+    type Timer = Timer;
+    type Settings = Rc<Settings>;
+    const SPEC: &'static Spec = SPEC;
+    const STAGING: Staging<Self> = stage::STAGING;
+
+    fn settings(args: &Args, membership: &Membership) -> Rc<Settings> {
+        spec::settings(args, membership).into()
+    }
+
+    fn new(context: NodeContext) -> Self {
+        match context.cast.role_index(context.id()) {
+            0 => Self::Origin(Rc::new(Origin::new(context))),
+            EDGES => Self::Edge(Rc::new(Edge::new(context))),
+            _ => Self::Client(Rc::new(Client::new(context))),
+        }
+    }
+
+    #[inline]
+    fn step(&mut self, input: Input<'_, Self>, moment: &Moment, out: &mut Out<Self>) {
+        match self {
+            Self::Origin(origin) => Rc::make_mut(origin).step(input, moment, out),
+            Self::Edge(edge) => Rc::make_mut(edge).step(input, moment, out),
+            Self::Client(client) => Rc::make_mut(client).step(input, moment, out),
+        }
+    }
+
+    fn rebooted(&self, kept: DiskState) -> Self {
+        match self {
+            Self::Origin(origin) => Self::Origin(Rc::new(origin.rebooted(kept))),
+            Self::Edge(edge) => Self::Edge(Rc::new(edge.rebooted())),
+            Self::Client(client) => Self::Client(Rc::new(client.rebooted())),
+        }
+    }
+
+    fn sketch(&self) -> NodeSummary {
+        match self {
+            Self::Origin(origin) => origin.summary(),
+            Self::Edge(edge) => edge.summary(),
+            Self::Client(client) => client.summary(),
+        }
+    }
+
+    fn portrait(&self) -> NodeDetails {
+        match self {
+            Self::Origin(origin) => origin.details(),
+            Self::Edge(edge) => edge.details(),
+            Self::Client(client) => client.details(),
+        }
+    }
+
+    fn timer_name(_: Timer) -> &'static str {
+        text!("deadline")
+    }
+}

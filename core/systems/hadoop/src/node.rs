@@ -1,0 +1,132 @@
+//! The state machine of a node.
+
+use crate::client::Client;
+use crate::datanode::DataNode;
+use crate::message::Msg;
+use crate::namenode::NameNode;
+use crate::spec::{SPEC, Settings};
+use crate::{spec, stage};
+use quorumscope_engine::model::extensions::Extensions;
+use quorumscope_engine::model::knob::Args;
+use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::model::protocol::{
+    DiskState, Facts, Input, Moment, NodeDetails, NodeSummary, Out, Protocol,
+};
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::model::stage::Staging;
+use quorumscope_engine::text;
+use std::rc::Rc;
+
+/// A node's identity, membership and settings.
+pub(crate) type NodeContext = quorumscope_engine::model::protocol::NodeContext<Rc<Settings>>;
+
+/// Role indices, in order of node IDs.
+pub(crate) const NAMENODES: usize = 0;
+pub(crate) const STANDBYS: usize = 1;
+pub(crate) const DATANODES: usize = 2;
+
+/// The lifecycle steps of a block, as indices into [`Spec::stages`].
+pub(crate) mod stages {
+    pub(crate) const ALLOCATED: u8 = 0;
+    pub(crate) const STORED: u8 = 1;
+    pub(crate) const ACKNOWLEDGED: u8 = 2;
+    pub(crate) const COMMITTED: u8 = 3;
+    pub(crate) const DELETED: u8 = 4;
+}
+
+/// A cluster node or a client.
+#[derive(Clone, Debug)]
+pub enum Hadoop {
+    /// The active or standby NameNode.
+    #[doc(alias = "NameNode")]
+    Master(Rc<NameNode>),
+    /// A DataNode, which also runs tasks.
+    #[doc(alias = "DataNode")]
+    Worker(Rc<DataNode>),
+    /// A client that submits word count jobs.
+    Client(Rc<Client>),
+}
+
+/// Timers, and the identifiers of disk and CPU work.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Timer {
+    /// A node's earliest deadline; all its timeouts share this timer.
+    Deadline,
+    /// The next heartbeat of a DataNode or NameNode.
+    #[doc(alias = "Heartbeat")]
+    Beat,
+    /// The disk write of a block.
+    Store(u32),
+    /// One step of a task.
+    #[doc(alias = "TaskStep")]
+    Piece(u32),
+}
+
+impl Protocol for Hadoop {
+    type Msg = Msg;
+    type Timer = Timer;
+    type Settings = Rc<Settings>;
+    const SPEC: &'static Spec = SPEC;
+    const STAGING: Staging<Self> = stage::STAGING;
+    const EXTENSIONS: &'static Extensions = stage::EXTENSIONS;
+
+    fn settings(args: &Args, membership: &Membership) -> Rc<Settings> {
+        Rc::new(spec::settings(args, membership))
+    }
+
+    fn new(context: NodeContext) -> Self {
+        match context.cast.role_index(context.id()) {
+            NAMENODES | STANDBYS => Self::Master(Rc::new(NameNode::new(context))),
+            DATANODES => Self::Worker(Rc::new(DataNode::new(context))),
+            _ => Self::Client(Rc::new(Client::new(context))),
+        }
+    }
+
+    fn step(&mut self, input: Input<'_, Self>, moment: &Moment, out: &mut Out<Self>) {
+        match self {
+            Self::Master(namenode) => Rc::make_mut(namenode).step(input, moment, out),
+            Self::Worker(datanode) => Rc::make_mut(datanode).step(input, moment, out),
+            Self::Client(client) => Rc::make_mut(client).step(input, moment, out),
+        }
+    }
+
+    fn rebooted(&self, kept: DiskState) -> Self {
+        match self {
+            Self::Master(namenode) => Self::Master(Rc::new(namenode.rebooted(kept))),
+            Self::Worker(datanode) => Self::Worker(Rc::new(datanode.rebooted(kept))),
+            Self::Client(client) => Self::Client(Rc::new(client.rebooted())),
+        }
+    }
+
+    fn sketch(&self) -> NodeSummary {
+        match self {
+            Self::Master(namenode) => namenode.summary(),
+            Self::Worker(datanode) => datanode.summary(),
+            Self::Client(client) => client.summary(),
+        }
+    }
+
+    fn portrait(&self) -> NodeDetails {
+        match self {
+            Self::Master(namenode) => namenode.details(),
+            Self::Worker(datanode) => datanode.details(),
+            Self::Client(client) => client.details(),
+        }
+    }
+
+    fn facts(&self) -> Facts {
+        match self {
+            Self::Worker(datanode) => datanode.facts(),
+            other => other.portrait().facts,
+        }
+    }
+
+    fn timer_name(timer: Timer) -> &'static str {
+        match timer {
+            Timer::Deadline => text!("deadline"),
+            Timer::Beat => text!("beat"),
+            Timer::Store(_) => text!("store"),
+            Timer::Piece(_) => text!("work"),
+        }
+    }
+}

@@ -1,0 +1,264 @@
+//! The state machine of a node.
+
+use crate::labels::hash_vector;
+use crate::message::{Msg, Vector, format_vector};
+use crate::spec::{SPEC, Settings};
+use crate::{flaw, spec, stage};
+use quorumscope_engine::base::time::Span;
+use quorumscope_engine::model::knob::Args;
+use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::model::protocol::{
+    Cell, Claim, DiskState, Input, Label, Message, Moment, NodeDetails, NodeId, NodeSummary, Out,
+    Protocol, ScriptedEvent, To, counted,
+};
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::model::stage::Staging;
+use quorumscope_engine::skips;
+use quorumscope_engine::{t, text};
+use std::rc::Rc;
+
+type NodeContext = quorumscope_engine::model::protocol::NodeContext<Rc<Settings>>;
+
+/// The kind of an event; the discriminant is its index in `Spec::stages`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum EventType {
+    Local,
+    Sent,
+    Received,
+}
+
+/// A node with a Lamport clock and a vector clock.
+#[derive(Clone, Debug)]
+pub struct Process {
+    pub(crate) context: NodeContext,
+    pub(crate) lamport: u32,
+    pub(crate) vector: Vector,
+    /// This node's events so far, with their timestamps.
+    pub(crate) events: Rc<Vec<Event>>,
+    /// The sum of the sizes of this node's events' causal pasts; for display only.
+    pub(crate) ordered_pairs: u64,
+    /// How many random events remain to be generated.
+    events_left: u32,
+}
+
+#[doc(hidden)]
+#[deprecated = "use `Process`"]
+pub type Stamper = Process;
+
+#[derive(Clone, Debug)]
+pub(crate) struct Event {
+    pub(crate) kind: EventType,
+    pub(crate) lamport: u32,
+    pub(crate) vector: Vector,
+    pub(crate) origin: Origin,
+}
+
+/// What caused an event. Used only to look up its display name, never by the algorithm.
+#[derive(Clone, Debug)]
+pub(crate) enum Origin {
+    /// The node generated it.
+    Node,
+    Script(Rc<ScriptedEvent>),
+    /// The receipt of a message: its sender, and the 1-based number of its send event.
+    Message(NodeId, u32),
+}
+
+impl Protocol for Process {
+    type Msg = Msg;
+    type Timer = ();
+    type Settings = Rc<Settings>;
+    const SPEC: &'static Spec = SPEC;
+    const STAGING: Staging<Self> = stage::STAGING;
+
+    fn settings(args: &Args, _: &Membership) -> Rc<Settings> {
+        spec::settings(args).into()
+    }
+
+    fn new(context: NodeContext) -> Self {
+        Self {
+            lamport: 0,
+            vector: vec![0; context.cast.total().into()].into(),
+            events: Rc::default(),
+            ordered_pairs: 0,
+            events_left: context.settings.events,
+            context,
+        }
+    }
+
+    fn step(&mut self, input: Input<'_, Self>, moment: &Moment, out: &mut Out<Self>) {
+        match input {
+            Input::Start => self.schedule_event(moment, out),
+            Input::Timer(()) => {
+                self.events_left = self.events_left.saturating_sub(1);
+                let nodes = self.context.cast.total();
+                // About half of the events are sends.
+                let to = NodeId((moment.bits(1) % u64::from(nodes.max(1))) as u16);
+                let sends = moment.bits(2) & 1 == 1 && to != self.context.id();
+                self.local_or_send_event(sends.then_some(to).as_slice(), Origin::Node, out);
+                self.schedule_event(moment, out);
+            }
+            Input::Event { to } => self.local_or_send_event(to.as_slice(), Origin::Node, out),
+            Input::Message { from, msg } => self.receive(from.sender(), msg, out),
+            _ => {}
+        }
+    }
+
+    fn step_scripted(&mut self, event: &ScriptedEvent, _: &Moment, out: &mut Out<Self>) {
+        self.local_or_send_event(&event.recipients, Origin::Script(event.clone().into()), out);
+    }
+
+    /// All state is persistent, because a node that lost its clocks would reuse timestamps.
+    fn rebooted(&self, _: DiskState) -> Self {
+        self.clone()
+    }
+
+    fn sketch(&self) -> NodeSummary {
+        NodeSummary {
+            phase: text!("idle"),
+            round: self.lamport,
+            done: self.events.len() as u64,
+            ..NodeSummary::default()
+        }
+    }
+
+    fn portrait(&self) -> NodeDetails {
+        let cell = |(slot, event): (u64, &Event)| Cell {
+            slot,
+            name: Some(t!("event {slot}", slot)),
+            round: event.lamport,
+            stage: Some(event.kind as u8),
+            value: Some(format_vector(&event.vector)),
+            votes: vec![(
+                text!("vector clock"),
+                (0..)
+                    .map(NodeId)
+                    .zip(event.vector.iter().map(|count| u64::from(*count)))
+                    .collect(),
+            )],
+            ..Cell::default()
+        };
+        NodeDetails {
+            sketch: self.sketch(),
+            log: (1..).zip(self.events.iter()).map(cell).collect(),
+            waiting: Vec::new(),
+            facts: vec![counted(text!("events"), self.events.len() as u64)],
+            ..NodeDetails::default()
+        }
+    }
+
+    fn timer_name((): ()) -> &'static str {
+        text!("next")
+    }
+}
+
+impl Process {
+    /// Schedules the next random event, if any remain.
+    fn schedule_event(&self, moment: &Moment, out: &mut Out<Self>) {
+        let gap = self.context.settings.gap;
+        if self.events_left > 0 {
+            out.set_timer(
+                (),
+                moment.between(Span(gap.0 / 2), gap + Span(gap.0 / 2), 0),
+            );
+        }
+    }
+
+    /// A local event, or one send event however many recipients it has [10]. A node sends nothing to itself.
+    fn local_or_send_event(&mut self, to: &[NodeId], origin: Origin, out: &mut Out<Self>) {
+        let to = match to {
+            [] => None,
+            [one] => (*one != self.context.id()).then_some(To::One(*one)),
+            several => Some(To::These(several.into())),
+        };
+        let kind = if to.is_some() {
+            EventType::Sent
+        } else {
+            EventType::Local
+        };
+        self.record_event(kind, origin, out);
+        if let Some(to) = to {
+            out.send_to(
+                to,
+                Msg {
+                    lamport: self.lamport,
+                    vector: Rc::clone(&self.vector),
+                    count: self.events.len() as u32,
+                },
+            );
+        }
+    }
+
+    /// Merges the message's timestamps into both clocks, then records the receive event [10].
+    fn receive(&mut self, from: NodeId, msg: &Msg, out: &mut Out<Self>) {
+        let copies_timestamp = skips!(
+            self.context,
+            flaw::WITHOUT_ONE,
+            msg.lamport > self.lamport,
+            [from, own = self.lamport, sent = msg.lamport]
+        );
+        self.lamport = match copies_timestamp {
+            // After the increment, the timestamp equals that of the send event.
+            true => self.lamport.max(msg.lamport.saturating_sub(1)),
+            false => self.lamport.max(msg.lamport),
+        };
+        let ignores_vector = skips!(
+            self.context,
+            flaw::OWN_ONLY,
+            [
+                from,
+                own = &*format!("{:?}", self.vector),
+                sent = &*format!("{:?}", msg.vector)
+            ]
+        );
+        if !ignores_vector {
+            let known = self.vector.iter().zip(msg.vector.iter());
+            self.vector = known.map(|(one, other)| *one.max(other)).collect();
+        }
+        self.record_event(EventType::Received, Origin::Message(from, msg.count), out);
+        debug_assert!(
+            copies_timestamp || self.lamport > msg.lamport,
+            "a receive event has a higher timestamp than its send event"
+        );
+        debug_assert!(
+            ignores_vector || self.vector.iter().zip(&*msg.vector).all(|(a, b)| a >= b),
+            "the vector clock dominates that of a received message"
+        );
+    }
+
+    fn record_event(&mut self, kind: EventType, origin: Origin, out: &mut Out<Self>) {
+        let send_id = match origin {
+            Origin::Message(from, count) => u64::from(from.0 + 1) << 32 | u64::from(count),
+            _ => 0,
+        };
+        self.lamport += 1;
+        let own = self.context.id().index();
+        let counted = |(node, count): (usize, &u32)| count + u32::from(node == own);
+        self.vector = self.vector.iter().enumerate().map(counted).collect();
+        debug_assert!(
+            self.events
+                .last()
+                .is_none_or(|last| last.lamport < self.lamport),
+            "Lamport timestamps increase at each node"
+        );
+        debug_assert!(
+            self.vector[own] as usize == self.events.len() + 1,
+            "a node's own vector entry counts its events"
+        );
+        self.ordered_pairs += u64::from(self.vector.iter().sum::<u32>() - 1);
+        Rc::make_mut(&mut self.events).push(Event {
+            kind,
+            lamport: self.lamport,
+            vector: Rc::clone(&self.vector),
+            origin,
+        });
+        out.claim(Claim::Reached {
+            stage: kind as u8,
+            label: Label {
+                view: self.lamport,
+                sequence: self.events.len() as u64,
+                digest: send_id,
+            },
+            votes: hash_vector(&self.vector),
+        });
+    }
+}

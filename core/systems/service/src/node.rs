@@ -1,0 +1,136 @@
+//! The state machine of a node.
+
+use crate::balancer::Balancer;
+use crate::client::Client;
+use crate::message::Msg;
+use crate::provider::Provider;
+use crate::server::Server;
+use crate::spec::{SPEC, Settings};
+use crate::{spec, stage};
+use quorumscope_engine::base::rng::mix;
+use quorumscope_engine::model::extensions::Extensions;
+use quorumscope_engine::model::knob::Args;
+use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::model::protocol::{
+    DiskState, Input, Moment, NodeDetails, NodeSummary, Op, Out, Protocol,
+};
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::model::stage::Staging;
+use quorumscope_engine::text;
+use std::rc::Rc;
+
+/// A node's identity, membership and settings.
+pub(crate) type NodeContext = quorumscope_engine::model::protocol::NodeContext<Rc<Settings>>;
+
+/// Role indices, in the order in which nodes are numbered [6].
+pub(crate) const BALANCERS: usize = 0;
+pub(crate) const SERVERS: usize = 1;
+pub(crate) const PROVIDERS: usize = 2;
+
+/// A machine of the service, or a client.
+#[derive(Clone, Debug)]
+pub enum Service {
+    /// A load balancer, which dispatches requests to servers.
+    Balancer(Rc<Balancer>),
+    /// A server, which processes requests.
+    Server(Rc<Server>),
+    /// An external provider, which servers call.
+    Provider(Rc<Provider>),
+    /// A client.
+    Client(Rc<Client>),
+}
+
+/// Timers, and the identifiers of CPU work.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Timer {
+    /// A node's earliest deadline: all its timeouts share this timer [6].
+    Deadline,
+    /// The next health check.
+    Probe,
+    /// The next autoscaling check.
+    Scale,
+    /// The task that runs on the core with this index.
+    #[doc(alias = "Work")]
+    Piece(u16),
+}
+
+impl Protocol for Service {
+    type Msg = Msg;
+    type Timer = Timer;
+    type Settings = Rc<Settings>;
+    const SPEC: &'static Spec = SPEC;
+    const STAGING: Staging<Self> = stage::STAGING;
+    const EXTENSIONS: &'static Extensions = stage::EXTENSIONS;
+
+    fn settings(args: &Args, membership: &Membership) -> Rc<Settings> {
+        spec::settings(args, membership).into()
+    }
+
+    fn new(context: NodeContext) -> Self {
+        match context.cast.role_index(context.id()) {
+            BALANCERS => Self::Balancer(Rc::new(Balancer::new(context))),
+            SERVERS => Self::Server(Rc::new(Server::new(context))),
+            PROVIDERS => Self::Provider(Rc::new(Provider::new(context))),
+            _ => Self::Client(Rc::new(Client::new(context))),
+        }
+    }
+
+    #[inline]
+    fn step(&mut self, input: Input<'_, Self>, moment: &Moment, out: &mut Out<Self>) {
+        match self {
+            Self::Balancer(balancer) => Rc::make_mut(balancer).step(input, moment, out),
+            Self::Server(server) => Rc::make_mut(server).step(input, moment, out),
+            Self::Provider(provider) => Rc::make_mut(provider).step(input, out),
+            Self::Client(client) => Rc::make_mut(client).step(input, moment, out),
+        }
+    }
+
+    /// A restart loses a machine's work [1]; a client keeps its pending requests.
+    fn rebooted(&self, disk: DiskState) -> Self {
+        match self {
+            Self::Balancer(balancer) => Self::Balancer(Rc::new(balancer.rebooted())),
+            Self::Server(server) => Self::Server(Rc::new(server.rebooted(disk))),
+            Self::Provider(provider) => Self::Provider(Rc::new(provider.rebooted())),
+            Self::Client(client) => Self::Client(Rc::new(client.rebooted())),
+        }
+    }
+
+    fn sketch(&self) -> NodeSummary {
+        match self {
+            Self::Balancer(balancer) => balancer.summary(),
+            Self::Server(server) => server.summary(),
+            Self::Provider(provider) => provider.summary(),
+            Self::Client(client) => client.summary(),
+        }
+    }
+
+    fn portrait(&self) -> NodeDetails {
+        match self {
+            Self::Balancer(balancer) => balancer.details(),
+            Self::Server(server) => server.details(),
+            Self::Provider(provider) => provider.details(),
+            Self::Client(client) => client.details(),
+        }
+    }
+
+    fn timer_name(timer: Timer) -> &'static str {
+        match timer {
+            Timer::Deadline => text!("deadline"),
+            Timer::Probe => text!("probe"),
+            Timer::Scale => text!("scale"),
+            Timer::Piece(_) => text!("work"),
+        }
+    }
+}
+
+/// An operation's result.
+pub(crate) fn result_of(op: Op) -> u64 {
+    mix(u64::from(op.client.0) << 32 | u64::from(op.number))
+}
+
+/// Random bits for one choice, derived from the random seed that the operation carries
+/// (`op.ticket`) [2].
+pub(crate) const fn random_bits(op: Op, (attempt, part): (u32, u16), stream: u16) -> u64 {
+    let salt = (attempt as u64) << 32 | (part as u64) << 16 | stream as u64;
+    mix(op.ticket ^ mix(salt.wrapping_add(1)))
+}

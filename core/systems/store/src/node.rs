@@ -1,0 +1,111 @@
+//! The state machine of a node.
+
+use crate::client::Client;
+use crate::message::{Msg, Packet};
+use crate::replica::Replica;
+use crate::spec::{SPEC, Settings, Setup};
+use crate::{spec, stage};
+use quorumscope_engine::model::extensions::Extensions;
+use quorumscope_engine::model::knob::Args;
+use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::model::protocol::{
+    DiskState, Input, Moment, NodeDetails, NodeSummary, Out, Protocol,
+};
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::model::stage::Staging;
+use quorumscope_engine::text;
+use std::rc::Rc;
+
+/// The node context of this system.
+pub(crate) type NodeContext = quorumscope_engine::model::protocol::NodeContext<Rc<Setup>>;
+
+/// A replica or a client.
+#[derive(Clone, Debug)]
+pub enum Store {
+    /// A replica, which stores every key.
+    Replica(Rc<Replica>),
+    /// A client, which issues reads and writes.
+    Client(Rc<Client>),
+}
+
+/// Timers.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Timer {
+    /// A client's earliest deadline; one timer serves all its pending operations.
+    Deadline,
+    /// Anti-entropy with the next replica [22].
+    #[doc(alias = "AntiEntropy")]
+    Compare,
+    /// A fallback replica retries its hinted handoff [23].
+    #[doc(alias = "HintedHandoff")]
+    HandOver,
+    /// The primary's heartbeat [24].
+    #[doc(alias = "Heartbeat")]
+    Beat,
+    /// The primary replicates new writes [24].
+    #[doc(alias = "Replicate")]
+    Ship,
+    /// The failover timeout: no message has come from the primary [24].
+    #[doc(alias = "Failover")]
+    Silence,
+}
+
+impl Protocol for Store {
+    type Msg = Packet;
+    type Timer = Timer;
+    type Settings = Rc<Setup>;
+    const SPEC: &'static Spec = SPEC;
+    const STAGING: Staging<Self> = stage::STAGING;
+    const EXTENSIONS: &'static Extensions = stage::EXTENSIONS;
+
+    fn settings(args: &Args, membership: &Membership) -> Rc<Setup> {
+        spec::settings(args, membership).into()
+    }
+
+    fn new(context: NodeContext) -> Self {
+        match context.serves() {
+            true => Self::Replica(Rc::new(Replica::new(context))),
+            false => Self::Client(Rc::new(Client::new(context))),
+        }
+    }
+
+    #[inline]
+    fn step(&mut self, input: Input<'_, Self>, moment: &Moment, out: &mut Out<Self>) {
+        match self {
+            Self::Replica(replica) => Rc::make_mut(replica).step(input, out),
+            Self::Client(client) => Rc::make_mut(client).step(input, moment, out),
+        }
+    }
+
+    fn rebooted(&self, disk: DiskState) -> Self {
+        match self {
+            Self::Replica(replica) => Self::Replica(Rc::new(replica.rebooted(disk))),
+            Self::Client(client) => Self::Client(Rc::new(client.rebooted())),
+        }
+    }
+
+    fn sketch(&self) -> NodeSummary {
+        match self {
+            Self::Replica(replica) => replica.summary(),
+            Self::Client(client) => client.summary(),
+        }
+    }
+
+    fn portrait(&self) -> NodeDetails {
+        match self {
+            Self::Replica(replica) => replica.details(),
+            Self::Client(client) => client.details(),
+        }
+    }
+
+    fn timer_name(timer: Timer) -> &'static str {
+        match timer {
+            Timer::Deadline => text!("deadline"),
+            Timer::Compare => text!("compare"),
+            Timer::HandOver => text!("hand-over"),
+            Timer::Beat => text!("beat"),
+            Timer::Ship => text!("ship"),
+            Timer::Silence => text!("silence"),
+        }
+    }
+}

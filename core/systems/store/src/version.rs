@@ -1,0 +1,42 @@
+//! Versions, and the tables in which replicas store them.
+
+use litemap::LiteMap;
+use quorumscope_engine::model::protocol::{NodeId, Op};
+use std::rc::Rc;
+
+/// A version of a key: the higher one is newer [21].
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Version {
+    /// The writer's version counter. With timestamps, its clock in milliseconds as an `i32`; with
+    /// vector clocks, the sum of the entries.
+    pub counter: u32,
+    /// The writer, which breaks ties between equal counters.
+    #[doc(alias = "writer")]
+    pub by: NodeId,
+}
+
+/// A key's stored value.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Stored {
+    /// Its version.
+    pub version: Version,
+    /// The client that wrote it, and the number of the write.
+    pub write: (NodeId, u32),
+}
+
+impl Stored {
+    /// The operation that wrote it.
+    pub(crate) fn op(self, key: u32) -> Op {
+        let (client, number) = self.write;
+        Op {
+            key,
+            ..Op::plain(client, number, false)
+        }
+    }
+}
+
+/// A replica's data, by key.
+pub(crate) type Table = Rc<LiteMap<u32, Stored>>;
+
+/// Updated entries, by key.
+pub(crate) type Updates = Rc<[(u32, Stored)]>;

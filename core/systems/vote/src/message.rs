@@ -1,0 +1,35 @@
+//! The messages that nodes exchange.
+
+use crate::labels::round_label;
+use quorumscope_engine::base::json::object::object;
+use quorumscope_engine::model::protocol::{Label, Message};
+use serde_json::Value;
+
+/// A REPORT (phase 1) or a PROPOSE (phase 2).
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Msg {
+    /// The round.
+    pub round: u32,
+    /// True for PROPOSE, false for REPORT.
+    pub proposes: bool,
+    /// The value; `None` in PROPOSE(?).
+    pub value: Option<bool>,
+}
+
+impl Message for Msg {
+    fn kind(&self) -> usize {
+        match (self.proposes, self.value) {
+            (false, value) => usize::from(value == Some(true)),
+            (true, Some(value)) => 2 + usize::from(value),
+            (true, None) => 4,
+        }
+    }
+
+    fn label(&self) -> Label {
+        round_label(self.round)
+    }
+
+    fn contents(&self) -> Value {
+        object!({ "round": self.round, "value": self.value.map(u8::from) })
+    }
+}
