@@ -290,8 +290,8 @@ pub trait Checker {
     /// Called for each `Claim` that a correct node reports, if the property subscribes to its kind.
     fn claim(&mut self, _claim: &Claim, _context: &mut CheckContext<'_>) {}
 
-    /// Called for each fact that a node reports with `Effects::inform`.
-    #[doc(hidden)]
+    /// Called for each fact that a node reports with `Effects::inform`, even a Byzantine node.
+    /// Select the facts of a type with `downcast_ref`.
     fn informed(&mut self, _now: Time, _node: NodeId, _fact: &dyn Any) {}
 
     /// Called before each [`Self::settle`].

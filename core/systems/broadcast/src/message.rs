@@ -55,12 +55,18 @@ impl Id {
         }
     }
 
-    pub(super) const fn label(self, view: u32) -> Label {
+    /// Packs it for traces and checkers, with the number that orders its message.
+    pub(super) const fn label(self, order: u32) -> Label {
         Label {
-            view,
+            view: order,
             sequence: self.0,
             digest: 0,
         }
+    }
+
+    /// The inverse of [`Self::label`].
+    pub(super) const fn in_label(label: Label) -> Self {
+        Self(label.sequence)
     }
 }
 

@@ -51,7 +51,7 @@ pub(super) const EXTENSIONS: &Extensions = &Extensions::NONE
     .check_action(action::check)
     .fifo(|args| settings::read(args).algorithm == Algorithm::Lamport)
     .mark(|stage, label| {
-        let some = Id(label.sequence).name();
+        let some = Id::in_label(label).name();
         match stage {
             BROADCAST => None,
             HELD => Some(t!("hold {some}", some)),

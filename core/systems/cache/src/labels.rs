@@ -32,3 +32,13 @@ pub(crate) fn claim_stage(stage: u8, key: u32, object: Object, out: &mut Out<Cac
         votes: 1,
     });
 }
+
+/// The key in a [`key_label`].
+pub(crate) const fn key_in(label: &Label) -> u32 {
+    label.sequence as u32
+}
+
+/// The identifier of the PUT in a [`key_label`].
+pub(crate) const fn write_in(label: &Label) -> u64 {
+    label.digest
+}

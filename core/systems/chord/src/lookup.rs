@@ -1,12 +1,12 @@
 //! Lookups: the routing step, iterative and recursive routing, and dead nodes [1, 2, 3].
 
 use crate::circle::{Id, Peer, Peers, in_half_open, in_open, rank};
-use crate::message::{Hop, Msg, Purpose, Request, Route, label};
+use crate::message::{Hop, Msg, Purpose, Request, Route, answer_label, label};
 use crate::node::{Node, Timer};
 use crate::rules;
 use crate::spec::ANSWERED;
 use crate::spec::lookups::Progress;
-use quorumscope_engine::model::protocol::{Label, Out};
+use quorumscope_engine::model::protocol::Out;
 use quorumscope_engine::shared::stages::reached;
 
 /// A lookup in progress, at its origin.
@@ -255,13 +255,7 @@ impl Node {
                     };
                 }
                 out.inform(&Progress::Ended(request, Some(owner)));
-                out.claim(reached(
-                    ANSWERED,
-                    Label {
-                        view: hops,
-                        ..label(key, Some(owner))
-                    },
-                ));
+                out.claim(reached(ANSWERED, answer_label(key, owner, hops)));
             }
         }
     }

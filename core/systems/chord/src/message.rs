@@ -95,6 +95,29 @@ pub(crate) fn label(key: Id, peer: Option<Peer>) -> Label {
     }
 }
 
+/// The [`label`] of a lookup that has found the owner of its key after this many hops.
+pub(crate) fn answer_label(key: Id, owner: Peer, hops: u32) -> Label {
+    Label {
+        view: hops,
+        ..label(key, Some(owner))
+    }
+}
+
+/// The hops in an [`answer_label`].
+pub(crate) const fn hops_in(label: Label) -> u32 {
+    label.view
+}
+
+/// The key in a [`label`].
+pub(crate) const fn key_in(label: Label) -> u64 {
+    label.sequence
+}
+
+/// The name of the node in the digest of a [`label`].
+pub(crate) fn node_in(digest: u64) -> Option<String> {
+    Some(format!("N{}", digest.checked_sub(1)?))
+}
+
 impl Message for Msg {
     fn kind(&self) -> usize {
         match self {

@@ -57,9 +57,9 @@ pub(crate) const EXTENSIONS: &Extensions = &Extensions::NONE
     .node_names(settings::node_names)
     .assumptions(properties::amend_assumptions)
     .illustration(Some(illustrate))
-    .value_name(node_name)
+    .value_name(message::node_in)
     .mark(|stage, label| {
-        let (key, node) = (label.sequence, node_name(label.digest));
+        let (key, node) = (message::key_in(label), message::node_in(label.digest));
         Some(match stage {
             ANSWERED => format!("K{key}: {}", node?),
             JOINED | NEW_SUCCESSOR => t!("successor {node}", node = node?),
@@ -67,11 +67,6 @@ pub(crate) const EXTENSIONS: &Extensions = &Extensions::NONE
             _ => format!("K{key}"),
         })
     });
-
-/// The node in a [`message::label`].
-fn node_name(digest: u64) -> Option<String> {
-    Some(format!("N{}", digest.checked_sub(1)?))
-}
 
 /// The names of nodes, in the given order.
 pub(crate) fn names(membership: &Membership, peers: &[Peer]) -> String {

@@ -2,7 +2,7 @@
 
 use super::content::{Content, WORDS};
 use super::message::Nodes;
-use super::names::{Block, File, operation_id, operation_label};
+use super::names::{Block, File, block_label, operation_id, operation_label};
 use super::spec::Standby;
 use super::word_counts::WordCounts;
 use super::{Hadoop, Msg, NAMENODES, NodeContext, STANDBYS, Timer, rules, stages};
@@ -385,7 +385,7 @@ impl Client {
         let Some(index) = self.workflows.iter().position(storing) else {
             return;
         };
-        super::namenode::claim_stage(stages::ACKNOWLEDGED, stored, 0, 0, out);
+        super::namenode::claim_stage(stages::ACKNOWLEDGED, block_label(stored), out);
         let workflow = &mut self.workflows[index];
         workflow.block_index += 1;
         let step = match workflow.block_index < self.context.settings.blocks {

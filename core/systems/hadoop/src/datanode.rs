@@ -7,7 +7,7 @@ mod reduce_task;
 use super::content::Content;
 use super::ledger::EditLog;
 use super::message::{HeartbeatStatus, Input as Task};
-use super::names::{Attempt, Block, Job};
+use super::names::{Attempt, Block, Job, block_label};
 use super::{Hadoop, Msg, NAMENODES, NodeContext, STANDBYS, Timer, flaw, stages};
 use litemap::LiteMap;
 use map_task::MapTask;
@@ -154,7 +154,7 @@ impl DataNode {
     /// Sends a block report after a restart; initially all DataNodes are registered.
     fn start(&mut self, out: &mut Out<Hadoop>) {
         for block in std::mem::take(&mut self.lost) {
-            super::namenode::claim_stage(stages::DELETED, block, 0, 0, out);
+            super::namenode::claim_stage(stages::DELETED, block_label(block), out);
         }
         if self.incarnation > 1 {
             self.register(None, out);
@@ -240,7 +240,7 @@ impl DataNode {
                 if self.deduplicator.receive(from, *sequence) && self.disk.get(*block).is_some() {
                     self.disk.retain(|held, _| held != block);
                     self.block_report = None;
-                    super::namenode::claim_stage(stages::DELETED, *block, 0, 0, out);
+                    super::namenode::claim_stage(stages::DELETED, block_label(*block), out);
                 }
             }
             Msg::RegisterAgain => {

@@ -3,7 +3,8 @@
 use super::content::{Content, Counts};
 use super::ledger::Entry;
 use super::names::{
-    Attempt, Block, File, Job, OperationId, block_label, operation_id, operation_label, task_label,
+    Attempt, Block, File, Job, OperationId, block_label, epoch_label, operation_id,
+    operation_label, task_label,
 };
 use super::word_counts::WordCounts;
 use quorumscope_engine::base::json::object::object;
@@ -420,10 +421,7 @@ impl Message for Msg {
             Self::Edit { epoch, .. }
             | Self::Edited { epoch, .. }
             | Self::Epoch { epoch }
-            | Self::Promised { epoch, .. } => Label {
-                view: epoch,
-                ..Label::default()
-            },
+            | Self::Promised { epoch, .. } => epoch_label(epoch),
             Self::Register { .. } | Self::RegisterAgain | Self::Heartbeat { .. } => {
                 Label::default()
             }

@@ -24,7 +24,7 @@ use journal::Journal;
 use litemap::LiteMap;
 use namespace::{BlockState, Namespace};
 use quorumscope_engine::model::protocol::{
-    Claim, DiskState, Input, Moment, NodeDetails, NodeId, NodeSummary, Out,
+    Claim, DiskState, Input, Label, Moment, NodeDetails, NodeId, NodeSummary, Out,
 };
 use quorumscope_engine::shared::deadlines::Deadlines;
 use quorumscope_engine::shared::deduplication::Deduplicator;
@@ -184,7 +184,7 @@ impl NameNode {
     fn abandon_outputs(&mut self, out: &mut Out<Hadoop>) {
         if self.is_active() {
             for block in std::mem::take(&mut self.namespace.orphans) {
-                claim_stage(super::stages::DELETED, block, 0, 0, out);
+                claim_stage(super::stages::DELETED, block_label(block), out);
             }
         }
     }
@@ -486,12 +486,7 @@ impl NameNode {
 }
 
 /// Reports to the checkers that a block has reached a lifecycle step, one of `stages`.
-pub(super) fn claim_stage(stage: u8, block: Block, view: u32, digest: u64, out: &mut Out<Hadoop>) {
-    let label = quorumscope_engine::model::protocol::Label {
-        view,
-        digest,
-        ..block_label(block)
-    };
+pub(super) fn claim_stage(stage: u8, label: Label, out: &mut Out<Hadoop>) {
     out.claim(Claim::Reached {
         stage,
         label,

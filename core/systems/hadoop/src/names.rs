@@ -99,3 +99,44 @@ pub(super) const fn task_label(task: u32) -> Label {
         digest: 0,
     }
 }
+
+/// An epoch's label in traces.
+pub(super) const fn epoch_label(epoch: u32) -> Label {
+    Label {
+        view: epoch,
+        sequence: 0,
+        digest: 0,
+    }
+}
+
+/// The label of a block that a NameNode allocates in an epoch.
+pub(super) const fn allocation_label(block: Block, epoch: u32) -> Label {
+    Label {
+        view: epoch,
+        ..block_label(block)
+    }
+}
+
+/// The label of the block that a reduce task, numbered from 1, commits for a [`job_digest`].
+pub(super) const fn output_label(block: Block, task: u32, job: u64) -> Label {
+    Label {
+        view: task,
+        digest: job,
+        ..block_label(block)
+    }
+}
+
+/// The block in a [`block_label`], an [`allocation_label`] or an [`output_label`].
+pub(super) const fn block_in(label: &Label) -> u64 {
+    label.sequence
+}
+
+/// The epoch in an [`allocation_label`].
+pub(super) const fn epoch_in(label: &Label) -> u32 {
+    label.view
+}
+
+/// The job and the task in an [`output_label`].
+pub(super) const fn task_in(label: &Label) -> (u64, u32) {
+    (label.digest, label.view)
+}

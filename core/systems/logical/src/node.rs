@@ -1,6 +1,6 @@
 //! The state machine of a node.
 
-use crate::labels::hash_vector;
+use crate::labels::{StampedEvent, hash_vector};
 use crate::message::{Msg, Vector, format_vector};
 use crate::spec::{SPEC, Settings};
 use crate::{flaw, spec, stage};
@@ -8,8 +8,8 @@ use quorumscope_engine::base::time::Span;
 use quorumscope_engine::model::knob::Args;
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::protocol::{
-    Cell, Claim, DiskState, Input, Label, Message, Moment, NodeDetails, NodeId, NodeSummary, Out,
-    Protocol, ScriptedEvent, To, counted,
+    Cell, DiskState, Input, Message, Moment, NodeDetails, NodeId, NodeSummary, Out, Protocol,
+    ScriptedEvent, To, counted,
 };
 use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::model::stage::Staging;
@@ -226,9 +226,9 @@ impl Process {
     }
 
     fn record_event(&mut self, kind: EventType, origin: Origin, out: &mut Out<Self>) {
-        let send_id = match origin {
-            Origin::Message(from, count) => u64::from(from.0 + 1) << 32 | u64::from(count),
-            _ => 0,
+        let send = match origin {
+            Origin::Message(from, count) => Some((from, count)),
+            _ => None,
         };
         self.lamport += 1;
         let own = self.context.id().index();
@@ -251,14 +251,12 @@ impl Process {
             vector: Rc::clone(&self.vector),
             origin,
         });
-        out.claim(Claim::Reached {
-            stage: kind as u8,
-            label: Label {
-                view: self.lamport,
-                sequence: self.events.len() as u64,
-                digest: send_id,
-            },
-            votes: hash_vector(&self.vector),
-        });
+        let event = StampedEvent {
+            lamport: self.lamport,
+            number: self.events.len() as u64,
+            send,
+            vector_hash: hash_vector(&self.vector),
+        };
+        out.claim(event.claim(kind as u8));
     }
 }

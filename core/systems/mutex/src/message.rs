@@ -67,6 +67,11 @@ pub(crate) const fn label(number: u32) -> Label {
     }
 }
 
+/// The timestamp or fencing token in a [`label`].
+pub(crate) const fn number_in(label: Label) -> u32 {
+    label.view
+}
+
 impl Message for Msg {
     fn kind(&self) -> usize {
         match self.body {

@@ -7,6 +7,7 @@ pub(crate) mod occupancy;
 pub(crate) mod properties;
 pub(crate) mod settings;
 
+use crate::message::number_in;
 use crate::node::Node;
 use crate::spec::settings::Algorithm;
 use crate::stage::illustration::illustrate;
@@ -65,8 +66,8 @@ pub(crate) const EXTENSIONS: &Extensions = &Extensions::NONE
     .stays(Some(Stays::new(ENTERED, EXITED)))
     .mark(|stage, label| match stage {
         REQUESTED => Some(t!("wanted").into()),
-        ACCEPTED => Some(t!("token {token} accepted", token = label.view)),
-        REJECTED => Some(t!("token {token} rejected", token = label.view)),
+        ACCEPTED => Some(t!("token {token} accepted", token = number_in(label))),
+        REJECTED => Some(t!("token {token} rejected", token = number_in(label))),
         _ => None,
     });
 

@@ -1,6 +1,7 @@
 //! Blocks, and the chains that they end.
 
-use quorumscope_engine::model::protocol::{Label, NodeId};
+use crate::spec::REORGANIZED;
+use quorumscope_engine::model::protocol::{Claim, Label, NodeId};
 use std::fmt;
 use std::rc::Rc;
 
@@ -20,6 +21,49 @@ impl BlockId {
             view: 0,
             sequence: self.height as u64,
             digest: (self.number as u64) << 16 | self.miner.0 as u64,
+        }
+    }
+
+    /// The inverse of [`Self::label`].
+    const fn in_label(label: Label) -> Self {
+        Self {
+            height: label.sequence as u32,
+            miner: NodeId(label.digest as u16),
+            number: (label.digest >> 16) as u32,
+        }
+    }
+}
+
+/// A miner's switch to another branch.
+pub(crate) struct Reorganization {
+    /// The lowest block that it dropped.
+    pub(crate) dropped: BlockId,
+    /// How many blocks it dropped.
+    pub(crate) depth: u32,
+}
+
+impl Reorganization {
+    /// Packs it for traces and checkers.
+    pub(crate) const fn claim(self) -> Claim {
+        Claim::Reached {
+            stage: REORGANIZED,
+            label: self.dropped.label(),
+            votes: self.depth,
+        }
+    }
+
+    /// The inverse of [`Self::claim`].
+    pub(crate) const fn in_claim(claim: &Claim) -> Option<Self> {
+        match *claim {
+            Claim::Reached {
+                stage: REORGANIZED,
+                label,
+                votes,
+            } => Some(Self {
+                dropped: BlockId::in_label(label),
+                depth: votes,
+            }),
+            _ => None,
         }
     }
 }

@@ -1,14 +1,14 @@
 //! The correct protocol: finding, fetching and choosing blocks.
 
-use crate::block::Block;
+use crate::block::{Block, Reorganization};
 use crate::message::Msg;
 use crate::node::Node;
 use crate::spec::settings::Settings;
-use crate::spec::{EXTENDED, FOUND, REORGANIZED};
+use crate::spec::{EXTENDED, FOUND};
 use crate::store::Store;
 use crate::{flaw, rules};
 use quorumscope_engine::base::rng::happens;
-use quorumscope_engine::model::protocol::{Claim, NodeContext, NodeId, Out};
+use quorumscope_engine::model::protocol::{NodeContext, NodeId, Out};
 use quorumscope_engine::shared::stages::reached;
 use quorumscope_engine::skips;
 use std::cmp::Ordering;
@@ -108,11 +108,8 @@ impl Miner {
         if depth == 0 {
             return out.claim(reached(EXTENDED, block.label()));
         }
-        out.claim(Claim::Reached {
-            stage: REORGANIZED,
-            label: old.at(old.height() - depth + 1).label(),
-            votes: depth,
-        });
+        let dropped = old.at(old.height() - depth + 1).id();
+        out.claim(Reorganization { dropped, depth }.claim());
         self.dropped_tip = Some(old);
     }
 

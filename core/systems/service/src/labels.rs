@@ -18,3 +18,19 @@ pub(crate) const NO_LABEL: Label = Label {
     sequence: 0,
     digest: 0,
 };
+
+/// The label of one attempt at an operation.
+pub(crate) fn attempt_label(op: Op, attempt: u32) -> Label {
+    Label {
+        view: attempt,
+        ..label(op)
+    }
+}
+
+/// The label of a round of health checks.
+pub(crate) const fn probe_label(beat: u32) -> Label {
+    Label {
+        view: beat,
+        ..NO_LABEL
+    }
+}

@@ -1,5 +1,6 @@
 //! The messages between clients, load balancers, servers and external providers.
 
+use super::labels::{attempt_label, probe_label};
 use super::{NO_LABEL, label};
 use quorumscope_engine::base::json::object::object;
 use quorumscope_engine::base::time::Span;
@@ -122,10 +123,7 @@ impl Message for Msg {
 
     fn label(&self) -> Label {
         match *self {
-            Self::Request { op, attempt, .. } => Label {
-                view: attempt,
-                ..label(op)
-            },
+            Self::Request { op, attempt, .. } => attempt_label(op, attempt),
             Self::Dispatch { op, .. }
             | Self::Result { op, .. }
             | Self::Answer { op, .. }
@@ -133,10 +131,7 @@ impl Message for Msg {
             | Self::Call { op, .. }
             | Self::Returned { op, .. }
             | Self::Share { op, .. } => label(op),
-            Self::Probe { beat } | Self::Alive { beat } => Label {
-                view: beat,
-                ..NO_LABEL
-            },
+            Self::Probe { beat } | Self::Alive { beat } => probe_label(beat),
             Self::Start | Self::Ready => NO_LABEL,
         }
     }

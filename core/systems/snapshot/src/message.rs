@@ -2,7 +2,7 @@
 
 use quorumscope_engine::base::json::object::object;
 use quorumscope_engine::model::protocol::About::{Number, View};
-use quorumscope_engine::model::protocol::{Kind, Label, Message};
+use quorumscope_engine::model::protocol::{Kind, Label, Message, NodeId};
 use quorumscope_engine::shared::kinds::kind;
 use quorumscope_engine::text;
 use serde_json::Value;
@@ -33,6 +33,31 @@ pub(super) const fn label(snapshot: u32, amount: u64, transfers: u64) -> Label {
         sequence: transfers,
         digest: amount,
     }
+}
+
+/// The [`label`] of a received transfer, which has its sender in place of a snapshot ID.
+pub(super) const fn receipt_label(sender: NodeId, amount: u64, serial: u64) -> Label {
+    label(sender.0 as u32, amount, serial)
+}
+
+/// The sender in a [`receipt_label`].
+pub(crate) const fn sender_in(label: Label) -> NodeId {
+    NodeId(label.view as u16)
+}
+
+/// The snapshot ID in a [`label`].
+pub(crate) const fn snapshot_in(label: Label) -> u32 {
+    label.view
+}
+
+/// The amount of money in a [`label`].
+pub(crate) const fn amount_in(label: Label) -> u64 {
+    label.digest
+}
+
+/// The transfer count in a [`label`].
+pub(crate) const fn transfers_in(label: Label) -> u64 {
+    label.sequence
 }
 
 impl Message for Msg {

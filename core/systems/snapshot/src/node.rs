@@ -1,6 +1,6 @@
 //! The state machine of a node: it transfers money, and records its state and its channels.
 
-use super::message::label;
+use super::message::{label, receipt_label};
 use super::spec::settings;
 use super::spec::{COMPLETE, EXTENSIONS, IN_CHANNEL, RECEIVED, RECORDED};
 use super::{Msg, SPEC, Settings, flaw, rules, stage};
@@ -231,7 +231,7 @@ impl Node {
     /// channel [1, 5].
     fn credit(&mut self, from: NodeId, amount: u64, serial: u64, out: &mut Out<Self>) {
         self.disk.put(BALANCE, Some(self.balance() + amount));
-        out.claim(reached(RECEIVED, label(from.0.into(), amount, serial)));
+        out.claim(reached(RECEIVED, receipt_label(from, amount, serial)));
         for id in &self.incomplete {
             if let Some(recording) = self.recordings.get_mut(id)
                 && recording.is_open(from)

@@ -5,6 +5,7 @@ pub(super) mod metrics;
 pub(super) mod properties;
 pub(crate) mod settings;
 
+use super::message::amount_in;
 use super::{Node, message, rules};
 use quorumscope_engine::model::extensions::{Cuts, Extensions};
 use quorumscope_engine::model::membership::Role;
@@ -49,8 +50,8 @@ pub(super) const EXTENSIONS: &Extensions = &Extensions::NONE
     .fifo(|_| true)
     .value_name(|amount| Some(money(amount)))
     .mark(|stage, label| match stage {
-        RECORDED => Some(t!("records {some}", some = money(label.digest))),
-        IN_CHANNEL => Some(t!("in channel: {some}", some = money(label.digest))),
+        RECORDED => Some(t!("records {some}", some = money(amount_in(label)))),
+        IN_CHANNEL => Some(t!("in channel: {some}", some = money(amount_in(label)))),
         _ => None,
     })
     .cuts(Some(Cuts {

@@ -1,5 +1,6 @@
 //! The visualization of snapshots: each node's balance, recorded state and incoming channels.
 
+use super::message::amount_in;
 use super::node::Recording;
 use super::spec::money;
 use super::spec::properties::Conservation;
@@ -74,7 +75,7 @@ fn headline(run: &Run<'_>) -> Headline {
     };
     let mut present: u64 = run.nodes.iter().map(Node::balance).sum();
     run.world
-        .in_flight(&mut |it| present += it.transit.label.digest);
+        .in_flight(&mut |it| present += amount_in(it.transit.label));
     let observer = run.world.checker::<Conservation>();
     let snapshot = observer.and_then(|it| Some((it.snapshots.get(&it.latest?)?, it.total)));
     let [mut recorded, mut in_channels] = ["–", "–"].map(Text::from);

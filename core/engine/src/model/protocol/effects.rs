@@ -59,9 +59,9 @@ pub trait Effects<P: Protocol> {
     /// Records an annotation for whole-run charts. It is not an event and does not affect the run.
     fn note(&mut self, annotation: Annotation);
 
-    /// Gives the checkers a fact that no [`Claim`] can carry. It is not an event, and does not
-    /// affect the run.
-    #[doc(hidden)]
+    /// Gives the checkers a typed fact that no [`Claim`] can carry. They receive it in
+    /// [`Checker::informed`](crate::check::property::Checker::informed). It is not an event, so it
+    /// changes neither the run nor its trace.
     fn inform(&mut self, _fact: &dyn std::any::Any) {}
 }
 

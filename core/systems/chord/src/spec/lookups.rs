@@ -3,7 +3,7 @@
 use super::ring::Ring;
 use super::{ANSWERED, STORED};
 use crate::circle::{Id, Peer, in_open};
-use crate::message::{Hop, Request};
+use crate::message::{Hop, Request, hops_in};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::check::property::{
     CheckContext, Checker, EnvironmentChange, Evaluation, EvaluationContext,
@@ -168,8 +168,8 @@ impl Checker for Lookups {
             Some((STORED, _)) => self.keys_moved += 1,
             Some((ANSWERED, label)) => {
                 self.answered += 1;
-                self.total_hops += u64::from(label.view);
-                self.max_hops = self.max_hops.max(Some(label.view));
+                self.total_hops += u64::from(hops_in(label));
+                self.max_hops = self.max_hops.max(Some(hops_in(label)));
                 if let Some((Request { key, .. }, named)) = self.ended.take()
                     && let Some(owner) = self.overlooked(key, named)
                 {

@@ -109,7 +109,7 @@ impl DataNode {
         self.disk.insert(block, Rc::clone(&write.content));
         self.block_report = None;
         out.because(rules::STORE, block_label(block));
-        super::super::namenode::claim_stage(stages::STORED, block, 0, 0, out);
+        super::super::namenode::claim_stage(stages::STORED, block_label(block), out);
         self.send_block_received(block, out);
         self.maybe_ack(block, out);
     }

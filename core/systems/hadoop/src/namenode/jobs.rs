@@ -5,7 +5,8 @@ mod scheduler;
 use super::super::ledger::Change;
 use super::super::message::{Input, Nodes, PENDING};
 use super::super::names::{
-    Attempt, Block, File, Job, OperationId, job_digest, operation_id, operation_label, task_label,
+    Attempt, Block, File, Job, OperationId, job_digest, operation_id, operation_label,
+    output_label, task_label,
 };
 use super::super::{Hadoop, Msg, flaw, rules, stages};
 use super::datanodes::DataNodeInfo;
@@ -323,7 +324,8 @@ impl NameNode {
                     )
                 {
                     let job = job_digest(attempt.job);
-                    claim_stage(stages::COMMITTED, done.block, attempt.task + 1, job, out);
+                    let label = output_label(done.block, attempt.task + 1, job);
+                    claim_stage(stages::COMMITTED, label, out);
                 }
                 self.discard_attempt(from, attempt, block, out);
             }
@@ -386,7 +388,8 @@ impl NameNode {
         out: &mut Out<Hadoop>,
     ) {
         let (op_id, task) = (attempt.job.course, attempt.task + 1);
-        claim_stage(stages::COMMITTED, block, task, job_digest(attempt.job), out);
+        let label = output_label(block, task, job_digest(attempt.job));
+        claim_stage(stages::COMMITTED, label, out);
         let Some(index) = self
             .jobs
             .iter()

@@ -5,11 +5,12 @@ use super::super::{
     DATANODES, Hadoop, Msg, NAMENODES, NodeContext, STANDBYS, Timer, rules, stages,
 };
 use super::{Deadline, NameNode, Namespace, claim_stage};
+use crate::names::{allocation_label, epoch_label};
 use crate::spec::Standby;
 use quorumscope_engine::base::persistent_list::PersistentList;
 use quorumscope_engine::base::sorted::ascending;
 use quorumscope_engine::base::time::Span;
-use quorumscope_engine::model::protocol::{Claim, DiskState, Label, Moment, NodeId, Out};
+use quorumscope_engine::model::protocol::{Claim, DiskState, Moment, NodeId, Out};
 use std::collections::VecDeque;
 use std::rc::Rc;
 
@@ -199,7 +200,11 @@ impl Journal {
         if let Msg::Placed { block, .. } = msg
             && self.edit_log.allocated_in_epoch(block)
         {
-            claim_stage(stages::ALLOCATED, block, self.edit_log.epoch, 0, out);
+            claim_stage(
+                stages::ALLOCATED,
+                allocation_label(block, self.edit_log.epoch),
+                out,
+            );
         }
         out.send(to, msg);
     }
@@ -370,14 +375,5 @@ impl NameNode {
         self.abandon_outputs(out);
         self.check_safe_mode(now, out);
         self.re_replicate(now, moment, out);
-    }
-}
-
-/// The trace label of an epoch.
-const fn epoch_label(epoch: u32) -> Label {
-    Label {
-        view: epoch,
-        sequence: 0,
-        digest: 0,
     }
 }

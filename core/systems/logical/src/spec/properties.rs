@@ -1,11 +1,12 @@
 //! The properties of logical clocks: the clock condition and exact causal history.
 
 use super::super::{format_vector, hash_vector};
+use crate::labels::StampedEvent;
 use quorumscope_engine::check::assumptions::FaultAssumptions;
 use quorumscope_engine::check::property::{
     CheckContext, Checker, ClaimFilter, Evaluation, EvaluationContext, Guarantee, Property, Witness,
 };
-use quorumscope_engine::model::protocol::{Claim, Label};
+use quorumscope_engine::model::protocol::Claim;
 use quorumscope_engine::text::template::{Fields, say};
 use quorumscope_engine::{t, text};
 
@@ -68,18 +69,19 @@ impl CausalityChecker {
         }
     }
 
-    /// The send event that a receive event's label refers to, if it was observed.
-    fn sent(&self, label: &Label) -> Option<&ObservedEvent> {
-        let from = (label.digest >> 32).checked_sub(1)? as usize;
-        let count = (label.digest as u32).checked_sub(1)? as usize;
-        self.events.get(from)?.get(count)
+    /// The send event that a receive event refers to, if it was observed.
+    fn sent(&self, event: &StampedEvent) -> Option<&ObservedEvent> {
+        let (from, number) = event.send?;
+        self.events
+            .get(from.index())?
+            .get(number.checked_sub(1)? as usize)
     }
 
     /// For a node's next event: the highest Lamport timestamp among its direct predecessors, and
     /// its causal history.
-    fn next(&self, node: usize, label: &Label) -> (u32, Option<Vec<u32>>) {
-        let sent = self.sent(label);
-        let observed = label.digest == 0 || sent.is_some();
+    fn next(&self, node: usize, event: &StampedEvent) -> (u32, Option<Vec<u32>>) {
+        let sent = self.sent(event);
+        let observed = event.send.is_none() || sent.is_some();
         let (mut max_before, mut history) = (0, observed.then(|| vec![0; self.events.len()]));
         for before in self.events[node].last().into_iter().chain(sent) {
             max_before = max_before.max(before.lamport);
@@ -101,16 +103,16 @@ impl Checker for CausalityChecker {
     }
 
     fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
-        let Claim::Reached { label, votes, .. } = claim else {
+        let Some(event) = StampedEvent::in_claim(claim) else {
             return;
         };
         let own = context.node.index();
-        let (max_before, history) = self.next(own, label);
+        let (max_before, history) = self.next(own, &event);
         let template = match &history {
-            Some(history) if self.vectors && hash_vector(history) != *votes => Some(
+            Some(history) if self.vectors && hash_vector(history) != event.vector_hash => Some(
                 "event {event} of {who} has the causal history {history}, but a different vector clock",
             ),
-            _ if !self.vectors && label.view <= max_before => Some(
+            _ if !self.vectors && event.lamport <= max_before => Some(
                 "{who} gives timestamp {number} to an event that happened after one with timestamp {least}",
             ),
             _ => None,
@@ -118,9 +120,9 @@ impl Checker for CausalityChecker {
         if let Some(template) = template {
             let fields = Fields::new(&context.cast)
                 .node("who", context.node)
-                .number("event", label.sequence)
+                .number("event", event.number)
                 .maybe("history", history.as_deref().map(format_vector))
-                .number("number", label.view)
+                .number("number", event.lamport)
                 .number("least", max_before);
             context.breaks.push(Witness {
                 at: context.now,
@@ -131,7 +133,7 @@ impl Checker for CausalityChecker {
             });
         }
         self.incomplete |= history.is_none();
-        let lamport = label.view;
+        let lamport = event.lamport;
         self.events[own].push(ObservedEvent { lamport, history });
     }
 

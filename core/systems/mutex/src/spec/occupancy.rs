@@ -1,7 +1,7 @@
 //! The observer's record of who is in the critical section and who waits for it.
 
 use super::{ENTERED, EXITED, FORGOT, REQUESTED};
-use crate::message::Request;
+use crate::message::{Request, number_in};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::check::property::{CheckContext, EnvironmentChange};
 use quorumscope_engine::model::protocol::{Claim, NodeId};
@@ -47,7 +47,7 @@ impl Occupancy {
         let ((stage, label), node) = (claimed(claim)?, context.node);
         let since = (
             Request {
-                timestamp: label.view,
+                timestamp: number_in(label),
                 node,
             },
             context.now,

@@ -2,7 +2,7 @@
 
 use super::occupancy::Occupancy;
 use super::{ACCEPTED, guarantees};
-use crate::message::Request;
+use crate::message::{Request, number_in};
 use crate::rules::{KLEPPMANN, LAMPORT, TEXTBOOK};
 use crate::spec::ENTERED;
 use crate::spec::settings::Algorithm;
@@ -185,7 +185,7 @@ impl Checker for Fairness {
             return;
         };
         let request = Request {
-            timestamp: label.view,
+            timestamp: number_in(label),
             node: context.node,
         };
         if let Some(previous) = self.latest.replace(request).filter(|it| *it > request) {
@@ -234,8 +234,8 @@ impl Checker for FencedWrites {
         let Some((ACCEPTED, label)) = claimed(claim) else {
             return;
         };
-        if label.view < self.highest {
-            let [token, highest] = [label.view, self.highest].map(|it| it.to_string());
+        if number_in(label) < self.highest {
+            let [token, highest] = [number_in(label), self.highest].map(|it| it.to_string());
             let says = t!(
                 "the storage accepted a write with token {token} after one with token {highest}",
                 token,
@@ -248,7 +248,7 @@ impl Checker for FencedWrites {
                 says,
             ));
         }
-        self.highest = self.highest.max(label.view);
+        self.highest = self.highest.max(number_in(label));
     }
 
     fn settle(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {

@@ -1,7 +1,6 @@
 //! The properties of Nakamoto consensus: confirmed blocks stay, and miners agree on them.
 
-use super::REORGANIZED;
-use crate::block::{Block, name_in};
+use crate::block::{Block, Reorganization};
 use crate::rules::NAKAMOTO;
 use crate::spec::settings::Settings;
 use quorumscope_engine::base::time::Time;
@@ -70,26 +69,21 @@ impl Checker for Finality {
     }
 
     fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
-        let Claim::Reached {
-            stage: REORGANIZED,
-            label,
-            votes: depth,
-        } = *claim
-        else {
+        let Some(Reorganization { dropped, depth }) = Reorganization::in_claim(claim) else {
             return;
         };
         self.deepest_reorg = self.deepest_reorg.max(depth);
         if depth >= self.confirmations {
-            let block = name_in(label.digest).unwrap_or_default();
+            let block = dropped.to_string();
             let description = t!(
                 "{node} dropped block {block} at height {height}, which had {depth:# confirmation|# confirmations}",
-                height = label.sequence,
+                height = dropped.height,
                 node = context.cast.name(context.node),
                 block,
                 depth
             );
             context.breaks.push(Witness {
-                sequence: label.sequence,
+                sequence: dropped.height.into(),
                 ..witness(context.now, &[context.node], &[&block], description)
             });
         }

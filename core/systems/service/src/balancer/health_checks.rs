@@ -2,7 +2,8 @@
 
 use super::super::{NO_LABEL, Timer, flaw};
 use super::{Balancer, Msg, SERVERS, Service, rules};
-use quorumscope_engine::model::protocol::{Claim, Label, NodeId, Out, To};
+use crate::labels::probe_label;
+use quorumscope_engine::model::protocol::{Claim, NodeId, Out, To};
 
 /// The results of health checks, by server index.
 #[derive(Clone, Debug)]
@@ -61,13 +62,7 @@ impl Balancer {
         }
         self.probes.round += 1;
         let beat = self.probes.round;
-        out.because(
-            rules::PROBE,
-            Label {
-                view: beat,
-                ..NO_LABEL
-            },
-        );
+        out.because(rules::PROBE, probe_label(beat));
         out.send_to(To::Role(SERVERS as u8), Msg::Probe { beat });
         out.set_timer(Timer::Probe, interval);
     }

@@ -1,5 +1,6 @@
 //! The properties of snapshots: a consistent cut, conservation of money, and termination.
 
+use crate::message::{amount_in, sender_in, snapshot_in, transfers_in};
 use crate::rules::PAPER;
 use crate::spec::settings;
 use crate::spec::{COMPLETE, IN_CHANNEL, RECEIVED, RECORDED, money};
@@ -96,25 +97,27 @@ impl Checker for ConsistentCut {
     fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
         let node = context.node;
         match claimed(claim) {
-            Some((RECORDED, label)) if !self.closed.contains_key(&label.view) => {
-                let mut sent = (self.open.remove(&label.view))
+            Some((RECORDED, label)) if !self.closed.contains_key(&snapshot_in(label)) => {
+                let mut sent = (self.open.remove(&snapshot_in(label)))
                     .unwrap_or_else(|| vec![None; context.cast.total().into()]);
-                sent[node.index()].get_or_insert(label.sequence);
+                sent[node.index()].get_or_insert(transfers_in(label));
                 match sent.contains(&None) {
-                    true => drop(self.open.insert(label.view, sent)),
-                    false => drop(self.closed.insert(label.view, ())),
+                    true => drop(self.open.insert(snapshot_in(label), sent)),
+                    false => drop(self.closed.insert(snapshot_in(label), ())),
                 }
             }
             Some((RECEIVED, label)) => {
-                let sender = NodeId(label.view as u16);
+                let sender = sender_in(label);
                 let is_from_future = |(_, sent): &(&u32, &Vec<Option<u64>>)| {
                     sent[node.index()].is_none()
-                        && sent[sender.index()].is_some_and(|it| it < label.sequence)
+                        && sent[sender.index()].is_some_and(|it| it < transfers_in(label))
                 };
                 if let Some((id, _)) = self.open.iter().find(is_from_future) {
                     let nodes = [sender, node];
-                    let ([by, node], some) =
-                        (nodes.map(|it| context.cast.name(it)), money(label.digest));
+                    let ([by, node], some) = (
+                        nodes.map(|it| context.cast.name(it)),
+                        money(amount_in(label)),
+                    );
                     let says = t!(
                         "{by} sent {some} after it had recorded snapshot {id}, and {node} received it before recording",
                         by,
@@ -174,7 +177,7 @@ impl Checker for Conservation {
         let Some((stage @ (RECORDED | IN_CHANNEL | COMPLETE), label)) = claimed(claim) else {
             return;
         };
-        let id = label.view;
+        let id = snapshot_in(label);
         let snapshot = self.snapshots.entry(id).or_insert_with(|| {
             self.latest = Some(id);
             Assembled {
@@ -189,9 +192,9 @@ impl Checker for Conservation {
         match stage {
             _ if snapshot.complete.contains(context.node) => return,
             RECORDED if snapshot.recorded.insert(context.sender()) => {
-                snapshot.in_balances += label.digest;
+                snapshot.in_balances += amount_in(label);
             }
-            IN_CHANNEL => snapshot.in_channels += label.digest,
+            IN_CHANNEL => snapshot.in_channels += amount_in(label),
             COMPLETE => drop(snapshot.complete.insert(context.sender())),
             _ => {}
         }
@@ -240,7 +243,7 @@ impl Checker for Termination {
 
     fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
         if let Some((stage @ (RECORDED | COMPLETE), label)) = claimed(claim) {
-            let complete = self.complete.entry(label.view).or_default();
+            let complete = self.complete.entry(snapshot_in(label)).or_default();
             if stage == COMPLETE {
                 complete.insert(context.sender());
             }

@@ -25,8 +25,8 @@ impl Checker for FifoOrder {
 
     fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
         let id = match claimed(claim) {
-            Some((BROADCAST, label)) => return self.0.broadcast(Id(label.sequence)),
-            Some((DELIVERED, label)) => Id(label.sequence),
+            Some((BROADCAST, label)) => return self.0.broadcast(Id::in_label(label)),
+            Some((DELIVERED, label)) => Id::in_label(label),
             _ => return,
         };
         self.0.deliver(context.node, id);
@@ -93,7 +93,7 @@ impl Checker for CausalOrder {
         let Some((stage @ (BROADCAST | DELIVERED), label)) = claimed(claim) else {
             return;
         };
-        let (node, id) = (context.node, Id(label.sequence));
+        let (node, id) = (context.node, Id::in_label(label));
         let past = &mut self.pasts[node.index()];
         if stage == BROADCAST {
             self.depends_on[node.index()].push(past.len() as u32);
@@ -182,7 +182,7 @@ impl Checker for TotalOrder {
 
     fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
         if let Some((DELIVERED, label)) = claimed(claim)
-            && let id = Id(label.sequence)
+            && let id = Id::in_label(label)
             && let Some((other, earlier)) = self.deliver(context.node.index(), id)
         {
             let nodes = [context.node, other];

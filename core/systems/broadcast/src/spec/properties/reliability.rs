@@ -71,9 +71,9 @@ impl Checker for Integrity {
         match claimed(claim) {
             Some((BROADCAST, label)) => {
                 self.broadcasts += 1;
-                self.ledger.broadcast(Id(label.sequence));
+                self.ledger.broadcast(Id::in_label(label));
             }
-            Some((DELIVERED, label)) => self.deliver(Id(label.sequence), context),
+            Some((DELIVERED, label)) => self.deliver(Id::in_label(label), context),
             _ => {}
         }
     }
@@ -154,8 +154,10 @@ impl Checker for Completeness {
 
     fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
         match claimed(claim) {
-            Some((BROADCAST, label)) => self.ledger.broadcast(Id(label.sequence)),
-            Some((DELIVERED, label)) => drop(self.ledger.deliver(context.node, Id(label.sequence))),
+            Some((BROADCAST, label)) => self.ledger.broadcast(Id::in_label(label)),
+            Some((DELIVERED, label)) => {
+                drop(self.ledger.deliver(context.node, Id::in_label(label)))
+            }
             _ => {}
         }
     }

@@ -2,6 +2,7 @@
 
 use super::super::settings;
 use super::{base_guarantee, version_history::VersionHistory};
+use crate::labels::{key_in, write_in};
 use crate::stages;
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::check::assumptions::FaultAssumptions;
@@ -93,8 +94,8 @@ impl Checker for BoundedStaleness {
             return self.changes.on_claim(claim, context.now);
         };
         self.served = true;
-        let (key, now) = (label.sequence as u32, context.now);
-        let replaced = self.changes.overwritten_at(key, label.digest);
+        let (key, now) = (key_in(label), context.now);
+        let replaced = self.changes.overwritten_at(key, write_in(label));
         let Some((replaced, max_staleness)) = replaced.zip(self.max_staleness) else {
             return;
         };
@@ -103,7 +104,7 @@ impl Checker for BoundedStaleness {
         }
         let fields = Fields::new(&context.cast)
             .node("who", context.node)
-            .number("key", label.sequence)
+            .number("key", key)
             .text("ago", now.since(replaced).to_string());
         context.breaks.push(Witness {
             at: now,

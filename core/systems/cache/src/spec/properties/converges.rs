@@ -2,6 +2,7 @@
 
 use super::super::settings;
 use super::{base_guarantee, bounded::max_staleness, version_history::VersionHistory};
+use crate::labels::{key_in, write_in};
 use crate::stages;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::check::assumptions::FaultAssumptions;
@@ -101,8 +102,8 @@ impl Checker for Converges {
         else {
             return self.changes.on_claim(claim, context.now);
         };
-        let key = label.sequence as u32;
-        let replaced = self.changes.overwritten_at(key, label.digest);
+        let key = key_in(label);
+        let replaced = self.changes.overwritten_at(key, write_in(label));
         self.caught_up |=
             self.fault_free_since.is_some() && replaced.is_none() && self.changes.written(key);
         let Some((replaced, over)) = replaced.zip(self.fault_free_since) else {
@@ -113,7 +114,7 @@ impl Checker for Converges {
         }
         let fields = Fields::new(&context.cast)
             .node("who", context.node)
-            .number("key", label.sequence)
+            .number("key", key)
             .text("ago", context.now.since(replaced).to_string());
         context.breaks.push(Witness {
             at: context.now,

@@ -1,6 +1,7 @@
 //! Request coalescing: concurrent GETs for a key cause one origin fetch per edge cache.
 
 use super::super::settings;
+use crate::labels::key_in;
 use crate::stages;
 use quorumscope_engine::check::property::{
     CheckContext, Checker, ClaimFilter, EnvironmentChange, Guarantee, Property, Witness,
@@ -27,7 +28,7 @@ pub(super) const ONE_FETCH: Property = Property {
 
 /// The fetches in progress, as pairs of edge cache and key.
 #[derive(Clone, Debug, Default)]
-struct OneFetch(Vec<(NodeId, u64)>);
+struct OneFetch(Vec<(NodeId, u32)>);
 
 impl Checker for OneFetch {
     fn boxed(&self) -> Box<dyn Checker> {
@@ -47,16 +48,17 @@ impl Checker for OneFetch {
         let Claim::Reached { stage, label, .. } = claim else {
             return;
         };
-        let fetch = (context.node, label.sequence);
+        let key = key_in(label);
+        let fetch = (context.node, key);
         match *stage {
             stages::FETCHING if self.0.contains(&fetch) => {
                 let fields = Fields::new(&context.cast)
                     .node("who", context.node)
-                    .number("key", label.sequence);
+                    .number("key", key);
                 context.breaks.push(Witness {
                     at: context.now,
                     nodes: vec![context.node],
-                    sequence: label.sequence,
+                    sequence: key.into(),
                     values: Vec::new(),
                     says: say(
                         "{who} fetched key {key} while another fetch for it was in progress",

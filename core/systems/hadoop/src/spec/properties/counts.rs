@@ -3,6 +3,7 @@
 use super::super::super::{Settings, stages};
 use super::super::settings;
 use super::base_guarantee;
+use crate::names::{block_in, task_in};
 use quorumscope_engine::base::persistent_map::PersistentMap;
 use quorumscope_engine::check::property::{CheckContext, Checker, ClaimFilter, Property, Witness};
 use quorumscope_engine::model::protocol::Claim;
@@ -91,17 +92,17 @@ impl Checker for CommitOnceChecker {
         else {
             return;
         };
+        let (job, task) = task_in(label);
         let before = self.committed.len();
-        self.committed
-            .get_or_insert_with((label.digest, label.view), || ());
+        self.committed.get_or_insert_with((job, task), || ());
         if self.committed.len() == before {
             let fields = Fields::new(&context.cast)
                 .node("who", context.node)
-                .number("round", label.view);
+                .number("round", task);
             context.breaks.push(Witness {
                 at: context.now,
                 nodes: vec![context.node],
-                sequence: label.sequence,
+                sequence: block_in(label),
                 values: Vec::new(),
                 says: say(
                     "{who} commits the output of reduce task {round} twice",

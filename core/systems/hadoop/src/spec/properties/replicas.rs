@@ -3,6 +3,7 @@
 use super::super::super::{DATANODES, stages};
 use super::super::settings;
 use super::base_guarantee;
+use crate::names::block_in;
 use quorumscope_engine::base::persistent_list::PersistentList;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::check::assumptions::FaultAssumptions;
@@ -161,7 +162,7 @@ impl Checker for ReplicaChecker {
         let Claim::Reached { stage, label, .. } = claim else {
             return;
         };
-        let block = label.sequence;
+        let block = block_in(label);
         self.blocks.pad_to(block as usize + 1, &Holders::default());
         let Some(holders) = self.blocks.get_mut(block as usize) else {
             return;
@@ -188,9 +189,7 @@ impl Checker for ReplicaChecker {
         };
         // Data loss is permanent, so it is reported once.
         if !self.requires_live && newly_missing {
-            context
-                .breaks
-                .push(self.witness(label.sequence, context.now));
+            context.breaks.push(self.witness(block, context.now));
         }
     }
 

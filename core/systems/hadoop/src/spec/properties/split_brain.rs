@@ -2,6 +2,7 @@
 
 use super::super::super::stages;
 use super::base_guarantee;
+use crate::names::{block_in, epoch_in};
 use quorumscope_engine::base::persistent_list::PersistentList;
 use quorumscope_engine::check::property::{CheckContext, Checker, ClaimFilter, Property, Witness};
 use quorumscope_engine::model::protocol::{Claim, NodeId};
@@ -42,8 +43,8 @@ impl Checker for SplitBrainChecker {
         else {
             return;
         };
-        let allocator = (context.node, label.view);
-        let block = label.sequence as usize;
+        let allocator = (context.node, epoch_in(label));
+        let block = block_in(label) as usize;
         self.allocated_by.pad_to(block + 1, &None);
         let allocated_by = self.allocated_by.get_mut(block);
         let first = allocated_by.map_or(allocator, |allocated_by| {
@@ -53,11 +54,11 @@ impl Checker for SplitBrainChecker {
             let fields = Fields::new(&context.cast)
                 .node("who", first.0)
                 .node("node", allocator.0)
-                .number("slot", label.sequence);
+                .number("slot", block_in(label));
             context.breaks.push(Witness {
                 at: context.now,
                 nodes: vec![first.0, allocator.0],
-                sequence: label.sequence,
+                sequence: block_in(label),
                 values: Vec::new(),
                 says: say("{who} and {node} both allocated block {slot}", &fields).text,
             });
