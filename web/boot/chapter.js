@@ -14,6 +14,7 @@ import { domReady, element, root } from './dom.js';
  * @property {string} [html] the side panel
  * @property {string} [run] the fragment of a link to the run on the stage
  * @property {boolean} [phases] whether the bar above the stage lists phases
+ * @property {boolean} [lab] whether the run on the stage has the user's program
  * @property {string[]} [labels] the captions of two runs side by side
  * @property {boolean} [before] whether the second run is on the left
  * @property {boolean} [personal] whether a keyword changes the run's seed
@@ -50,7 +51,7 @@ export async function previewChapter(loadFile) {
   if (!page || parameter('keyword') !== undefined) return;
   if (!page.personal || !mayHaveKeyword()) chapter.run = page.run;
   if (page.labels) chapter.features.push('compare');
-  if (page.systems[0] === 'own') chapter.features.push('lab');
+  if (page.lab) chapter.features.push('lab');
   domReady.then(() => show(page));
 }
 

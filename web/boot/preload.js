@@ -5,7 +5,6 @@ import { build } from './build.js';
 import { chapter } from './chapter.js';
 import { root } from './dom.js';
 import { preloadFiles } from './downloads.js';
-import { DEFAULT_SYSTEM } from './run.js';
 
 export const PROGRAM = { script: 'quorumscope-web.js', wasm: 'quorumscope-web_bg.wasm' };
 
@@ -30,9 +29,9 @@ export async function preload(systemParts) {
  * @param {string} part
  */
 function systemFiles(part) {
-  if (part === DEFAULT_SYSTEM || !Object.hasOwn(build.needs, part)) return [];
+  if (part === build.defaultSystem || !Object.hasOwn(build.needs, part)) return [];
   const system = part.replace('whole_', '');
-  return [...filesOf([part]), ...catalogues(system === DEFAULT_SYSTEM ? [] : [`-${system}`])];
+  return [...filesOf([part]), ...catalogues(system === build.defaultSystem ? [] : [`-${system}`])];
 }
 
 function lessonFiles() {

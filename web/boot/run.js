@@ -1,6 +1,7 @@
 // Finds the system and the title of the run in the address, without the program.
 
 import { flag, isLesson, parameter } from './address.js';
+import { build } from './build.js';
 import { chapter, chapterTitle } from './chapter.js';
 import { root } from './dom.js';
 import { decodeBase64, inflate } from './inflate.js';
@@ -8,7 +9,6 @@ import { decodeBase64, inflate } from './inflate.js';
 /** @import { LoadFile } from './start.js' */
 /** @typedef {{ name: string, title: string, presets: Record<string, string> }} System */
 
-export const DEFAULT_SYSTEM = 'pbft';
 /** The limit of a link's code, and the length of the checksum at its end, as in `core/export/src/link.rs`. */
 const MAX_CODE = 65_536;
 const CHECKSUM_BYTES = 4;
@@ -51,7 +51,7 @@ async function identify(loadFile) {
   try {
     const text = await scenarioText();
     if (text) {
-      const { protocol = DEFAULT_SYSTEM, title = '' } = JSON.parse(text);
+      const { protocol = build.defaultSystem, title = '' } = JSON.parse(text);
       return { system: String(protocol), title: String(title) };
     }
   } catch {
@@ -59,7 +59,7 @@ async function identify(loadFile) {
     return {};
   }
   const preset = parameter('preset');
-  if (!preset) return { system: (parameter('protocol') ?? parameter('system') ?? DEFAULT_SYSTEM).toLowerCase() };
+  if (!preset) return { system: (parameter('protocol') ?? parameter('system') ?? build.defaultSystem).toLowerCase() };
   const owner = (await loadSystems(loadFile)).find(({ presets }) => Object.hasOwn(presets, preset));
   return { system: owner?.name, title: owner?.presets[preset], isPreset: true };
 }

@@ -50,6 +50,7 @@ pub fn inline(html: &str, source: Source<'_>) -> Result<String> {
         Source::Single { home } => ("single.js", json!({ "home": home, "needs": {} })),
     };
     build["version"] = env!("CARGO_PKG_VERSION").into();
+    build["defaultSystem"] = default_system()?.into();
     build["stillPresets"] = serde_json::from_str(&read("generated/still-presets.json")?)?;
     let build = build.to_string().replace('<', "\\u003c");
     let loader = modules::join(entry, &read)?;
@@ -61,6 +62,13 @@ pub fn inline(html: &str, source: Source<'_>) -> Result<String> {
     );
     let html = html.replace(STILL, &read("generated/still.html")?);
     Ok(html.replace(LOADER, &scripts))
+}
+
+/// The name of the system that is always loaded, which is listed first.
+pub(crate) fn default_system() -> Result<String> {
+    let systems: Value = serde_json::from_str(&read("generated/titles.json")?)?;
+    let name = systems[0]["name"].as_str();
+    Ok(name.context("titles.json lists no system")?.into())
 }
 
 /// The titles of all systems and presets in one language, as `web/boot/run.js` reads them.

@@ -9,7 +9,7 @@ use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use miniz_oxide::deflate::compress_to_vec;
 use quorumscope_core::analysis::preset::Preset;
 use quorumscope_core::export::link::{LinkExtras, MAX_CODE, decode, encode, find_in};
-use quorumscope_core::systems::presets;
+use quorumscope_core::systems::{self, presets};
 use rand::RngExt;
 
 /// Decompressed sizes of the bombs: just above the limit, and far above it.
@@ -182,7 +182,14 @@ fn query(rng: &mut SeededRng) -> String {
             3 => rng.random_range(0..20).to_string(),
             4 => pick(
                 rng,
-                &["two-faced", "silent", "puppet", "pbft", "2.5%", "%zz%4"],
+                &[
+                    "two-faced",
+                    "silent",
+                    "puppet",
+                    systems::first().name,
+                    "2.5%",
+                    "%zz%4",
+                ],
             )
             .into(),
             _ => noise(rng, 20),

@@ -1,6 +1,7 @@
 //! Mutates the values, keys and structure of JSON documents.
 
 use crate::{SeededRng, pick};
+use quorumscope_core::systems;
 use rand::RngExt;
 use serde_json::Value;
 
@@ -29,7 +30,7 @@ const NUMBERS: [&str; 22] = [
     "18446744073709551616",
     "123456789012345678901234567890",
 ];
-const WORDS: [&str; 12] = [
+const WORDS: [&str; 11] = [
     "\"\"",
     "null",
     "true",
@@ -38,7 +39,6 @@ const WORDS: [&str; 12] = [
     "\"crash\"",
     "\"corrupt\"",
     "\"two-faced\"",
-    "\"pbft\"",
     "\"uniform\"",
     "[[0,1],[2,3]]",
     "{\"do\":\"heal\"}",
@@ -103,6 +103,7 @@ fn replace_token(text: &mut String, rng: &mut SeededRng) {
         .unwrap_or(text.len());
     let with = match rng.random_range(0..8) {
         0..=3 => number(rng),
+        4..=5 if rng.random_ratio(1, 12) => Value::from(systems::first().name).to_string(),
         4..=5 => pick(rng, &WORDS).into(),
         6 => format!("\"{}\"", "x".repeat(rng.random_range(0..2_000))),
         _ => String::new(),

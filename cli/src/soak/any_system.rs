@@ -9,6 +9,7 @@ use quorumscope_core::engine::model::membership::Membership;
 use quorumscope_core::engine::model::removable;
 use quorumscope_core::engine::model::spec::Spec;
 use quorumscope_core::engine::scenario::{Scenario, action_from_value};
+use quorumscope_core::systems::declared;
 use rand::{RngExt, SeedableRng};
 use serde_json::{Value, json};
 
@@ -75,7 +76,7 @@ pub(super) fn parameters(
         // The default program serves only the default workload.
         spec.workload
             .iter()
-            .filter(|parameter| !spec.is_programmable() || parameter.name != "type")
+            .filter(|parameter| declared::problem_parameter(spec.name) != Some(parameter.name))
             .map(|parameter| ("workload", parameter)),
     )
 }
@@ -154,6 +155,7 @@ pub(super) fn value(
     membership: Membership,
 ) -> Value {
     let total = u64::from(membership.total());
+    let is_in = |names: &[&str]| names.contains(&parameter.name);
     match parameter.takes {
         ParameterType::Node(among) => {
             let candidates: Vec<u16> = membership.matching(among).map(|node| node.0).collect();
@@ -172,15 +174,15 @@ pub(super) fn value(
             json!([one, other])
         }
         // Majorities always intersect.
-        ParameterType::Paths if parameter.name == "voting_sets" => {
+        ParameterType::Paths if is_in(declared::quorum_lists(spec.name)) => {
             let majority =
                 |first| -> Value { (first..=first + total / 2).map(|it| it % total).collect() };
             (0..total).map(majority).collect()
         }
-        ParameterType::Numbers { .. } if ["ids", "keys"].contains(&parameter.name) => {
+        ParameterType::Numbers { .. } if is_in(declared::identifier_lists(spec.name)) => {
             some(rng, total, total.max(64)).into()
         }
-        ParameterType::Numbers { .. } if parameter.name == "power" => {
+        ParameterType::Numbers { .. } if is_in(declared::weight_lists(spec.name)) => {
             (0..total).map(|_| rng.random_range(1..=9)).collect()
         }
         ParameterType::Paths => json!([random_subset(rng, total), random_subset(rng, total)]),

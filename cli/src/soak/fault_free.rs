@@ -12,6 +12,7 @@ use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::model::spec::Spec;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::engine::world::{World, open};
+use quorumscope_core::systems::declared;
 use rand::seq::SliceRandom;
 use rand::{RngExt, SeedableRng};
 use serde_json::{Value, json};
@@ -19,9 +20,6 @@ use serde_json::{Value, json};
 /// A run lasts at least this long, and goes on to [`LIMIT_MS`] while a request is open.
 const MIN_MS: u64 = 10_000;
 const LIMIT_MS: u64 = 2_000_000;
-
-/// Properties that stay unchecked while a system without clients has not decided.
-const DECISIONS: &[&str] = &["termination", "IC1"];
 
 /// The first failure among `count` scenarios of these systems, starting at seed `from`, shrunk.
 pub(crate) fn search(of: &[&'static Spec], from: u64, count: u64, threads: u64) -> Option<Failure> {
@@ -119,7 +117,7 @@ fn check(scenario: &Scenario) -> Option<String> {
         if let Some(witness) = status.witnesses.first().filter(|_| is_guaranteed) {
             return Some(format!("{name}: {}", witness.says));
         }
-        if DECISIONS.contains(&name) && !status.judged {
+        if name == declared::decision_property(world.scenario().spec.name) && !status.judged {
             return Some(format!("{name}: still open at {}", world.now()));
         }
         // For example, elections with fixed timeouts can split the vote forever.

@@ -5,8 +5,9 @@ mod lines;
 mod scale;
 mod svg;
 
-#[allow(deprecated)]
 pub use lines::{MAX_LINES, MOST_LINES};
+#[allow(deprecated)]
+use quorumscope_systems::declared;
 pub use svg::{Drawing, Figure, shown};
 
 use crate::link::{ENGINE, LinkExtras, fragment};
@@ -19,22 +20,22 @@ use serde_json::json;
 #[must_use]
 pub fn usual_metric(sweep: &Sweep) -> &'static Metric {
     let path = sweep.varied()[0].field.standard_path();
-    let is_fault = path.starts_with("script") || path.contains("election");
+    let system = sweep.scenario().spec.name;
+    let mut failover = declared::failover_settings(system).iter();
+    let is_fault = path.starts_with("script") || failover.any(|name| path.contains(name));
     let first: &[&str] = match path {
         "nodes" => &["messages_per_answer", "messages"],
         "f" | "behaviour" => return &VIOLATIONS,
         _ if is_fault && sweep.scenario().spec.decision.is_some() => &["availability"],
         _ => &[],
     };
-    let then = [
-        "hit",
-        "finished_ms",
-        "latency_mean_ms",
-        "mistakes_per_hour",
-        "error_ms",
-    ];
+    let main = declared::main_metric(system);
     let named = |name: &&str| sweep.metrics().iter().find(|it| it.name == *name);
-    let found = first.iter().chain(&then).find_map(named);
+    let found = first
+        .iter()
+        .chain(&main)
+        .chain(&["latency_mean_ms"])
+        .find_map(named);
     found
         .or(sweep.metrics().first())
         .map_or(&VIOLATIONS, |it| it)

@@ -8,27 +8,17 @@ use crate::browser::{language, sandbox};
 use quorumscope_core::course::lesson::Step;
 use quorumscope_core::systems::{self, Absent, System};
 
-/// What a part does before it registers its system. As a macro, it adds no code to other parts.
+/// What a part does before it registers its system. The conditions are constant, so that each
+/// call is linked only into the parts that need it.
 macro_rules! prepare {
-    (own) => {
-        quorumscope_browser_sandbox::install()
+    ($system:ident) => {
+        if const { systems::$system::SPEC.is_programmable() } {
+            quorumscope_browser_sandbox::install();
+        }
+        if const { systems::$system::SPEC.extensions().illustration.is_some() } {
+            quorumscope_model::scene::illustration::install();
+        }
     };
-    (mutex) => {
-        quorumscope_model::scene::illustration::install()
-    };
-    (election) => {
-        quorumscope_model::scene::illustration::install()
-    };
-    (chord) => {
-        quorumscope_model::scene::illustration::install()
-    };
-    (gossip) => {
-        quorumscope_model::scene::illustration::install()
-    };
-    (nakamoto) => {
-        quorumscope_model::scene::illustration::install()
-    };
-    ($other:ident) => {};
 }
 
 /// Declares the split point that registers a system; without `split`, a plain function.

@@ -7,7 +7,7 @@ use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::JsFuture;
 
 /// The name of the system that runs the user's code.
-pub(crate) const SYSTEM: &str = "own";
+pub(crate) const SYSTEM: &str = quorumscope_core::systems::own::SPEC.name;
 
 /// The names of the site's files that only this system needs.
 pub(crate) const FILES: [&str; 3] = ["quickjs.wasm", "editor.js", "lab-licences.txt"];

@@ -70,6 +70,7 @@ pub(crate) fn too_large(limit: usize) -> String {
 }
 
 async fn request(path: &str) -> Result<Response, JsValue> {
+    // Not a system: an option of `fetch`.
     let options = JSON::parse(r#"{"cache":"no-cache"}"#)?;
     let address = format!("./{}", url(path));
     let pending = method(&js_sys::global(), "fetch", &[address.into(), options])?;

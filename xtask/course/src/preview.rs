@@ -31,6 +31,12 @@ fn run(step: &Step) -> Result<Value> {
     let mut page = json!({ "systems": systems, "personal": step.has_personal_seed() });
     let has_phases = |name: &&str| !overview(name).phases.is_empty() && step.through.is_none();
     page["phases"] = systems.first().is_some_and(has_phases).into();
+    if scenarios
+        .first()
+        .is_some_and(|it| it.spec.is_programmable())
+    {
+        page["lab"] = true.into();
+    }
     if let Some(second) = step.beside().map(|index| &step.runs[index]) {
         page["labels"] = json!([step.runs[0].label, second.label]);
         page["before"] = second.before.into();

@@ -1,5 +1,6 @@
 //! What visitors download: the visits that are measured, and what the service worker caches at once.
 //!
+//! The measured chapter is that of the system `raft`.
 //! `tests/browser/visits.test.mjs` checks that the real page needs no more than is listed here.
 
 use crate::packing::Load;

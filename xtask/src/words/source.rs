@@ -82,6 +82,7 @@ pub(super) struct Text {
 /// All texts, each once.
 pub(super) fn texts() -> Result<Vec<Text>> {
     let (mut files, mut texts, mut known) = (Vec::new(), Vec::<Text>::new(), BTreeMap::new());
+    let default_system = crate::boot::default_system()?;
     for folder in FOLDERS {
         list(&project::root().join(folder), &mut files)?;
     }
@@ -95,7 +96,7 @@ pub(super) fn texts() -> Result<Vec<Text>> {
             false => source_texts(&source, file.starts_with("core")),
         };
         for english in found.map_err(|error| anyhow!("{file}: {error}"))? {
-            let part = part(&file, &source, &english);
+            let part = part(&file, &source, &english, &default_system);
             let index = *known.entry(english.clone()).or_insert(texts.len());
             match texts.get_mut(index) {
                 // A text that two catalogues share moves to the main one.
@@ -113,13 +114,14 @@ pub(super) fn texts() -> Result<Vec<Text>> {
 }
 
 /// The catalogue for a text of a file. Each system's `lib.rs` and `spec.rs` go into the main one,
-/// for the list of systems, and so does all of pBFT, which is always loaded.
-fn part(file: &str, source: &str, english: &str) -> String {
+/// for the list of systems, and so does all of the default system, which is always loaded.
+fn part(file: &str, source: &str, english: &str, default_system: &str) -> String {
     let system = file
         .strip_prefix("core/systems/")
         .and_then(|file| file.split_once("/src/"));
     match system {
-        Some(("pbft" | "all", _) | (_, "lib.rs" | "spec.rs")) => "",
+        Some((system, _)) if system == default_system => "",
+        Some(("all", _) | (_, "lib.rs" | "spec.rs")) => "",
         Some((system, _)) => system,
         None if file.starts_with("core/course/src/glossary") => "glossary",
         None if file.starts_with("core/course/src/search") => "",

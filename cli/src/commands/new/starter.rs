@@ -11,6 +11,7 @@ use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::engine::text::language::t;
 use quorumscope_core::engine::text::template::capital;
 use quorumscope_core::engine::world::open;
+use quorumscope_core::systems::declared;
 use serde_json::{Value, json};
 
 /// How many settings a starter shows. A system lists its most important ones first.
@@ -103,7 +104,8 @@ fn membership(spec: &Spec) -> Item {
 
 fn workload(spec: &Spec) -> Vec<Item> {
     let shown = |parameter: &&Parameter| {
-        ["type", REQUESTS.name, GAP.name, READS.name].contains(&parameter.name)
+        declared::problem_parameter(spec.name) == Some(parameter.name)
+            || [REQUESTS.name, GAP.name, READS.name].contains(&parameter.name)
     };
     let item = |parameter: &Parameter| {
         let mut item = setting(spec, parameter, spec.workload);
@@ -180,20 +182,18 @@ fn story(spec: &'static Spec) -> Story {
     let has_own_role = spec.roles.first().is_some_and(|role| role.usual == 1);
     let Words { leads, follows, .. } = spec.words;
     let is_brief = is_brief(spec);
-    let detects_crashes = spec.promises.iter().any(|it| it.name == "completeness");
+    let fault = declared::starter_fault(spec.name);
     match (leads.filter(|_| follows.is_some() || has_own_role), liar) {
         (Some(leader), _) if !is_brief => isolated_leader(t(leader), follows.map(t)),
         _ if spec.uses.events => message(),
         (None, Some(behaviour)) => byzantine(noun, node, behaviour.name, t(behaviour.says)),
+        _ if fault == Some("slow") => slow(noun, node),
+        _ if fault == Some("crash") => crash(noun, node, 2000, None),
         // Without timers, a run is over after a few message delays.
-        // Mutual exclusion tolerates no crash, and an election no restart.
-        _ if spec.name == "mutex" => slow(noun, node),
-        _ if ["election", "chord"].contains(&spec.name) => crash(noun, node, 2000, None),
         _ if spec.uses.untimed => crash(noun, node, 50, None),
         // Timeouts let it recover from a crash, which comes just after the first message delay.
         _ if is_brief && spec.extensions().forced_timeouts => crash(noun, node, 61, Some(500)),
         _ if is_brief => slow(noun, node),
-        _ if detects_crashes => crash(noun, node, 2000, None),
         _ => crash(noun, node, 2000, Some(5000)),
     }
 }

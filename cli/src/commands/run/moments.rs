@@ -4,22 +4,12 @@ use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::model::protocol::{Claim, Label, NodeId, Rule};
 use quorumscope_core::engine::trace::{Event, EventId, EventKind};
 use quorumscope_core::engine::world::World;
+use quorumscope_core::systems::declared;
 use std::collections::BTreeSet;
 
 /// The maximum number of events stored per `Rank`; further ones are only counted. Script actions
 /// are always stored.
 const MAX_STORED: usize = 100;
-
-/// The rules that the timeline reports: the moves of an attacking miner.
-const REPORTED_RULES: [&str; 7] = [
-    "begin-attack",
-    "withhold-block",
-    "double-spend",
-    "abandon-branch",
-    "start-race",
-    "publish-branch",
-    "match-height",
-];
 
 /// The kinds of entry in a timeline, the most important first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -56,9 +46,9 @@ pub(super) enum Moment {
     Leads(NodeId, Option<u32>),
     /// These nodes reported the same `Claim` in succession; the time is that of the last report.
     Claimed(Vec<NodeId>, Claim, Time),
-    /// A script action made a miner find the block that the `Claim` names.
-    Mined(NodeId, Claim),
-    /// A node applied one of the `REPORTED_RULES`.
+    /// A script action made a node reach the stage that the `Claim` names.
+    Scripted(NodeId, Claim),
+    /// A node applied one of the `declared::notable_rules(world.scenario().spec.name)`.
     Applied(NodeId, &'static Rule, Label),
     /// A machine crashed at random (`false`), or was repaired.
     Machine(NodeId, bool),
@@ -69,7 +59,7 @@ pub(super) enum Moment {
 impl Moment {
     pub(super) const fn rank(&self) -> Rank {
         match self {
-            Self::Began(..) | Self::Ended(_) | Self::Mined(..) => Rank::Action,
+            Self::Began(..) | Self::Ended(_) | Self::Scripted(..) => Rank::Action,
             Self::Leads(_, Some(_)) | Self::Claimed(..) | Self::Applied(..) => Rank::Reaction,
             Self::Leads(_, None) | Self::Machine(..) | Self::Response(..) => Rank::Detail,
         }
@@ -152,7 +142,9 @@ impl Moments {
                 Some(Moment::Machine(event.node, false))
             }
             EventKind::Repaired => Some(Moment::Machine(event.node, true)),
-            EventKind::Because(rule, label) if REPORTED_RULES.contains(&rule.name) => {
+            EventKind::Because(rule, label)
+                if declared::notable_rules(world.scenario().spec.name).contains(&rule.name) =>
+            {
                 Some(Moment::Applied(event.node, rule, *label))
             }
             EventKind::Claimed(claim) => self.claimed(world, event, claim),
@@ -177,16 +169,14 @@ impl Moments {
             // Without clients, the nodes' decisions are the outcome of a run.
             Claim::Reached { stage, .. } => {
                 let spec = world.scenario().spec;
-                let stage = spec.stages.get(usize::from(stage))?;
-                match (spec.name, stage.name) {
-                    ("nakamoto", "found") => {
-                        let (_, place) = self.action.filter(|(id, _)| *id == event.cause)?;
-                        self.stored[place].1 = Moment::Mined(by, claim.clone());
-                        false
-                    }
-                    ("nakamoto", "reorganized") => true,
-                    _ => stage.firm && !spec.roles.iter().any(|role| role.asks),
+                if declared::scripted_stages(spec.name).contains(&stage) {
+                    let (_, place) = self.action.filter(|(id, _)| *id == event.cause)?;
+                    self.stored[place].1 = Moment::Scripted(by, claim.clone());
+                    return None;
                 }
+                let is_final = spec.stages.get(usize::from(stage))?.firm;
+                declared::notable_stages(spec.name).contains(&stage)
+                    || is_final && !spec.roles.iter().any(|role| role.asks)
             }
             _ => false,
         };

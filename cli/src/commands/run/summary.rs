@@ -56,12 +56,12 @@ pub(super) fn summary(
     sheet.into_text()
 }
 
-/// Whether a preset scripts each update or block on the way to a violation. Its timeline gets as
+/// Whether a preset scripts each step on the way to a violation. Its timeline gets as
 /// much room as that of a user's script.
 fn is_worked_example(preset: &Preset, scenario: &Scenario) -> bool {
+    let steps = systems::declared::step_actions(scenario.spec.name);
     let mut actions = scenario.script.iter();
-    !preset.expects.breaks.is_empty()
-        && actions.any(|it| matches!(it.fault.name, "gossip" | "mine"))
+    !preset.expects.breaks.is_empty() && actions.any(|it| steps.contains(&it.fault.name))
 }
 
 fn add_head(sheet: &mut Sheet, world: &dyn World, preset: Option<&Preset>) {

@@ -110,7 +110,7 @@ fn words(world: &dyn World, at: Time, moment: &Moment, no_effect: NoEffect<'_>) 
             let (all, later) = (claimed(scenario, who, claim)?, duration(last.since(at)));
             format!("{all} The last does so {later} later.")
         }
-        Moment::Mined(node, ref claim) => claimed(scenario, &[node], claim)?,
+        Moment::Scripted(node, ref claim) => claimed(scenario, &[node], claim)?,
         Moment::Applied(node, rule, label) => {
             let who = Fields::new(&scenario.cast).nodes("who", &[node]);
             say(rule.says, &scenario.spec.labelled(who, rule.about, label)).text

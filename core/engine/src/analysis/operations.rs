@@ -167,9 +167,7 @@ impl<'a> Operations<'a> {
             self.membership.short(op.client),
             format!("{}{variant}", op.number),
         );
-        // In a system with a `submit` message, requests are called jobs.
-        let job = self.spec.kinds.iter().any(|kind| kind.name == "submit");
-        match (job, form) {
+        match (self.spec.extensions().jobs, form) {
             (true, Form::Full) => t!("job {number} of {client}", number, client),
             (true, Form::Compact) => t!("{client} job {number}", client, number),
             (false, Form::Full) => t!("request {number} of {client}", number, client),

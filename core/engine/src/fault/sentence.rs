@@ -206,9 +206,14 @@ fn arg(parameter: &str, value: &Value, scenario: &Scenario) -> Option<Arg> {
 fn choice(spec: &Spec, parameter: &str, name: &str) -> String {
     let label = spec.choice_label(parameter, name);
     match label == capital(t(name)) {
-        true => plain(name),
+        true => phrase(spec, name).map_or_else(|| plain(name), Into::into),
         false => label,
     }
+}
+
+/// A system's own words for a parameter or a choice.
+fn phrase(spec: &Spec, name: &str) -> Option<&'static str> {
+    crate::registry::linked::lookup(spec.extensions().phrases, name)
 }
 
 /// A behaviour's argument with its name, unless it is self-explanatory, as `client 5` and the
@@ -229,13 +234,10 @@ fn describe_setting(name: &str, arg: &Arg, scenario: &Scenario) -> String {
         "per_mille" => t!("fraction {value}", value),
         "delay_ms" => t!("delay {value}", value),
         "after_ms" => t!("after {value}", value),
-        "every_ms" => t!("every {value}", value),
-        "ahead" => t!("ahead {value}", value),
-        "state" => t!("state {value}", value),
-        "attack" => t!("attack {value}", value),
-        "from_round" => t!("from round {value}", value),
-        "unverified_by" => t!("unverified by {value}", value),
-        _ => format!("{} {value}", plain(name)),
+        _ => match phrase(scenario.spec, name) {
+            Some(phrase) => t(phrase).replace("{value}", &value),
+            None => format!("{} {value}", plain(name)),
+        },
     }
 }
 
@@ -256,8 +258,6 @@ fn plain(name: &str) -> String {
         "corruption" => text!("corruption").into(),
         "router-queue-overflow" => "router queue overflow".into(),
         "receive-buffer-overflow" => "receive buffer overflow".into(),
-        "wrong-state" => "wrong state".into(),
-        "old-state" => "old state".into(),
         name => name.trim_end_matches("_ms").replace(['_', '-'], " "),
     }
 }

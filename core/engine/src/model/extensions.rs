@@ -66,6 +66,16 @@ pub struct Extensions {
     /// The narration for applying a slot without a new operation, if it differs from
     /// `Sentences::applied`.
     pub applied_no_op: Option<&'static str>,
+    /// Whether sentences call its requests jobs.
+    pub jobs: bool,
+    /// How sentences word a parameter of its behaviours, such as `every {value}`, or a choice.
+    pub phrases: &'static [(&'static str, &'static str)],
+    /// The optional choices of its actions that a search always draws.
+    pub varied_choices: &'static [&'static str],
+    /// Those that a search draws from the first two only, so that actions often share one.
+    pub conflicting_choices: &'static [&'static str],
+    /// The setting that says how many servers are members at first, if not all are.
+    pub members_setting: Option<&'static str>,
     /// Set if its servers run the user's program.
     #[doc(hidden)]
     pub programmable: Option<&'static Programmable>,
@@ -91,6 +101,11 @@ impl Extensions {
         summary_rows: |_| 2,
         elected: None,
         applied_no_op: None,
+        jobs: false,
+        phrases: &[],
+        varied_choices: &[],
+        conflicting_choices: &[],
+        members_setting: None,
         programmable: None,
     };
 
@@ -119,6 +134,11 @@ impl Extensions {
         summary_rows: fn(&Card) -> usize,
         elected: Option<&'static str>,
         applied_no_op: Option<&'static str>,
+        jobs: bool,
+        phrases: &'static [(&'static str, &'static str)],
+        varied_choices: &'static [&'static str],
+        conflicting_choices: &'static [&'static str],
+        members_setting: Option<&'static str>,
         programmable: Option<&'static Programmable>,
     }
 }

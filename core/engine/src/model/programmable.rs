@@ -6,7 +6,8 @@
 
 use crate::base::json::{self, Field};
 use crate::base::problem::Problem;
-use crate::model::knob::{self, interned};
+use crate::base::time::Span;
+use crate::model::knob::{self, Args, interned};
 use crate::model::protocol::{About, Kind};
 use crate::model::spec::Spec;
 use crate::scenario::Scenario;
@@ -35,6 +36,8 @@ pub struct Programmable {
     pub(crate) read_body: fn(&Field<'_>) -> Result<knob::Value, Problem>,
     pub(crate) without_kinds: fn(&Spec) -> &'static Spec,
     pub(crate) add_kind: fn(&mut &'static Spec, &str) -> u8,
+    pub(crate) tolerates_crashes: fn(&Args) -> bool,
+    pub(crate) settling_time: fn(&Args) -> Span,
 }
 
 impl Programmable {
@@ -53,6 +56,23 @@ impl Programmable {
             read_body,
             without_kinds: |spec| with_kinds(spec, Vec::new()),
             add_kind,
+            tolerates_crashes: |_| false,
+            settling_time: |_| Span::ZERO,
+        }
+    }
+
+    /// Tells a search, from the settings, whether the program claims to tolerate crashes, and how
+    /// long after the last fault a request must have ended.
+    #[must_use]
+    pub const fn searched(
+        self,
+        tolerates_crashes: fn(&Args) -> bool,
+        settling_time: fn(&Args) -> Span,
+    ) -> Self {
+        Self {
+            tolerates_crashes,
+            settling_time,
+            ..self
         }
     }
 }

@@ -10,6 +10,7 @@ use crate::analysis::overview::{Overview, Topic};
 use crate::analysis::preset::Preset;
 use crate::analysis::sweep::ClosedForm;
 use crate::model::spec::Spec;
+use crate::scenario::Scenario;
 use crate::text::display_names::DisplayNames;
 
 /// A complete system: its specification, with its presets, lessons, metrics and charts.
@@ -63,6 +64,47 @@ pub struct Extras {
     pub closed_forms: &'static [ClosedForm],
     /// The name and the textbook term of each rule that its traces record.
     pub rule_terms: &'static [(&'static str, &'static str)],
+    /// The initial view of a scenario that shows another subject than `opening` does.
+    pub scenario_opening: fn(&Scenario) -> Option<Opening>,
+    /// Other names for it in links and files, each with the setting and value that it implies.
+    pub aliases: &'static [(&'static str, Option<(&'static str, u8)>)],
+    /// Adapts the rest of a scenario after the page has changed the setting with this name.
+    pub after_edit: fn(&mut Scenario, &str),
+    /// The settings that list distinct identifiers. Each gets a form field.
+    pub identifier_lists: &'static [&'static str],
+    /// Those of them with one entry for each node. Editing one sets the number of nodes.
+    pub per_node_lists: &'static [&'static str],
+    /// The settings that list one weight for all nodes, or one for each. Each gets a form field.
+    pub weight_lists: &'static [&'static str],
+    /// The settings that list a set of nodes for each node, any two of which must intersect.
+    pub quorum_lists: &'static [&'static str],
+    /// The setting that numbers the server which the page makes Byzantine first.
+    pub attacker_setting: Option<&'static str>,
+    /// The parameter of its workload that selects the problem which the user's program must solve.
+    pub problem_parameter: Option<&'static str>,
+    /// The parameters of its actions that only name something, so that menus omit their choices.
+    pub cosmetic_choices: &'static [&'static str],
+    /// The rules that the command line's timeline reports.
+    pub notable_rules: &'static [&'static str],
+    /// The indices of the stages that the timeline reports although they are not final.
+    pub notable_stages: &'static [u8],
+    /// The indices of the stages that the timeline reports in place of the action that caused them.
+    pub scripted_stages: &'static [u8],
+    /// The actions with which a preset scripts each step of a worked example.
+    pub step_actions: &'static [&'static str],
+    /// Whether exports tell its messages and stages apart by value, not by sequence number.
+    pub labels_by_value: bool,
+    /// The fault in the scenario of `quorumscope new`, if the usual one does not suit it: `slow`,
+    /// or a `crash` without a restart.
+    pub starter_fault: Option<&'static str>,
+    /// The metric that a sweep shows first, if not the mean latency.
+    pub main_metric: Option<&'static str>,
+    /// The settings that decide how soon a leader is replaced. A sweep of one shows availability.
+    pub failover_settings: &'static [&'static str],
+    /// The property that stays unchecked until the nodes have decided, if it has one of this name.
+    pub decision_property: &'static str,
+    /// Whether its property `agreement`, if any, concerns a decision and not a set of messages.
+    pub agrees_on_decision: bool,
 }
 
 impl Extras {
@@ -76,5 +118,25 @@ impl Extras {
         counterparts: &[],
         closed_forms: &[],
         rule_terms: &[],
+        scenario_opening: |_| None,
+        aliases: &[],
+        after_edit: |_, _| {},
+        identifier_lists: &[],
+        per_node_lists: &[],
+        weight_lists: &[],
+        quorum_lists: &[],
+        attacker_setting: None,
+        problem_parameter: None,
+        cosmetic_choices: &[],
+        notable_rules: &[],
+        notable_stages: &[],
+        scripted_stages: &[],
+        step_actions: &[],
+        labels_by_value: false,
+        starter_fault: None,
+        main_metric: None,
+        failover_settings: &[],
+        decision_property: "termination",
+        agrees_on_decision: true,
     };
 }

@@ -1,4 +1,4 @@
-//! The content of logical time diagrams, in trace order: events, message losses and faults.
+//! The diagrams of the system `logical`, in trace order: events, message losses and faults.
 
 use crate::Stretch;
 use crate::writing::signs::{self, Sign};

@@ -15,6 +15,7 @@ use quorumscope_engine::model::protocol::Claim;
 use quorumscope_engine::text::language::t;
 use quorumscope_engine::trace::{Event, EventKind, Transit};
 use quorumscope_engine::world::World;
+use quorumscope_systems::declared;
 use std::fmt::Write;
 
 pub(crate) const MERMAID: Format = Format {
@@ -91,7 +92,7 @@ fn caption(world: &dyn World, words: &str) -> String {
 
 /// Whether the system's messages and steps are told apart by a value, not by a sequence number.
 fn is_about_values(world: &dyn World) -> bool {
-    matches!(world.scenario().spec.name, "gossip" | "nakamoto")
+    declared::labels_by_value(world.scenario().spec.name)
 }
 
 fn line(world: &dyn World, event: &Event) -> Option<String> {

@@ -5,6 +5,7 @@ use super::{find_in, query_of};
 use quorumscope_engine::base::json::{clipped, closest, quoted};
 use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::t;
+use quorumscope_systems::declared;
 
 /// The query parameters that control the page's display. They win over settings with the same
 /// label.
@@ -38,14 +39,16 @@ fn spells(name: &str, label: &str) -> bool {
     !label.is_empty() && letters(name).eq(letters(label))
 }
 
-/// The system that an algorithm's name stands for, and its number of phases if that is not the default.
-pub(crate) fn protocol(name: &str) -> (&str, Option<u8>) {
-    match () {
-        () if spells(name, "2pc") || spells(name, "two-phase-commit") => ("commit", None),
-        () if spells(name, "3pc") || spells(name, "three-phase-commit") => ("commit", Some(3)),
-        () if spells(name, "flp") => ("vote", None),
-        () => (name, None),
+/// The system that an algorithm's name stands for, and the setting that it implies.
+pub(crate) fn protocol(name: &str) -> (&str, Option<(&'static str, u8)>) {
+    for system in declared::NAMES {
+        for (alias, setting) in declared::aliases(system) {
+            if spells(name, alias) {
+                return (system, *setting);
+            }
+        }
     }
+    (name, None)
 }
 
 fn identifiers(spec: &'static Spec) -> impl Iterator<Item = &'static str> {

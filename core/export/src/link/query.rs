@@ -35,11 +35,13 @@ type Edit<'a> = dyn Fn(&mut Value, &str) -> Result<(), String> + 'a;
 pub(super) const PARAMETERS: [(&str, &Edit<'static>); 16] = [
     ("preset", &|to, text| preset(to, text)),
     ("protocol", &|to, text| {
-        let (name, phases) = names::protocol(text);
+        let (name, setting) = names::protocol(text);
         if read(to)?.spec.name != name {
             *to = json!({ "protocol": name });
         }
-        phases.map_or(Ok(()), |phases| set(to, "/settings/phases", phases.into()))
+        setting.map_or(Ok(()), |(key, value)| {
+            set(to, &format!("/settings/{key}"), value.into())
+        })
     }),
     ("n", &|to, text| set(to, "/nodes", number(text)?)),
     ("nodes", &|to, text| set(to, "/nodes", number(text)?)),

@@ -46,10 +46,10 @@ pub(super) fn scenario(root: &mut Node) -> Result<Option<&'static Spec>, SourceE
 /// Replaces the name of an algorithm, such as `3pc`, by its system and setting.
 fn algorithm(root: &mut Node) -> Option<()> {
     let field = root.get_mut("protocol")?;
-    let (name, phases) = link::names::protocol(field.text()?);
+    let (name, setting) = link::names::protocol(field.text()?);
     let at = field.at;
     field.content = Content::Typed(name.into());
-    let (Some(phases), Content::Object(fields)) = (phases, &mut root.content) else {
+    let (Some((key, value)), Content::Object(fields)) = (setting, &mut root.content) else {
         return None;
     };
     let entry = |key: &str, content| Entry::new(key.into(), at, Node { at, content });
@@ -57,9 +57,9 @@ fn algorithm(root: &mut Node) -> Option<()> {
         fields.push(entry("settings", Content::Object(Vec::new())));
     }
     if let Content::Object(settings) = &mut root.get_mut("settings")?.content
-        && !settings.iter().any(|it| spelling::same(&it.key, "phases"))
+        && !settings.iter().any(|it| spelling::same(&it.key, key))
     {
-        settings.push(entry("phases", Content::Typed(phases.into())));
+        settings.push(entry(key, Content::Typed(value.into())));
     }
     Some(())
 }

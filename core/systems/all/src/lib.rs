@@ -5,6 +5,8 @@
 //! This crate is internal: programs use it as `quorumscope_core::systems`.
 
 pub mod comparison;
+#[doc(hidden)]
+pub mod declared;
 mod extras;
 mod list;
 
@@ -20,9 +22,9 @@ pub use {
     quorumscope_vote as vote,
 };
 
-pub use extras::closed_forms;
+pub use declared::closed_forms;
 #[doc(hidden)]
-pub use extras::{experiments, opening, overview};
+pub use declared::{experiments, opening, overview};
 pub use list::{
     ALL, FIRST, LISTED, Listed, absent_deciders, first, removable_rules, titles, unseen,
 };

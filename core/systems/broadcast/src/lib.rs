@@ -39,5 +39,7 @@ pub const EXTRAS: Extras = Extras {
     overview: overview::OVERVIEW,
     experiments: overview::EXPERIMENTS,
     rule_terms: rules::TERMS,
+    cosmetic_choices: &["content"],
+    agrees_on_decision: false,
     ..Extras::NONE
 };

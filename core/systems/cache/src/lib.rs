@@ -55,6 +55,7 @@ pub const EXTRAS: Extras = Extras {
     experiments: overview::EXPERIMENTS,
     closed_forms: charts::CLOSED_FORMS,
     rule_terms: rules::TERMS,
+    main_metric: Some("hit"),
     ..Extras::NONE
 };
 

@@ -40,5 +40,8 @@ pub const EXTRAS: Extras = Extras {
     experiments: overview::EXPERIMENTS,
     closed_forms: spec::metrics::CLOSED_FORMS,
     rule_terms: rules::TERMS,
+    identifier_lists: &["ids", "keys"],
+    per_node_lists: &["ids"],
+    starter_fault: Some("crash"),
     ..Extras::NONE
 };

@@ -52,6 +52,7 @@ pub const EXTRAS: Extras = Extras {
     overview: overview::OVERVIEW,
     experiments: overview::EXPERIMENTS,
     rule_terms: rules::TERMS,
+    main_metric: Some("error_ms"),
     ..Extras::NONE
 };
 

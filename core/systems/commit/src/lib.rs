@@ -43,5 +43,11 @@ pub const EXTRAS: Extras = Extras {
     comparable: comparable::COMPARABLE,
     counterparts: comparable::COUNTERPARTS,
     rule_terms: rules::TERMS,
+    aliases: &[
+        ("2pc", None),
+        ("two-phase-commit", None),
+        ("3pc", Some(("phases", 3))),
+        ("three-phase-commit", Some(("phases", 3))),
+    ],
     ..Extras::NONE
 };

@@ -55,6 +55,8 @@ pub const EXTRAS: Extras = Extras {
     experiments: overview::EXPERIMENTS,
     closed_forms: charts::CLOSED_FORMS,
     rule_terms: rules::TERMS,
+    starter_fault: Some("crash"),
+    main_metric: Some("mistakes_per_hour"),
     ..Extras::NONE
 };
 

@@ -37,5 +37,8 @@ pub const EXTRAS: Extras = Extras {
     experiments: overview::EXPERIMENTS,
     closed_forms: spec::closed_forms::ALL,
     rule_terms: rules::TERMS,
+    identifier_lists: &["ids"],
+    per_node_lists: &["ids"],
+    starter_fault: Some("crash"),
     ..Extras::NONE
 };

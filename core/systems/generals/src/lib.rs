@@ -55,6 +55,7 @@ pub const EXTRAS: Extras = Extras {
     comparable: comparable::COMPARABLE,
     closed_forms: spec::CLOSED_FORMS,
     rule_terms: rules::TERMS,
+    decision_property: "IC1",
     ..Extras::NONE
 };
 

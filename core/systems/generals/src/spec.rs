@@ -156,3 +156,9 @@ const CHOICES: &[Choice] = &[
         title: "Nothing",
     },
 ];
+
+/// How sentences word the arguments of its Byzantine behaviours.
+pub(crate) const PHRASES: &[(&str, &str)] = &[
+    ("attack", text!("attack {value}")),
+    ("from_round", text!("from round {value}")),
+];

@@ -28,7 +28,9 @@ pub(super) const STAGING: Staging<General> = Staging {
 };
 
 /// A card has a third row only for the vector of interactive consistency.
-pub(super) const EXTENSIONS: &Extensions = &Extensions::NONE.summary_rows(|card| card.rows.len());
+pub(super) const EXTENSIONS: &Extensions = &Extensions::NONE
+    .phrases(crate::spec::PHRASES)
+    .summary_rows(|card| card.rows.len());
 
 pub(crate) const OPENING: Opening = Opening {
     preset: Some("four-generals-liar"),

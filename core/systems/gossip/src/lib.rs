@@ -40,4 +40,8 @@ pub const EXTRAS: Extras = Extras {
     comparable: spec::comparable::COMPARABLE,
     counterparts: spec::comparable::COUNTERPARTS,
     rule_terms: rules::TERMS,
+    after_edit: spec::data_type::reconcile,
+    step_actions: &["gossip"],
+    labels_by_value: true,
+    ..Extras::NONE
 };

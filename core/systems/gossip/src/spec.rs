@@ -4,6 +4,7 @@ mod actions;
 pub(crate) mod closed_forms;
 pub(crate) mod comparable;
 pub(crate) mod convergence;
+pub(crate) mod data_type;
 pub(crate) mod delivery;
 pub(crate) mod metrics;
 mod properties;
@@ -49,6 +50,8 @@ pub const SPEC: &Spec = &Spec {
 };
 
 pub(crate) const EXTENSIONS: &Extensions = &Extensions::NONE
+    .varied_choices(&["op"])
+    .conflicting_choices(&["value"])
     .actions(&[&actions::UPDATE, &actions::GOSSIP])
     .check_action_settings(actions::check)
     .illustration(Some(illustrate))

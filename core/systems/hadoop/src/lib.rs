@@ -51,6 +51,7 @@ pub const EXTRAS: Extras = Extras {
     overview: overview::OVERVIEW,
     experiments: overview::EXPERIMENTS,
     rule_terms: rules::TERMS,
+    main_metric: Some("finished_ms"),
     ..Extras::NONE
 };
 

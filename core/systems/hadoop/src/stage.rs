@@ -36,7 +36,7 @@ pub(super) const STAGING: Staging<Hadoop> = Staging {
 };
 
 /// Task progress bars appear only when a node's card is expanded.
-pub(super) const EXTENSIONS: &Extensions = &Extensions::NONE.summary_rows(|card| {
+pub(super) const EXTENSIONS: &Extensions = &Extensions::NONE.jobs(true).summary_rows(|card| {
     let is_shown = |row: &&Row| !matches!(row, Row::Meter { .. });
     card.rows.iter().take_while(is_shown).count()
 });

@@ -40,5 +40,7 @@ pub const EXTRAS: Extras = Extras {
     experiments: overview::EXPERIMENTS,
     closed_forms: spec::metrics::CLOSED_FORMS,
     rule_terms: rules::TERMS,
+    quorum_lists: &[voting_sets::SETTING],
+    starter_fault: Some("slow"),
     ..Extras::NONE
 };

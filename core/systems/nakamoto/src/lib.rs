@@ -41,5 +41,12 @@ pub const EXTRAS: Extras = Extras {
     counterparts: spec::comparable::COUNTERPARTS,
     closed_forms: spec::closed_forms::ALL,
     rule_terms: rules::TERMS,
+    weight_lists: &["power"],
+    attacker_setting: Some("attacker"),
+    notable_rules: rules::ATTACKS,
+    notable_stages: &[spec::REORGANIZED],
+    scripted_stages: &[spec::FOUND],
+    step_actions: &["mine"],
+    labels_by_value: true,
     ..Extras::NONE
 };

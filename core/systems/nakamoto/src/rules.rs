@@ -38,3 +38,14 @@ pub(super) const TERMS: &[(&str, &str)] = &[
     ("publish-branch", "Overriding the public chain"),
     ("match-height", "Matching the public chain"),
 ];
+
+/// The moves of an attacking miner.
+pub(crate) const ATTACKS: &[&str] = &[
+    BEGIN.name,
+    WITHHOLD.name,
+    DOUBLE_SPEND.name,
+    GIVE_UP.name,
+    RACE.name,
+    OVERRIDE.name,
+    MATCH.name,
+];

@@ -41,5 +41,6 @@ pub const EXTRAS: Extras = Extras {
     opening: stage::OPENING,
     overview: overview::OVERVIEW,
     experiments: overview::EXPERIMENTS,
+    problem_parameter: Some("type"),
     ..Extras::NONE
 };

@@ -46,10 +46,10 @@ pub const SPEC: &Spec = &Spec {
 pub(crate) const EXTENSIONS: &Extensions = &Extensions::NONE
     .actions(&[&CALL])
     .summary_rows(|card| card.rows.len())
-    .programmable(Some(&Programmable::new(
-        settings::ECHO,
-        quorumscope_sandbox::available,
-    )));
+    .programmable(Some(
+        &Programmable::new(settings::ECHO, quorumscope_sandbox::available)
+            .searched(settings::tolerates_crashes, settings::settling_time),
+    ));
 
 const ROLES: &[Role] = &[
     Role {

@@ -6,6 +6,7 @@ use crate::replica::Replica;
 use crate::spec::{SPEC, Settings};
 use crate::{node_view, replica, spec, stage};
 use quorumscope_engine::base::copy_on_write::make_mut;
+use quorumscope_engine::model::extensions::Extensions;
 use quorumscope_engine::model::knob::Args;
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::protocol::{
@@ -62,6 +63,7 @@ impl Protocol for Pbft {
     type Timer = Timer;
     type Settings = Settings;
     const SPEC: &'static Spec = SPEC;
+    const EXTENSIONS: &'static Extensions = &Extensions::NONE.phrases(crate::spec::PHRASES);
     const STAGING: Staging<Self> = stage::STAGING;
     const ABSORB: Option<Absorb<Self>> = Some(absorb);
 

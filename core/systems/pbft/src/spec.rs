@@ -178,3 +178,13 @@ const CHOICES: &[Choice] = &[
 const fn choice(name: &'static str, title: &'static str) -> Choice {
     Choice { name, title }
 }
+
+/// How sentences word the arguments of its Byzantine behaviours.
+pub(crate) const PHRASES: &[(&str, &str)] = &[
+    ("every_ms", text!("every {value}")),
+    ("ahead", text!("ahead {value}")),
+    ("state", text!("state {value}")),
+    ("unverified_by", text!("unverified by {value}")),
+    ("wrong-state", text!("wrong state")),
+    ("old-state", text!("old state")),
+];

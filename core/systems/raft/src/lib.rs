@@ -62,6 +62,7 @@ pub const EXTRAS: Extras = Extras {
     experiments: overview::EXPERIMENTS,
     comparable: comparable::COMPARABLE,
     rule_terms: rules::TERMS,
+    failover_settings: &["election_min_ms", "election_max_ms"],
     ..Extras::NONE
 };
 

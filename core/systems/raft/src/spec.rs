@@ -140,3 +140,6 @@ const CHOICES: &[Choice] = &[
 const fn choice(name: &'static str, title: &'static str) -> Choice {
     Choice { name, title }
 }
+
+/// How sentences word the arguments of its Byzantine behaviours.
+pub(crate) const PHRASES: &[(&str, &str)] = &[("every_ms", text!("every {value}"))];

@@ -26,6 +26,8 @@ pub(super) const STAGING: Staging<Raft> = Staging {
 /// Raft's display and narration options. A server's status card has a third row only if the cluster
 /// configuration can change.
 pub(super) const EXTENSIONS: &Extensions = &Extensions::NONE
+    .members_setting(Some("voters"))
+    .phrases(crate::spec::PHRASES)
     .summary_rows(|card| card.rows.len())
     .elected(Some(text!("{Who} becomes leader of term {round}.")))
     .applied_no_op(Some(text!(

@@ -33,8 +33,6 @@ use labels::{NO_LABEL, label};
 pub use message::Msg;
 use node::{BALANCERS, NodeContext, PROVIDERS, SERVERS, random_bits, result_of};
 pub use node::{Service, Timer};
-#[doc(hidden)]
-pub use overview::rpc_opening;
 use quorumscope_engine::registry::{Extras, System};
 pub use spec::{SPEC, Settings};
 
@@ -56,6 +54,7 @@ pub const EXTRAS: Extras = Extras {
     experiments: overview::EXPERIMENTS,
     closed_forms: charts::CLOSED_FORMS,
     rule_terms: rules::TERMS,
+    scenario_opening: overview::rpc_opening,
     ..Extras::NONE
 };
 

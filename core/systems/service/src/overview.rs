@@ -22,8 +22,7 @@ fn is_rpc(scenario: &Scenario) -> bool {
 }
 
 /// The initial view of a run with remote procedure calls, which is about call semantics, not load.
-#[must_use]
-pub fn rpc_opening(scenario: &Scenario) -> Option<Opening> {
+pub(super) fn rpc_opening(scenario: &Scenario) -> Option<Opening> {
     is_rpc(scenario).then_some(Opening {
         settings: &["attempts", "duplicate_table", "timeout_ms"],
         ..Opening::DEFAULT

@@ -46,5 +46,6 @@ pub const EXTRAS: Extras = Extras {
     overview: overview::OVERVIEW,
     experiments: overview::EXPERIMENTS,
     rule_terms: rules::TERMS,
+    aliases: &[("flp", None)],
     ..Extras::NONE
 };

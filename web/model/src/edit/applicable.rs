@@ -6,6 +6,7 @@
 mod common;
 
 pub use common::{CommonFault, common};
+use quorumscope_core::systems::declared;
 
 use crate::edit::forms::{Draft, entry, initial_draft, parameters};
 use crate::ui::Target;
@@ -154,8 +155,7 @@ fn directions(
 fn choices(fault: &'static Fault, draft: &Draft, spec: &Spec) -> Vec<(String, Draft)> {
     let mut offered = parameters(fault, draft, spec)
         .into_iter()
-        // A message's content does not make a separate variant.
-        .filter(|parameter| parameter.name != "content")
+        .filter(|parameter| !declared::cosmetic_choices(spec.name).contains(&parameter.name))
         .filter_map(|parameter| match parameter.takes {
             ParameterType::Choice([_, ..]) | ParameterType::Disk => {
                 Some((parameter.name, spec.names(parameter.takes)))

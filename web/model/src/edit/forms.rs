@@ -120,9 +120,18 @@ pub fn apply_target(
         .filter(|it| it.is_required() && ["node", "to"].contains(&it.name))
         .count()
         == 2;
+    // It never fills a third party, such as the member through which the node joins.
+    let has_node = fault
+        .knobs
+        .iter()
+        .any(|it| it.is_required() && it.name == "node");
+    let is_third_party = |it: &Parameter| {
+        has_node && matches!(it.takes, ParameterType::Node(_)) && !["node", "to"].contains(&it.name)
+    };
     for parameter in fault
         .knobs
         .iter()
+        .filter(|parameter| !is_third_party(parameter))
         .filter(|parameter| !has_both || parameter.name != "to")
     {
         if of_a_message != matches!(target, Target::Message(..)) {
@@ -146,8 +155,6 @@ pub fn targets_message(fault: &Fault) -> bool {
 /// A parameter's value for the target, if it has one.
 fn target_value(parameter: &Parameter, target: Target, membership: &Membership) -> Option<String> {
     let text = match (parameter.takes, parameter.name, target) {
-        // A node cannot join by way of itself.
-        (_, "via", _) => return None,
         (_, "message", Target::Message(message, _)) => message.0.to_string(),
         (ParameterType::Node(_), "to", Target::Message(_, to)) => to.to_string(),
         (ParameterType::NodeOrAll, "from", Target::Link(from, _)) => from.to_string(),

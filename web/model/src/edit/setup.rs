@@ -1,7 +1,6 @@
 //! Scenario edits made by the side panel.
 
 mod behaviour_category;
-mod data_type;
 mod fields;
 pub mod latency;
 mod loss;
@@ -25,6 +24,7 @@ use quorumscope_core::engine::model::membership::Membership;
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::network::latency::Latency;
 use quorumscope_core::engine::scenario::{Scenario, action_from_value};
+use quorumscope_core::systems::declared;
 
 /// Validates a scenario with the scenario parser.
 ///
@@ -89,7 +89,7 @@ fn is_initial_corruption(action: &FaultInjection, membership: &Membership) -> bo
 
 /// The scenario with `count` Byzantine nodes of this behaviour.
 ///
-/// Existing ones are kept. The node in the setting `attacker` is chosen next, then others by
+/// Existing ones are kept. The system's attacker, if it has one, is chosen next, then others by
 /// descending id, so the initial leader comes last.
 #[must_use]
 pub fn with_byzantine_count(scenario: &Scenario, count: usize, behaviour: &str) -> Scenario {
@@ -99,7 +99,8 @@ pub fn with_byzantine_count(scenario: &Scenario, count: usize, behaviour: &str) 
         .collect();
     chosen.truncate(count);
     let corruptible: Vec<NodeId> = scenario.cast.matching(NodeFilter::Serving).collect();
-    let attacker = scenario.settings.number("attacker");
+    let attacker = declared::attacker_setting(scenario.spec.name)
+        .and_then(|name| scenario.settings.number(name));
     let attacker = attacker.and_then(|index| corruptible.get(index as usize));
     for &node in attacker.into_iter().chain(corruptible.iter().rev()) {
         if chosen.len() < count && !chosen.contains(&node) {
@@ -177,6 +178,9 @@ pub fn sampled_mean(latency: &Latency) -> Span {
     let sum: u64 = (0..SAMPLES).map(draw).sum();
     Span((sum / SAMPLES).max(1))
 }
+
+#[cfg(test)]
+mod after_edit_tests;
 
 #[cfg(test)]
 pub(super) mod tests {

@@ -44,6 +44,7 @@ fn rows(context: &PageContext, cell: &Cell) -> Html {
     let row = |(name, votes): &(&'static str, Vec<(NodeId, u64)>)| {
         let each = votes.iter().map(|(voter, voted)| {
             let against = cell.digest.is_some_and(|accepted| accepted != *voted);
+            // Not a system: a CSS class.
             let class = classes!("vote", against.then_some("against"));
             let label = t!(
                 "{node} for {value}",

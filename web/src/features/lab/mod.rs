@@ -1,4 +1,4 @@
-//! The lab: the editor of the program that the servers run, with its errors and its console.
+//! The lab of the system `own`: the editor of the servers' program, its errors and its console.
 
 mod console;
 mod editor;

@@ -5,6 +5,7 @@ use crate::widgets::PageContext;
 use quorumscope_core::engine::model::knob::{Parameter, ParameterType, Value};
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::systems::declared;
 use quorumscope_core::t;
 use quorumscope_model::action::UiAction;
 use quorumscope_model::edit::setup::with_nodes;
@@ -72,9 +73,11 @@ fn ListInput(props: &ListProps) -> Html {
 
 /// Sets a list. One that has an entry for each node also sets the number of nodes.
 fn with_list(scenario: &Scenario, name: &'static str, value: Option<Value>) -> Scenario {
+    let is_per_node = declared::per_node_lists(scenario.spec.name).contains(&name);
+    let is_weights = declared::weight_lists(scenario.spec.name).contains(&name);
     let nodes = match &value {
-        Some(Value::Numbers(ids)) if name == "ids" => ids.len(),
-        Some(Value::Numbers(weights)) if name == "power" && weights.len() > 1 => weights.len(),
+        Some(Value::Numbers(ids)) if is_per_node => ids.len(),
+        Some(Value::Numbers(weights)) if is_weights && weights.len() > 1 => weights.len(),
         Some(Value::Groups(sets)) => sets.len(),
         _ => scenario.servers().into(),
     };

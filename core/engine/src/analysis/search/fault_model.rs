@@ -61,6 +61,7 @@ impl FaultClass {
             Self::Delays => ("delays", text!("Delays and reordering")),
             Self::Duplication => ("duplication", text!("Message duplication")),
             Self::Partitions => ("partitions", text!("Network partitions")),
+            // Not a system: a class of faults.
             Self::Clocks => ("clocks", text!("Clock faults")),
             Self::Membership => ("membership", text!("Membership changes")),
         }

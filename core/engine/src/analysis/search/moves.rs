@@ -328,7 +328,8 @@ fn request(placement: &mut Placement<'_>) -> Vec<Value> {
 
 fn perform(placement: &mut Placement<'_>) -> Vec<Value> {
     let (spec, membership) = (placement.scenario.spec, &placement.scenario.cast);
-    let Some(own) = placement.rng.pick(spec.extensions().actions) else {
+    let extensions = spec.extensions();
+    let Some(own) = placement.rng.pick(extensions.actions) else {
         return Vec::new();
     };
     let later = placement.rng.choose([Span::ZERO, placement.span]);
@@ -350,12 +351,14 @@ fn perform(placement: &mut Placement<'_>) -> Vec<Value> {
                 let count = placement.rng.choose([majority, majority, majority - 1]);
                 placement.rng.sample(peers.clone(), count.max(1)).into()
             }
-            ParameterType::Choice(names) if parameter.name == "op" => {
+            ParameterType::Choice(names) if extensions.varied_choices.contains(&parameter.name) => {
                 placement.rng.pick(names).into()
             }
             // Operations conflict only if they share few values.
             ParameterType::Choice(names)
-                if parameter.name == "value" && !names.is_empty() && placement.rng.one_in(2) =>
+                if extensions.conflicting_choices.contains(&parameter.name)
+                    && !names.is_empty()
+                    && placement.rng.one_in(2) =>
             {
                 placement.rng.pick(&names[..names.len().min(2)]).into()
             }

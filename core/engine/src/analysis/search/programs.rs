@@ -11,14 +11,15 @@ pub(super) const EVENT_COST: u64 = 500;
 /// The time between a client's probes.
 const PROBE_INTERVAL: Span = Span::from_ms(1000);
 
-/// The faults that the setting `tolerates` declares.
+/// The faults that the program claims to tolerate.
 pub(super) fn tolerated(scenario: &Scenario) -> FaultModel {
     use FaultClass::{Crashes, Delays, Duplication, Loss, Partitions};
     let mut model = FaultModel::default();
     for class in [Loss, Delays, Duplication, Partitions] {
         model.set(class, 1);
     }
-    if scenario.settings.name("tolerates") == Some("crashes") {
+    let system = scenario.spec.extensions().programmable;
+    if system.is_some_and(|it| (it.tolerates_crashes)(&scenario.settings)) {
         model.set(Crashes, (scenario.servers().saturating_sub(1) / 2).max(1));
     }
     model
@@ -40,6 +41,6 @@ pub(super) fn busy_period(scenario: &Scenario) -> Span {
 
 /// The time after the last fault within which a settled probe ends, so that liveness is checked.
 pub(super) fn settling_time(scenario: &Scenario) -> Span {
-    let setting = |name| scenario.settings.span(name).unwrap_or_default();
-    setting("settle_ms") + setting("timeout_ms").times(2) + PROBE_INTERVAL
+    let system = scenario.spec.extensions().programmable;
+    system.map_or(Span::ZERO, |it| (it.settling_time)(&scenario.settings)) + PROBE_INTERVAL
 }

@@ -123,3 +123,13 @@ impl Settings {
 fn number(args: &Args, name: &str) -> u32 {
     args.number(name).unwrap_or(0) as u32
 }
+
+pub(super) fn tolerates_crashes(args: &Args) -> bool {
+    args.name("tolerates") == Some("crashes")
+}
+
+/// The time to settle, and then for a pending request and a new one to time out.
+pub(super) fn settling_time(args: &Args) -> Span {
+    let span = |name| args.span(name).unwrap_or_default();
+    span("settle_ms") + span("timeout_ms").times(2)
+}

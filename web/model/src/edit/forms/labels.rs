@@ -134,19 +134,26 @@ pub fn choices(parameter: &Parameter, spec: &Spec) -> Vec<(String, String)> {
     };
     let names = names.into_iter();
     let offered =
-        names.filter(|name| parameter.is_required() || default_choice(parameter) != *name);
+        names.filter(|name| parameter.is_required() || default_choice(parameter, spec) != *name);
     offered
         .map(|name| (name.into(), title(name, spec).into()))
         .collect()
 }
 
-fn default_choice(parameter: &Parameter) -> &'static str {
+fn default_choice(parameter: &Parameter, spec: &Spec) -> &'static str {
     match parameter.name {
         "keeps" => "everything",
         "direction" => "send",
         "tail" => "even",
-        "state" => "wrong-state",
-        _ => "",
+        _ => match parameter.takes {
+            // A behaviour that offers several of the system's lies tells the first.
+            ParameterType::Choice([first, ..])
+                if spec.choices.iter().any(|it| it.name == *first) =>
+            {
+                first
+            }
+            _ => "",
+        },
     }
 }
 
@@ -171,7 +178,7 @@ pub fn placeholder(parameter: &Parameter, spec: &Spec) -> String {
         (ParameterType::Choice([_, ..]) | ParameterType::Disk, _) if !parameter.is_required() => {
             t!(
                 "{choice} (default)",
-                choice = title(default_choice(parameter), spec)
+                choice = title(default_choice(parameter, spec), spec)
             )
         }
         _ if !parameter.is_required() => t!("Default").into(),

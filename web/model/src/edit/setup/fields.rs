@@ -1,11 +1,11 @@
 //! The fields of the Settings tab, and which of them come first in a system.
 
-use super::{check, data_type};
+use super::check;
 use quorumscope_core::analysis::opening::Opening;
 use quorumscope_core::engine::model::knob::{self, Parameter, ParameterType};
 use quorumscope_core::engine::model::spec::Spec;
 use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::systems::opening;
+use quorumscope_core::systems::{declared, opening};
 
 /// A field of the Settings tab, or several that belong together.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -45,7 +45,7 @@ impl Field {
         }
         all.extend((0..spec.workload.len()).map(Self::Workload));
         for (index, parameter) in spec.knobs.iter().enumerate() {
-            if has_field(parameter) {
+            if has_field(spec, parameter) {
                 all.push(Self::System(index));
             }
         }
@@ -105,9 +105,10 @@ impl Field {
     }
 }
 
-/// Lists of numbers, other than identifiers, keys and mining power, are set in scenario files only.
-fn has_field(parameter: &Parameter) -> bool {
-    ["ids", "keys", "power"].contains(&parameter.name)
+/// Lists of numbers, other than identifiers and weights, are set in scenario files only.
+fn has_field(spec: &Spec, parameter: &Parameter) -> bool {
+    declared::identifier_lists(spec.name).contains(&parameter.name)
+        || declared::weight_lists(spec.name).contains(&parameter.name)
         || matches!(
             parameter.takes,
             ParameterType::Votes
@@ -129,7 +130,7 @@ fn has_field(parameter: &Parameter) -> bool {
 pub fn reconciled(scenario: Scenario, edited: &str) -> Scenario {
     let spec = scenario.spec;
     let mut next = scenario.clone();
-    data_type::reconcile(&mut next, edited);
+    declared::after_edit(spec.name)(&mut next, edited);
     for _ in 0..spec.knobs.len() + spec.workload.len() {
         let Err(problem) = check(&next) else {
             return next;

@@ -8,6 +8,7 @@ use quorumscope_core::engine::model::membership::Membership;
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::network::latency::Latency;
 use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::systems::declared;
 use std::rc::Rc;
 
 /// The effect of removing nodes on an action, with its original script index.
@@ -67,10 +68,12 @@ fn resized(scenario: &Scenario, membership: Membership) -> (Scenario, Vec<Script
                 .with(&scenario.settings, parameter.name, value);
         }
     }
-    if let Some(Value::Numbers(weights)) = changed.settings.0.get_mut("power")
-        && let [_, .., last] = weights[..]
-    {
-        weights.resize(membership.servers().into(), last);
+    for name in declared::weight_lists(scenario.spec.name) {
+        if let Some(Value::Numbers(weights)) = changed.settings.0.get_mut(name)
+            && let [_, .., last] = weights[..]
+        {
+            weights.resize(membership.servers().into(), last);
+        }
     }
     preserve_regions(&mut changed, scenario);
     (changed, lost)

@@ -10,6 +10,7 @@ use quorumscope_core::engine::model::protocol::{Claim, NodeId};
 use quorumscope_core::engine::model::workload::ARRIVALS;
 use quorumscope_core::engine::trace::{Event, EventKind};
 use quorumscope_core::engine::world::World;
+use quorumscope_core::systems::declared;
 use quorumscope_core::t;
 
 /// Explains why the fault is tolerated; `None` if it does harm or is a recovery.
@@ -164,9 +165,8 @@ fn finishes_less(runs: &Runs<'_>) -> bool {
 /// The nodes that reach a final decision, in a system whose purpose is to decide.
 fn deciders(run: &dyn World) -> Vec<NodeId> {
     let spec = run.scenario().spec;
-    // Broadcast has an agreement property too.
     let decides = spec.promises.iter().any(|one| one.name == "agreement")
-        && spec.stages.iter().all(|stage| stage.name != "delivered");
+        && declared::agrees_on_decision(spec.name);
     finishers(run).filter(|_| decides).collect()
 }
 

@@ -1,0 +1,73 @@
+//! What a system declares in its [`Extras`], by its name and whether or not it is loaded.
+//!
+//! Each field has its own function and table, so that a part of the page links only what it reads.
+
+use quorumscope_engine::analysis::experiment::Experiment;
+use quorumscope_engine::analysis::opening::Opening;
+use quorumscope_engine::analysis::overview::Overview;
+use quorumscope_engine::analysis::sweep::ClosedForm;
+use quorumscope_engine::registry::Extras;
+use quorumscope_engine::scenario::Scenario;
+
+macro_rules! accessor {
+    ([$($system:ident)*] $field:ident: $type:ty) => {
+        #[doc = concat!("The `", stringify!($field), "` of a system, whether or not it is loaded.")]
+        #[must_use]
+        pub fn $field(system: &str) -> $type {
+            const TABLE: &[$type] = &[$(crate::$system::EXTRAS.$field,)* Extras::NONE.$field];
+            TABLE[row(system)]
+        }
+    };
+}
+
+macro_rules! accessors {
+    ($systems:tt $($field:ident: $type:ty,)*) => { $(accessor!($systems $field: $type);)* };
+}
+
+macro_rules! tables {
+    ($($system:ident,)*) => {
+        /// The names of the listed systems, in menu order.
+        pub const NAMES: &[&str] = &[$(crate::$system::SPEC.name),*];
+
+        accessors! {
+            [$($system)*]
+            overview: Overview,
+            experiments: &'static [Experiment],
+            closed_forms: &'static [ClosedForm],
+            scenario_opening: fn(&Scenario) -> Option<Opening>,
+            aliases: &'static [(&'static str, Option<(&'static str, u8)>)],
+            after_edit: fn(&mut Scenario, &str),
+            identifier_lists: &'static [&'static str],
+            per_node_lists: &'static [&'static str],
+            weight_lists: &'static [&'static str],
+            quorum_lists: &'static [&'static str],
+            attacker_setting: Option<&'static str>,
+            problem_parameter: Option<&'static str>,
+            cosmetic_choices: &'static [&'static str],
+            notable_rules: &'static [&'static str],
+            notable_stages: &'static [u8],
+            scripted_stages: &'static [u8],
+            step_actions: &'static [&'static str],
+            labels_by_value: bool,
+            starter_fault: Option<&'static str>,
+            main_metric: Option<&'static str>,
+            failover_settings: &'static [&'static str],
+            decision_property: &'static str,
+            agrees_on_decision: bool,
+        }
+    };
+}
+
+crate::for_each_system!(tables);
+
+/// A system's row in each table. The last row holds the default, for a system that is not listed.
+fn row(system: &str) -> usize {
+    NAMES.iter().take_while(|name| **name != system).count()
+}
+
+/// The initial view of a scenario: its system's, unless it shows another of that system's subjects.
+#[must_use]
+pub fn opening(scenario: &Scenario) -> Opening {
+    let system = scenario.spec.name;
+    scenario_opening(system)(scenario).unwrap_or_else(|| Opening::of(system))
+}

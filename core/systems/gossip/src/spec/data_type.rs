@@ -1,0 +1,51 @@
+//! Keeps the data type of a scenario, its scripted updates and its removed rule consistent.
+
+use crate::flaw;
+use quorumscope_engine::model::knob::{Args, Value};
+use quorumscope_engine::model::removable;
+use quorumscope_engine::scenario::Scenario;
+
+const SETTING: &str = "data_type";
+
+/// Adapts the rest of a scenario to the field `edited`. Removing a rule selects its data type;
+/// selecting another data type restores the rule.
+pub(crate) fn reconcile(scenario: &mut Scenario, edited: &str) {
+    let (spec, settings) = (scenario.spec, &mut scenario.settings);
+    if ![SETTING, removable::SETTING].contains(&edited) {
+        return;
+    }
+    let owner = removable::removed(settings).map(|rule| match rule {
+        flaw::NO_TIE_BREAK => "lww-register",
+        flaw::NO_TOMBSTONES => "or-set",
+        _ if settings.name(SETTING) == Some("pn-counter") => "pn-counter",
+        _ => "g-counter",
+    });
+    if owner.is_some() && owner != settings.name(SETTING) {
+        *settings = match edited {
+            SETTING => spec.with(settings, removable::SETTING, None),
+            _ => spec.with(settings, SETTING, owner.map(Value::Name)),
+        };
+    }
+    for action in &mut scenario.script {
+        if action.fault.name == "update" {
+            convert(&mut action.args, settings.name(SETTING));
+        }
+    }
+}
+
+/// Turns an update into the closest operation of a data type.
+fn convert(update: &mut Args, data_type: Option<&str>) {
+    let (grow, shrink, unused) = match data_type {
+        Some("pn-counter") => ("increment", "decrement", "value"),
+        Some("lww-register") => ("assign", "assign", "amount"),
+        Some("or-set" | "naive-set") => ("add", "remove", "amount"),
+        _ => ("increment", "increment", "value"),
+    };
+    update.0.remove(unused);
+    let operation = match update.name("op") {
+        Some("decrement" | "remove") => shrink,
+        Some(_) => grow,
+        None => return,
+    };
+    update.0.insert("op", Value::Name(operation));
+}

@@ -1,0 +1,52 @@
+//! Tests that a system can adapt a scenario after an edit, with the data types of gossip.
+
+use crate::edit::rules;
+use crate::edit::setup::{check, reconciled};
+use quorumscope_core::engine::model::knob::Value;
+use quorumscope_core::engine::model::removable;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::systems::{presets, presets_of, removable_rules};
+
+const SETTING: &str = "data_type";
+
+fn edited(mut scenario: Scenario, field: &'static str, value: &'static str) -> Scenario {
+    let value = Some(Value::Name(value));
+    scenario.settings = scenario.spec.with(&scenario.settings, field, value);
+    let scenario = reconciled(scenario, field);
+    check(&scenario).unwrap();
+    scenario
+}
+
+#[test]
+fn every_preset_takes_every_data_type() {
+    let set = presets::find("gossip-naive-set").unwrap().scenario();
+    let script = edited(set, SETTING, "pn-counter").script;
+    let operations: Vec<_> = script.iter().filter_map(|it| it.args.name("op")).collect();
+    assert_eq!(operations, ["increment", "increment", "decrement"]);
+    for preset in presets_of("gossip") {
+        for name in [
+            "g-counter",
+            "pn-counter",
+            "lww-register",
+            "or-set",
+            "naive-set",
+        ] {
+            let changed = edited(preset.scenario(), SETTING, name);
+            assert_eq!(changed.settings.name(SETTING), Some(name));
+        }
+    }
+}
+
+#[test]
+fn a_removed_rule_comes_and_goes_with_its_data_type() {
+    let set = presets::find("gossip-naive-set").unwrap().scenario();
+    for rule in removable_rules("gossip") {
+        let broken = edited(set.clone(), removable::SETTING, rule.name);
+        let challenge = rules::challenge(set.spec, rule).unwrap();
+        assert_eq!(
+            broken.settings.name(SETTING),
+            challenge.settings.name(SETTING)
+        );
+        assert_eq!(edited(broken, SETTING, "naive-set").settings, set.settings);
+    }
+}
