@@ -161,9 +161,10 @@ fn no_system_depends_on_another() {
             .lines()
             .filter_map(|line| line.split(['.', ' ']).next());
         let internal = Vec::from_iter(keys.filter_map(|key| key.strip_prefix("quorumscope-")));
-        let allowed: &[&str] = match system.as_str() {
-            "own" => &["engine", "sandbox", "testkit"],
-            _ => &["engine", "testkit"],
+        let spec = read(&format!("core/systems/{system}/src/spec.rs"));
+        let allowed: &[&str] = match spec.contains(".programmable(") {
+            true => &["engine", "sandbox", "testkit"],
+            false => &["engine", "testkit"],
         };
         assert_eq!(internal, allowed, "{system}");
     }

@@ -35,7 +35,7 @@ const WEB: &[&[&str]] = &[
 ];
 
 /// The first segment of every path below `root` in this text, grouped imports included.
-fn imports<'a>(text: &'a str, root: &str) -> BTreeSet<&'a str> {
+pub(crate) fn imports<'a>(text: &'a str, root: &str) -> BTreeSet<&'a str> {
     let first = |path: &'a str| {
         let mut words = path
             .trim_start()
@@ -86,35 +86,6 @@ fn only_the_registry_imports_the_analysis_into_the_engine() {
         &["src/analysis", "src/registry", "src/shared"],
         &["crate::analysis"],
     );
-}
-
-#[test]
-fn nothing_generic_names_a_system() {
-    let systems = crate::systems();
-    for source in sources(&[
-        "core/export",
-        "core/course/src",
-        "cli/src",
-        "web/model",
-        "web/src",
-        "web/worker",
-    ]) {
-        let code = code(&source);
-        let mut imported = imports(&code, "systems");
-        // The lab and the console are not generic: they are the interface of one system.
-        if ["web/src/features/lab", "cli/src/commands/run/console"]
-            .iter()
-            .any(|path| source.path.starts_with(path))
-        {
-            imported.remove("own");
-        }
-        assert_eq!(
-            systems.iter().find(|name| imported.contains(name.as_str())),
-            None,
-            "{}",
-            source.path
-        );
-    }
 }
 
 #[test]

@@ -2,6 +2,8 @@
 
 mod architecture;
 mod docs;
+mod generic;
+mod items;
 mod layers;
 mod manual;
 

@@ -1,0 +1,98 @@
+//! Divides formatted Rust and JavaScript into top-level items, by their indentation.
+
+/// The words with which an item begins. The name that it defines is its first other word.
+const KEYWORDS: [&str; 20] = [
+    "async",
+    "const",
+    "crate",
+    "enum",
+    "export",
+    "fn",
+    "for",
+    "function",
+    "impl",
+    "import",
+    "let",
+    "macro_rules",
+    "mod",
+    "pub",
+    "static",
+    "struct",
+    "super",
+    "test",
+    "trait",
+    "use",
+];
+
+/// A function, constant or statement of a file, or of an inline module.
+#[derive(Default)]
+pub(crate) struct Item<'a> {
+    /// The function, constant or module that it defines.
+    pub(crate) name: Option<&'a str>,
+    /// Whether it is under `#[cfg(test)]`.
+    pub(crate) is_test: bool,
+    /// Its lines without comments, each with its number.
+    pub(crate) lines: Vec<(usize, &'a str)>,
+}
+
+impl Item<'_> {
+    pub(crate) fn is_constant(&self) -> bool {
+        self.name
+            .is_some_and(|it| it.starts_with(char::is_uppercase))
+    }
+}
+
+fn words(line: &str) -> impl Iterator<Item = &str> {
+    line.split(|c: char| !c.is_alphanumeric() && c != '_')
+}
+
+fn defined_name(line: &str) -> Option<&str> {
+    let mut defines = false;
+    for word in words(line).filter(|word| !word.is_empty()) {
+        if !KEYWORDS.contains(&word) || word == "for" || word == "test" {
+            return defines.then_some(word);
+        }
+        defines |= ["const", "fn", "function", "let", "mod", "static"].contains(&word);
+    }
+    None
+}
+
+pub(crate) fn items(text: &str) -> Vec<Item<'_>> {
+    let (mut all, mut current) = (Vec::new(), Item::default());
+    // Inside an inline module, `module` says whether that is a test.
+    let (mut module, mut next_is_test) = (None, false);
+    for (number, whole) in (1..).zip(text.lines()) {
+        module = module.filter(|_| whole != "}");
+        let line = module.and(whole.strip_prefix("    ")).unwrap_or(whole);
+        next_is_test |= line.starts_with("#[cfg(test)]") || line.starts_with("#[cfg(all(test,");
+        if words(line).next().is_some_and(|it| KEYWORDS.contains(&it)) {
+            all.push(std::mem::take(&mut current));
+            current.name = defined_name(line);
+            current.is_test = std::mem::take(&mut next_is_test) || module == Some(true);
+            if line.ends_with('{') && words(line).any(|it| it == "mod") {
+                module = Some(current.is_test);
+            }
+        }
+        if !["//", "/*", "* "]
+            .iter()
+            .any(|it| line.trim_start().starts_with(it))
+        {
+            current.lines.push((number, line));
+        }
+    }
+    all.push(current);
+    all
+}
+
+#[test]
+fn a_test_module_ends_with_its_brace() {
+    let text =
+        "#[cfg(test)]\nmod a {\n    fn b() {\n        let x;\n    }\n}\npub(crate) const fn c() {}";
+    let found = items(text)
+        .into_iter()
+        .filter_map(|it| Some((it.name?, it.is_test)));
+    assert_eq!(
+        Vec::from_iter(found),
+        [("a", true), ("b", true), ("c", false)]
+    );
+}
