@@ -5,15 +5,15 @@ mod lines;
 mod scale;
 mod svg;
 
-pub use lines::{MAX_LINES, MOST_LINES};
 #[allow(deprecated)]
-use quorumscope_systems::declared;
+pub use lines::{MAX_LINES, MOST_LINES};
 pub use svg::{Drawing, Figure, shown};
 
 use crate::link::{ENGINE, LinkExtras, fragment};
 use quorumscope_engine::analysis::metric::Metric;
 use quorumscope_engine::analysis::sweep::{Row, Sweep, VIOLATIONS, written};
 use quorumscope_engine::base::problem::Problem;
+use quorumscope_systems::declared;
 use serde_json::json;
 
 /// The metric that a chart shows unless one is chosen.

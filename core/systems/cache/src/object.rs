@@ -1,6 +1,5 @@
 //! The versions of a key, and how a GET was served.
 
-use crate::origin::Origin;
 use quorumscope_engine::check::consistency::write_id;
 use quorumscope_engine::model::protocol::NodeId;
 

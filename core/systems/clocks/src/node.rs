@@ -4,7 +4,7 @@ use crate::average::AnsweredPoll;
 use crate::filter::Sample;
 use crate::message::Msg;
 use crate::polling::Reply;
-use crate::spec::{Config, Mode, SPEC, Settings};
+use crate::spec::{Config, Mode, SPEC};
 use crate::{flaw, rules, spec, stage};
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::model::extensions::Extensions;

@@ -3,7 +3,7 @@
 use crate::heartbeats::Heartbeats;
 use crate::message::Msg;
 use crate::probes::Probes;
-use crate::spec::{Config, Mode, SPEC, Settings};
+use crate::spec::{Config, Mode, SPEC};
 use crate::{spec, stage};
 use quorumscope_engine::model::extensions::Extensions;
 use quorumscope_engine::model::knob::Args;

@@ -8,8 +8,8 @@ use quorumscope_engine::base::time::Span;
 use quorumscope_engine::model::knob::Args;
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::protocol::{
-    Cell, DiskState, Input, Message, Moment, NodeDetails, NodeId, NodeSummary, Out, Protocol,
-    ScriptedEvent, To, counted,
+    Cell, DiskState, Input, Moment, NodeDetails, NodeId, NodeSummary, Out, Protocol, ScriptedEvent,
+    To, counted,
 };
 use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::model::stage::Staging;

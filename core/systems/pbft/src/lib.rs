@@ -36,7 +36,6 @@ mod rules;
 mod spec;
 mod stage;
 
-use client::Client;
 pub use message::Msg;
 use node::NodeContext;
 pub use node::{Pbft, Timer};

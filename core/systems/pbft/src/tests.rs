@@ -127,7 +127,7 @@ pub(super) fn step_replica(replica: &mut Replica, input: Input<'_, Pbft>) -> Eff
     Effects(out)
 }
 
-pub(super) fn step_client(client: &mut super::Client, input: Input<'_, Pbft>) -> Effects {
+pub(super) fn step_client(client: &mut crate::client::Client, input: Input<'_, Pbft>) -> Effects {
     let mut out = Vec::new();
     client.step(input, &mut out);
     Effects(out)

@@ -1,9 +1,9 @@
 //! The state machine of a node.
 
 use crate::client::Client;
-use crate::message::{Msg, Packet};
+use crate::message::Packet;
 use crate::replica::Replica;
-use crate::spec::{SPEC, Settings, Setup};
+use crate::spec::{SPEC, Setup};
 use crate::{spec, stage};
 use quorumscope_engine::model::extensions::Extensions;
 use quorumscope_engine::model::knob::Args;

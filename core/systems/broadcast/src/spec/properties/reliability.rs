@@ -156,7 +156,7 @@ impl Checker for Completeness {
         match claimed(claim) {
             Some((BROADCAST, label)) => self.ledger.broadcast(Id::in_label(label)),
             Some((DELIVERED, label)) => {
-                drop(self.ledger.deliver(context.node, Id::in_label(label)))
+                self.ledger.deliver(context.node, Id::in_label(label));
             }
             _ => {}
         }
