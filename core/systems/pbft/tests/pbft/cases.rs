@@ -205,41 +205,61 @@ fn calm_runs_change_no_view() {
     }
 }
 
-/// Takes some minutes.
-#[test]
-#[ignore = "weekly: every number of clients up to 64, thirty seeds each"]
-fn calm_runs_change_no_view_whatever_the_clients_window_batch_and_seed() {
-    for clients in 1..=64 {
-        for settings in window_settings() {
-            for seed in 1..=30 {
-                assert_eq!(anomaly(&fault_free(clients, &settings, seed)), None);
+/// These take minutes, so only `cargo xtask weekly tests` runs them.
+mod weekly {
+    use super::*;
+
+    /// Checks the scenarios, or an even sample of `WEEKLY_PERCENT` percent of them.
+    #[expect(clippy::disallowed_methods, reason = "the task sets the size of a run")]
+    fn assert_calm(documents: &[Value]) {
+        let percent =
+            std::env::var("WEEKLY_PERCENT").map_or(100, |it| it.parse().expect("a number"));
+        for (index, document) in documents.iter().enumerate() {
+            if index * percent % 100 < percent {
+                assert_eq!(anomaly(document), None);
             }
         }
     }
-}
 
-#[test]
-#[ignore = "weekly: clusters of all sizes, and latencies from even to memoryless"]
-fn calm_runs_change_no_view_in_any_cluster_with_short_delays() {
-    let latencies = [
-        json!({ "model": "constant", "ms": 1 }),
-        json!({ "model": "uniform", "min_ms": 20, "max_ms": 60 }),
-        json!({ "model": "exponential", "min_ms": 1, "mean_ms": 5 }),
-        json!({ "model": "normal", "mean_ms": 10, "sd_ms": 5 }),
-    ];
-    for (nodes, seed) in [1, 2, 3, 4, 5, 7, 10, 13].into_iter().zip(1..) {
-        for (latency, settings) in latencies
-            .iter()
-            .flat_map(|l| window_settings().into_iter().map(move |s| (l, s)))
-        {
-            for clients in [1, 2, 3, 5, 8, 19, 30, 47, 64] {
-                let mut document = fault_free(clients, &settings, seed * 100 + clients);
-                document["nodes"] = nodes.into();
-                document["latency"] = latency.clone();
-                document["workload"] = json!({ "requests": 8, "gap_ms": clients % 3 * 20 });
-                assert_eq!(anomaly(&document), None);
+    #[test]
+    #[ignore = "weekly: every number of clients up to 64, thirty seeds each"]
+    fn calm_runs_change_no_view_whatever_the_clients_window_batch_and_seed() {
+        let mut documents = Vec::new();
+        for clients in 1..=64 {
+            for settings in window_settings() {
+                for seed in 1..=30 {
+                    documents.push(fault_free(clients, &settings, seed));
+                }
             }
         }
+        assert_calm(&documents);
+    }
+
+    #[test]
+    #[ignore = "weekly: clusters of all sizes, and latencies from even to memoryless"]
+    fn calm_runs_change_no_view_in_any_cluster_with_short_delays() {
+        let mut documents = Vec::new();
+        let latencies = [
+            json!({ "model": "constant", "ms": 1 }),
+            json!({ "model": "uniform", "min_ms": 20, "max_ms": 60 }),
+            json!({ "model": "exponential", "min_ms": 1, "mean_ms": 5 }),
+            json!({ "model": "normal", "mean_ms": 10, "sd_ms": 5 }),
+        ];
+        for (nodes, seed) in [1, 2, 3, 4, 5, 7, 10, 13].into_iter().zip(1..) {
+            for (latency, settings) in latencies
+                .iter()
+                .flat_map(|l| window_settings().into_iter().map(move |s| (l, s)))
+            {
+                for clients in [1, 2, 3, 5, 8, 19, 30, 47, 64] {
+                    let mut document = fault_free(clients, &settings, seed * 100 + clients);
+                    document["nodes"] = nodes.into();
+                    document["latency"] = latency.clone();
+                    document["workload"] = json!({ "requests": 8, "gap_ms": clients % 3 * 20 });
+                    documents.push(document);
+                }
+            }
+        }
+        assert_calm(&documents);
     }
 }
 
