@@ -17,7 +17,13 @@ fn main() -> io::Result<()> {
             println!(
                 "cargo::warning=building without the system `own`, which needs npm: {error:#}"
             );
-            println!("cargo::rerun-if-env-changed=PATH");
+            for name in [
+                "PATH",
+                "CARGO_NET_OFFLINE",
+                quorumscope_quickjs::PACKAGE_VARIABLE,
+            ] {
+                println!("cargo::rerun-if-env-changed={name}");
+            }
             Vec::new()
         }
     };

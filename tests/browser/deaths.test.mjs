@@ -2,7 +2,6 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { pathToFileURL } from 'node:url';
 import { deflateRawSync } from 'node:zlib';
 import { theSite } from './chromium.mjs';
 import { command, openPanel } from './controls.mjs';
@@ -109,7 +108,7 @@ test('where memory ends, the page says so, to the page around it, too', async ()
 });
 
 test('from a folder on a disk the page says what to open instead', async () => {
-  const page = await openPage({ url: pathToFileURL(new URL('../../dist/index.html', import.meta.url).pathname).href, started: false });
+  const page = await openPage({ url: new URL('../../dist/index.html', import.meta.url).href, started: false });
   await told(page, 'Open the single file, quorumscope.html');
   page.problems.length = 0;
 });

@@ -2,10 +2,11 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { TARGET } from './built.mjs';
 import { command, openPanel } from './controls.mjs';
 import { accessible, fitsSideways, openPage } from './harness.mjs';
 
-const FILE = new URL('../../target/echo.html', import.meta.url).href;
+const FILE = new URL('echo.html', TARGET).href;
 /** What only the first system has. */
 const OTHERS = /replica|primary|backup|prepare(?!d run)|commit|checkpoint|view \d|view.change|quorum of|pbft/i;
 

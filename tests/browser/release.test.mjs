@@ -7,11 +7,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { pathToFileURL } from 'node:url';
+import { RELEASED, TARGET } from './built.mjs';
 import { command, openPanel } from './controls.mjs';
 import { accessible, fitsSideways, hasStarted, openPage } from './harness.mjs';
 
 /** What `cargo xtask release` made, or a draft of it. */
-const ONE_FILE = new URL(`../../${process.env.RELEASED ?? 'target/echo.html'}`, import.meta.url);
+const ONE_FILE = RELEASED ? new URL('quorumscope.html', RELEASED) : new URL('echo.html', TARGET);
 let folder;
 let file;
 

@@ -5,6 +5,7 @@ import { randomBytes } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { afterEach, test } from 'node:test';
 import { deflateRawSync } from 'node:zlib';
+import { RELEASED, TARGET } from './built.mjs';
 import { theSite } from './chromium.mjs';
 import { openMenu } from './controls.mjs';
 import { accessible, becomes, openPage } from './harness.mjs';
@@ -43,7 +44,7 @@ async function upload(zip) {
   return { page, manifest };
 }
 
-const released = async (version) => upload(await file(`target/scorm-${version.name}.zip`));
+const released = async (version) => upload(await readFile(new URL(`scorm-${version.name}.zip`, RELEASED ?? TARGET)));
 
 /** Opens the hand-out of the editor with this button, and uploads the package that it makes. */
 async function madeInPage(page, opener, version) {

@@ -3,11 +3,12 @@
 import assert from 'node:assert/strict';
 import { readFile, readdir } from 'node:fs/promises';
 import { test } from 'node:test';
+import { TARGET } from './built.mjs';
 import { theSite } from './chromium.mjs';
 import { command } from './controls.mjs';
 import { openPage } from './harness.mjs';
 
-const BUILT = new URL('../../target/trunk/', import.meta.url);
+const BUILT = new URL('trunk/', TARGET);
 
 /** Opens Trunk's page; the harness fails the test on any missing file or console error. */
 async function open(query) {

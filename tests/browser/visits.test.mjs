@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { readFile, readdir } from 'node:fs/promises';
 import { test } from 'node:test';
+import { TARGET } from './built.mjs';
 import { theSite } from './chromium.mjs';
 import { hasStarted, openHost, openPage } from './harness.mjs';
 import { button } from './scenarios.mjs';
@@ -10,7 +11,7 @@ import { DIST } from './site.mjs';
 
 const FILES = await readdir(DIST, { recursive: true });
 const SHIPPED = { skip: !FILES.some((name) => name.endsWith('parts.js')) && 'needs the split build' };
-const VISITS = SHIPPED.skip || JSON.parse(await readFile(new URL('../../target/visits.json', import.meta.url)));
+const VISITS = SHIPPED.skip || JSON.parse(await readFile(new URL('visits.json', TARGET)));
 const CHAPTER = '?chapter=raft&step=1';
 const { origin, below } = await theSite();
 

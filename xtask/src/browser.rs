@@ -52,9 +52,12 @@ const WEBKIT: Browser = Browser {
     name: "WebKitGTK",
     probe_script: "import('./tests/browser/webkit.mjs').then((own) => own.withWebKit(() => {}))",
     download_args: &[],
-    packages: &[&["webkit2gtk-driver", "xvfb"]],
+    packages: &[
+        &["webkit2gtk-driver", "xvfb"],
+        &["webkitgtk-webdriver", "xvfb"],
+    ],
     install_hint: "WebKitGTK does not start; install `WebKitWebDriver` and `Xvfb`: \
-        `apt-get install webkit2gtk-driver xvfb`",
+        `apt-get install webkit2gtk-driver xvfb`; newer systems call the first `webkitgtk-webdriver`",
 };
 
 /// Installs the browsers that only the slow tier uses. `WebKitGTK` needs Linux.
@@ -86,7 +89,7 @@ pub fn pictures(presets: &str) -> Result<bool> {
 pub fn released() -> Result<()> {
     node(&project::shell()?)
         .args(["--test", "tests/browser/release.test.mjs"])
-        .env("RELEASED", "release/quorumscope.html")
+        .env("RELEASED", project::release())
         .run()?;
     Ok(())
 }

@@ -41,6 +41,7 @@ pub fn npm_packages() -> Result<()> {
     if mtime("node_modules/.package-lock.json") >= mtime("package-lock.json") {
         return Ok(());
     }
-    let installed = cmd!(shell, "{NPM} ci --no-fund --no-audit").run();
+    let offline = quorumscope_quickjs::npm_offline_flag();
+    let installed = cmd!(shell, "{NPM} ci --no-fund --no-audit {offline...}").run();
     installed.context("npm's packages are missing: they need Node.js 20 or later, and the network")
 }

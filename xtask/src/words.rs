@@ -128,7 +128,9 @@ fn files() -> Result<Vec<(String, PathBuf)>> {
     for entry in entries {
         let file = entry?.path();
         let code = file.file_stem().unwrap_or_default().to_string_lossy();
-        files.push((code.into_owned(), file));
+        if file.extension().is_some_and(|it| it == "po") && !code.starts_with('.') {
+            files.push((code.into_owned(), file));
+        }
     }
     files.sort();
     Ok(files)

@@ -34,6 +34,8 @@ pub fn files(roots: &[&str]) -> Vec<String> {
             Err(_) => found.push(path),
         }
     }
+    // File managers and editors leave hidden files, such as `.DS_Store`.
+    found.retain(|path| !path.contains("/."));
     found.sort();
     found
 }

@@ -151,9 +151,9 @@ fn list(folder: &Path, files: &mut Vec<String>) -> Result<()> {
         let name = path
             .strip_prefix(project::root())?
             .to_string_lossy()
-            .into_owned();
+            .replace('\\', "/");
         match () {
-            () if name.contains("tests") => {}
+            () if name.contains("tests") || name.contains("/.") => {}
             () if path.is_dir() => list(&path, files)?,
             () if name.ends_with(".rs") || name.ends_with(".md") => files.push(name),
             () => {}

@@ -3,9 +3,9 @@
 mod instrument;
 mod support;
 
-use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
+use std::{env, fs};
 
 use anyhow::{Context, Result, ensure};
 use sha2::{Digest, Sha256};
@@ -14,6 +14,9 @@ use sha2::{Digest, Sha256};
 const PACKAGE: &str = "quickjs-wasi@3.7.1";
 const SHA256: &str = "4dc2ff0d041a35fa89e2b08158c4fd4b625aafd134a297eb8da33a99f776ee21";
 const FOLDER: &str = "node_modules/quickjs-wasi";
+
+/// The environment variable that names a folder with the unpacked npm package.
+pub const PACKAGE_VARIABLE: &str = "QUORUMSCOPE_QUICKJS";
 
 /// The JavaScript engine, ready to ship.
 #[non_exhaustive]
@@ -24,14 +27,24 @@ pub struct Package {
     pub licence: String,
 }
 
-/// Takes the engine from the `node_modules` of `root`, or else has npm install it in `scratch`.
+/// Takes the engine from the folder in [`PACKAGE_VARIABLE`] or the `node_modules` of `root`, or else
+/// has npm install it in `scratch`.
 ///
 /// # Errors
 /// If npm is needed and fails, or delivers a module with another hash.
 pub fn fetch(root: &Path, scratch: &Path) -> Result<Package> {
+    if let Some(folder) = env::var_os(PACKAGE_VARIABLE) {
+        return read(Path::new(&folder))
+            .with_context(|| format!("{PACKAGE_VARIABLE}={}", folder.display()));
+    }
     read(&root.join(FOLDER))
         .or_else(|_| read(&scratch.join(FOLDER)))
         .or_else(|_| read(&install(scratch)?))
+}
+
+/// The flag that keeps npm off the network, if Cargo's environment asks for that.
+pub fn npm_offline_flag() -> Option<&'static str> {
+    (env::var_os("CARGO_NET_OFFLINE")? == "true").then_some("--offline")
 }
 
 fn read(folder: &Path) -> Result<Package> {
@@ -62,6 +75,7 @@ fn install(scratch: &Path) -> Result<PathBuf> {
         ])
         .args(["--fetch-retries=0", "--fetch-timeout=30000", "--prefix"])
         .arg(scratch)
+        .args(npm_offline_flag())
         .output()
         .context("cannot run npm")?;
     let errors = String::from_utf8_lossy(&output.stderr);
