@@ -11,25 +11,34 @@ concurrency:
   group: checks-${{ github.ref }}
   cancel-in-progress: true
 jobs:
-  workflows:
-    runs-on: ubuntu-latest
-    timeout-minutes: 10
+  lints:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
     steps:
       - uses: actions/checkout@v6
+      - uses: ./.github/actions/setup
+      - run: cargo xtask test fmt tidy js clippy
+      - run: shellcheck .ci/run
       - uses: docker://rhysd/actionlint:1.7.12
-      - run: shellcheck .ci/run .github/scripts/*.sh
-  checks:
-    runs-on: ubuntu-latest
-    timeout-minutes: 90
+  rust:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
     steps:
       - uses: actions/checkout@v6
         with:
           # The compatibility check compiles programs from earlier commits.
           fetch-depth: 0
       - uses: ./.github/actions/setup
+      - run: cargo xtask test rust rust-slow compatibility differential
+  browsers:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v6
+      - uses: ./.github/actions/setup
       # The tests install system packages only as root, which the runner is not.
-      - run: sudo apt-get update && sudo apt-get install -y webkit2gtk-driver xvfb
-      - run: .ci/run
+      - run: sudo apt-get update && sudo apt-get install --yes webkit2gtk-driver xvfb
+      - run: cargo xtask test tools wasm browser weight browser-slow trunk
       - if: failure()
         uses: actions/upload-artifact@v7
         with:

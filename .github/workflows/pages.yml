@@ -10,8 +10,8 @@ concurrency:
   group: pages
 jobs:
   build:
-    runs-on: ubuntu-latest
-    timeout-minutes: 30
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
     permissions:
       contents: read
       pages: read
@@ -25,25 +25,7 @@ jobs:
         env:
           SITE: ${{ steps.pages.outputs.base_url }}
       - name: Add the releases
-        shell: bash
-        run: |
-          # Oldest first, so that the newest single file ends up at the top. A fork has no releases.
-          tags=$(gh release list --limit 1000 --exclude-drafts --order asc --json tagName --jq '.[].tagName')
-          for tag in $tags; do
-            [[ $tag == v*.*.* ]] || continue
-            assets=$(gh release view "$tag" --json assets --jq '.assets[].name')
-            if ! grep -Fqx site.zip <<< "$assets"; then
-              echo "::warning::Release $tag has no site.zip and gets no page."
-              continue
-            fi
-            files="$RUNNER_TEMP/releases/$tag"
-            gh release download "$tag" --dir "$files" --pattern site.zip --pattern quorumscope.html --pattern SHA256SUMS
-            (cd "$files" && sha256sum --check --ignore-missing SHA256SUMS)
-            mkdir -p "dist/v/${tag#v}"
-            unzip -q "$files/site.zip" -d "dist/v/${tag#v}"
-            cp "$files/quorumscope.html" "dist/v/${tag#v}/"
-            cp "$files/quorumscope.html" dist/
-          done
+        run: cargo xtask github add-releases
         env:
           GH_TOKEN: ${{ github.token }}
           GH_REPO: ${{ github.repository }}
@@ -52,7 +34,7 @@ jobs:
           path: dist
   deploy:
     needs: build
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 15
     permissions:
       pages: write

@@ -10,6 +10,7 @@ import { pathToFileURL } from 'node:url';
 import { RELEASED, TARGET } from './built.mjs';
 import { command, openPanel } from './controls.mjs';
 import { accessible, fitsSideways, hasStarted, openPage } from './harness.mjs';
+import { DIST } from './site.mjs';
 
 /** What `cargo xtask release` made, or a draft of it. */
 const ONE_FILE = RELEASED ? new URL('quorumscope.html', RELEASED) : new URL('echo.html', TARGET);
@@ -122,6 +123,12 @@ test('a preset has a page for previews of links, with a picture of its size', as
   await hasStarted(frame);
   await frame.getByRole('button', { name: 'Play', exact: true }).waitFor();
   await accessible(page);
+});
+
+test('the site and the one file carry the licence notices, which no visit downloads', async () => {
+  const notices = await readFile(new URL('../../static/licences.txt', import.meta.url), 'utf8');
+  for (const copy of [ONE_FILE, join(DIST, 'licences.txt')]) assert.ok((await readFile(copy, 'utf8')).includes(notices), String(copy));
+  assert.doesNotMatch(await readFile(join(DIST, 'sw.js'), 'utf8'), /^const FILES = .*licences/m);
 });
 
 test('the sums are those of the files', { skip: !process.env.RELEASED }, async () => {

@@ -23,6 +23,7 @@ afterEach(async () => (await theSite()).pages.clear());
 async function upload(zip) {
   const { origin, pages } = await theSite();
   const files = unzip(zip);
+  assert.ok(files.get('licences.txt')?.equals(await file('static/licences.txt')), 'the package has the licence notices');
   for (const [path, bytes] of files) pages.set(`/package/${path}`, bytes);
   pages.set('/runtime.js', await file('node_modules/scorm-again/dist/scorm-again.min.js'));
   pages.set('/system.html', '<!doctype html><title>A system</title><link rel="icon" href="data:,"><script src="runtime.js"></script><body>');

@@ -85,15 +85,6 @@ pub fn pictures(presets: &str) -> Result<bool> {
     Ok(available)
 }
 
-/// Runs the release tests on the single-file page in `release/`.
-pub fn released() -> Result<()> {
-    node(&project::shell()?)
-        .args(["--test", "tests/browser/release.test.mjs"])
-        .env("RELEASED", project::release())
-        .run()?;
-    Ok(())
-}
-
 impl Browser {
     /// Whether the browser is installed and launches.
     fn is_available(&self, shell: &Shell) -> bool {

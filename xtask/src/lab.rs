@@ -14,20 +14,23 @@ pub const LICENCES: &str = "lab-licences.txt";
 /// The copyright notices that the engine's package omits.
 const NOTICE: &str = include_str!("../quickjs-notice.txt");
 
+/// The JavaScript engine's module, and its licence notice.
+pub fn engine() -> Result<(Vec<u8>, String)> {
+    let engine = quorumscope_quickjs::fetch(&project::root(), &project::target().join("quickjs"))?;
+    Ok((
+        engine.wasm,
+        format!("==== quickjs-wasi ====\n\n{}\n{NOTICE}", engine.licence),
+    ))
+}
+
 /// Writes the three files into `folder`.
 pub fn build(folder: &Path) -> Result<()> {
     tools::npm_packages()?;
-    let engine = quorumscope_quickjs::fetch(&project::root(), &project::target().join("quickjs"))?;
+    let (wasm, licence) = engine()?;
     let (shell, editor) = (project::shell()?, folder.join(EDITOR));
     let bundled = cmd!(shell, "node xtask/src/bundle.mjs {editor}").read()?;
-    let licences = format!(
-        "==== quickjs-wasi ====\n\n{}\n{NOTICE}\n{bundled}\n",
-        engine.licence
-    );
-    let files = [
-        (ENGINE.into(), engine.wasm),
-        (LICENCES.into(), licences.into()),
-    ];
+    let licences = format!("{licence}\n{bundled}\n");
+    let files = [(ENGINE.into(), wasm), (LICENCES.into(), licences.into())];
     site::save(&files, folder)
 }
 

@@ -7,6 +7,7 @@ pub mod boot;
 pub mod browser;
 mod imports;
 pub mod lab;
+mod lessons;
 pub mod module;
 pub mod policy;
 pub mod project;

@@ -85,6 +85,14 @@ enum Task {
         /// File names without the extension; by default all
         names: Vec<String>,
     },
+    /// Pack the command line into release/, and test the archive
+    Archive(Rest),
+    /// Regenerate the licence notices, after a change of dependencies
+    Licences,
+    /// Run one of the weekly checks
+    Weekly(Rest),
+    /// Publish on GitHub; the workflows run this
+    Github(Rest),
     /// Measure the core
     Bench(Rest),
     /// Search random scenarios for violated properties
@@ -99,6 +107,17 @@ enum Task {
 struct Rest {
     #[arg(trailing_var_arg = true, allow_hyphen_values = true)]
     rest: Vec<String>,
+}
+
+impl Rest {
+    /// Runs a task of the release tools with these arguments.
+    fn forward(&self, task: &str) -> Result<()> {
+        release_tools(
+            [task]
+                .into_iter()
+                .chain(self.rest.iter().map(String::as_str)),
+        )
+    }
 }
 
 fn main() -> ExitCode {
@@ -135,6 +154,10 @@ fn run_task(task: Task) -> Result<()> {
         Task::Words => words::update(),
         Task::Gallery => browser_tests::gallery(),
         Task::Pictures { names } => browser_tests::pictures(&names),
+        Task::Archive(rest) => rest.forward("archive"),
+        Task::Licences => release_tools(["licences"]),
+        Task::Weekly(rest) => rest.forward("weekly"),
+        Task::Github(rest) => rest.forward("github"),
         Task::Bench(Rest { rest }) => browser_tests::bench(&rest),
         Task::Soak(Rest { rest }) => quorumscope(&["soak"], &rest),
         Task::Fuzz(Rest { rest }) => quorumscope(&["fuzz", "--corpus", CORPUS], &rest),

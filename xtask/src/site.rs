@@ -14,6 +14,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::Path;
 
+/// The file with the licence notices of the project and its crates.
+pub const LICENCES: &str = "licences.txt";
 /// The length of a content hash, in hexadecimal digits.
 const HASH_DIGITS: usize = 16;
 /// The placeholders in the service worker for its version and its two file lists.
@@ -84,6 +86,7 @@ pub fn write(
             ".schema.json",
             lab::EDITOR,
             lab::LICENCES,
+            LICENCES,
         ]
         .iter()
         .any(|end| name.ends_with(end));
@@ -94,7 +97,8 @@ pub fn write(
     files.push(("sw.js".into(), worker.into()));
     let _ = fs::remove_dir_all(output);
     fs::create_dir_all(output.join(folder))?;
-    save(&files, output)
+    save(&files, output)?;
+    crate::lessons::publish(&project::root().join("lessons"), output)
 }
 
 /// Reads the source `index.html`.

@@ -7,13 +7,14 @@ use std::path::{Path, PathBuf};
 use std::time::SystemTime;
 
 /// The source files and folders of the page.
-const SOURCES: [&str; 10] = [
+const SOURCES: [&str; 11] = [
     "index.html",
     "languages",
     "Cargo.toml",
     "Cargo.lock",
     "core",
     "course",
+    "lessons",
     "web",
     "static",
     "xtask",

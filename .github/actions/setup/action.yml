@@ -1,15 +1,26 @@
 name: Set up
 description: Installs Node.js and Rust, and restores the compiled dependencies.
+inputs:
+  target:
+    description: A target besides the runner's own.
+    default: wasm32-unknown-unknown
 runs:
   using: composite
   steps:
     - uses: actions/setup-node@v6
       with:
         node-version: 22
-        cache: npm
-    - run: rustup toolchain install stable --profile minimal --component clippy,rustfmt && rustup default stable
+    - run: |
+        rustup toolchain install "$RUST" --profile minimal --component clippy,rustfmt --target "$TARGET" --no-self-update
+        rustup default "$RUST"
+        npm ci
       shell: bash
+      env:
+        # Pinned, because a new compiler brings new lints and other download sizes.
+        RUST: 1.95.0
+        TARGET: ${{ inputs.target }}
     # One cache for each job, keyed by the compiler and the lock file, without this project's own crates.
     - uses: Swatinem/rust-cache@v2
       with:
+        key: ${{ inputs.target }}
         cache-directories: .tools

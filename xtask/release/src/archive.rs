@@ -25,6 +25,12 @@ pub(crate) fn zip(folder: &Path) -> Result<Vec<u8>> {
     Ok(archive.finish()?.into_inner())
 }
 
+/// Unpacks an archive into a folder.
+pub(crate) fn unzip(file: &Path, folder: &Path) -> Result<()> {
+    fs::create_dir_all(folder)?;
+    Ok(zip::ZipArchive::new(fs::File::open(file)?)?.extract(folder)?)
+}
+
 /// Collects the relative paths of all files below a folder, except dotfiles.
 fn list(folder: &Path, before: &str, names: &mut Vec<String>) -> Result<()> {
     for entry in fs::read_dir(folder)?.flatten() {

@@ -7,22 +7,44 @@
 //! | `scorm-1.2.zip`, `scorm-2004.zip` | a learning management system: the course, with scores |
 //! | `SHA256SUMS` | checking them: `sha256sum --check SHA256SUMS` |
 
-use crate::{archive, page, previews, scorm, single};
+use crate::{archive, page, previews, scorm, single, sums};
 use anyhow::{Context, Result};
-use sha2::{Digest, Sha256};
 use std::fs;
 use xtask::module::{Profile, Variant};
 use xtask::{browser, project, site, words};
 
+pub(crate) const SITE: &str = "site.zip";
+pub(crate) const SINGLE: &str = "quorumscope.html";
+/// The browser tests that open the downloads.
+const TESTS: [&str; 3] = ["release", "scorm", "smoke"];
 /// The number of preset previews that are built for tests.
 const FEW: usize = 2;
 
-/// Builds all release artifacts, and tests them if a browser is available.
+/// Builds all release artifacts, and tests them.
 pub(crate) fn release(url: Option<&str>) -> Result<()> {
     words::check_complete()?;
-    let seen = site_with_previews(url)?;
+    browser::CHROMIUM.ensure_installed()?;
+    site_with_previews(url)?;
     pack(url)?;
-    if seen { browser::released() } else { Ok(()) }
+    test()
+}
+
+/// Copies the downloads out of the checkout, unpacks the site, and uses each in a browser.
+pub(crate) fn test() -> Result<()> {
+    let shell = project::shell()?;
+    let scratch = shell.create_temp_dir()?;
+    let folder = shell.create_dir(scratch.path().join("a user's folder"))?;
+    for file in shell.read_dir(project::release())? {
+        shell.copy_file(file, &folder)?;
+    }
+    archive::unzip(&folder.join(SITE), &folder.join("site"))?;
+    browser::node(&shell)
+        .env("RELEASED", &folder)
+        .env("QUORUMSCOPE_PAGE", folder.join("site"))
+        .args(["--test", "--test-concurrency=2", "--test-reporter=spec"])
+        .args(TESTS.map(|name| format!("tests/browser/{name}.test.mjs")))
+        .run()?;
+    Ok(())
 }
 
 /// Builds the page with a preview page for each preset; false if there is no browser for pictures.
@@ -41,14 +63,14 @@ pub(crate) fn for_tests() -> Result<()> {
 fn pack(url: Option<&str>) -> Result<()> {
     let page = single::page(Variant::Whole, url, Profile::Release)?;
     let mut files = scorm::packages(&page)?;
-    files.push(("site.zip".into(), archive::zip(&project::dist())?));
-    files.push(("quorumscope.html".into(), page.into_bytes()));
+    files.push((SITE.into(), archive::zip(&project::dist())?));
+    files.push((SINGLE.into(), page.into_bytes()));
     let mut sums = String::new();
     for (name, bytes) in &files {
-        sums.push_str(&line(name, bytes));
+        sums.push_str(&sums::line(name, bytes));
         println!("release/{name}: {} kB", bytes.len() / 1000);
     }
-    files.push(("SHA256SUMS".into(), sums.into_bytes()));
+    files.push((sums::FILE.into(), sums.into_bytes()));
     // Everything in the folder is published, so nothing may be left from an earlier build.
     let folder = project::release();
     let _ = fs::remove_dir_all(&folder);
@@ -66,22 +88,4 @@ pub(crate) fn with_echo() -> Result<()> {
         fs::write(&file, bytes).with_context(|| file.display().to_string())?;
     }
     Ok(())
-}
-
-/// A line as `sha256sum` writes and checks it.
-fn line(name: &str, bytes: &[u8]) -> String {
-    let digest = Sha256::digest(bytes);
-    let hex: String = digest.iter().map(|byte| format!("{byte:02x}")).collect();
-    format!("{hex}  {name}\n")
-}
-
-#[cfg(test)]
-mod tests {
-    #[test]
-    fn sums_are_those_of_sha256sum() {
-        assert_eq!(
-            super::line("empty", b""),
-            "e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855  empty\n"
-        );
-    }
 }

@@ -1,23 +1,30 @@
 //! The release tools. `cargo xtask` compiles and runs them when a task needs the shipped page.
 
 mod archive;
+mod cli;
 mod downloads;
 mod exports;
+mod github;
+mod licences;
 mod merge;
 mod packing;
 mod page;
 mod previews;
+mod programs;
 mod scorm;
 mod single;
 mod split;
+mod sums;
 mod table;
 mod visits;
+mod weekly;
 mod weight;
 
 use anyhow::Result;
 use clap::Parser;
 
 #[derive(Parser)]
+#[command(bin_name = "cargo xtask")]
 enum Task {
     /// Build the shipped page into dist/
     Build,
@@ -33,6 +40,18 @@ enum Task {
     Echo,
     /// Build all that the browser tests of the slow tier open
     ForTests,
+    /// Test the downloads in release/ again
+    TestDownloads,
+    /// Pack the command line into release/, and test the archive
+    Archive(cli::Build),
+    /// Regenerate the licence notices
+    Licences,
+    /// Run one of the weekly checks
+    #[command(subcommand)]
+    Weekly(weekly::Step),
+    /// Publish on GitHub
+    #[command(subcommand)]
+    Github(github::Step),
 }
 
 fn main() -> Result<()> {
@@ -47,6 +66,11 @@ fn main() -> Result<()> {
         }
         Task::Previews { url } => downloads::site_with_previews(Some(&url)).map(drop),
         Task::Downloads { url } => downloads::release(url.as_deref()),
+        Task::TestDownloads => downloads::test(),
+        Task::Archive(build) => cli::release(&build),
+        Task::Licences => licences::update(),
+        Task::Weekly(step) => weekly::run(step),
+        Task::Github(step) => github::run(step),
         Task::Echo => downloads::with_echo(),
         Task::ForTests => page::fresh().and_then(|()| downloads::for_tests()),
     }

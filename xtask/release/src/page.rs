@@ -1,6 +1,6 @@
 //! Builds the shipped page into `dist/`: optimized for size, and split into parts.
 
-use crate::{split, visits, weight};
+use crate::{licences, split, visits, weight};
 use anyhow::Result;
 use std::fs;
 use std::time::SystemTime;
@@ -11,6 +11,7 @@ use xtask::{lab, project, site, tools, words};
 /// Builds the page, and prints its download sizes.
 pub(crate) fn build() -> Result<()> {
     let started = SystemTime::now();
+    licences::of_page()?;
     tools::npm_packages()?;
     let parts = project::target().join("parts");
     // Remove the parts of earlier builds.

@@ -1,11 +1,11 @@
 //! The course as packages for learning management systems: SCORM 1.2 and SCORM 2004.
 //!
-//! Each holds the single-file page, the LMS adapter script and a manifest.
+//! Each holds the single-file page, the LMS adapter script, the licence notices and a manifest.
 
 #[path = "../../../web/src/browser/lms/manifest.rs"]
 mod manifest;
 
-use crate::archive;
+use crate::{archive, licences};
 use anyhow::{Context, Result};
 use manifest::{V1_2, V2004, Version};
 use std::fs;
@@ -21,6 +21,7 @@ pub(crate) fn packages(page: &str) -> Result<Vec<site::File>> {
     let head = page.find("<script").context("the page has no script")?;
     let (head, rest) = page.split_at(head);
     let folder = project::target().join("scorm");
+    let notices = licences::of_page()?;
     let packed = VERSIONS.iter().map(|version| {
         let name = version.name;
         // The LMS adapter must run before all other scripts.
@@ -30,6 +31,7 @@ pub(crate) fn packages(page: &str) -> Result<Vec<site::File>> {
         let _ = fs::remove_dir_all(&folder);
         fs::create_dir_all(&folder)?;
         fs::write(folder.join("index.html"), page)?;
+        fs::write(folder.join(site::LICENCES), &notices)?;
         fs::copy(project::root().join("static/lms.js"), folder.join("lms.js"))?;
         fs::write(folder.join("imsmanifest.xml"), manifest(version))?;
         Ok((format!("scorm-{name}.zip"), archive::zip(&folder)?))
@@ -38,7 +40,7 @@ pub(crate) fn packages(page: &str) -> Result<Vec<site::File>> {
 }
 
 fn manifest(version: &Version) -> String {
-    let files = ["index.html", "lms.js"].map(String::from);
+    let files = ["index.html", "lms.js", site::LICENCES].map(String::from);
     version.manifest("quorumscope", TITLE, START, &files)
 }
 

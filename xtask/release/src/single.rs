@@ -3,6 +3,7 @@
 //! Browsers refuse modules and fetches from `file:`, so the glue is a plain
 //! script here and the wasm is text: deflated, then base64.
 
+use crate::licences;
 use anyhow::{Context, Result, ensure};
 use base64::prelude::{BASE64_STANDARD, Engine};
 use miniz_oxide::deflate::compress_to_vec;
@@ -21,6 +22,7 @@ pub(crate) fn page(variant: Variant, home: Option<&str>, profile: Profile) -> Re
         icon: read(&project::root().join("static/icon.svg"))?,
         page: Part::bind(&built.page, "page", profile)?,
         worker: Part::bind(&built.worker, "worker", profile)?,
+        licences: licences::of_page()?,
         words: words::catalogues()?,
     };
     policy::seal(&assemble(&site::source()?, &parts)?)
@@ -30,6 +32,7 @@ pub(crate) fn page(variant: Variant, home: Option<&str>, profile: Profile) -> Re
 struct Parts {
     home: Option<String>,
     icon: String,
+    licences: String,
     page: Part,
     worker: Part,
     /// The translation catalogues.
@@ -88,8 +91,8 @@ fn assemble(source: &str, parts: &Parts) -> Result<String> {
     let html = html.replace("icon.svg", &format!("data:image/svg+xml;base64,{icon}"));
     let home = parts.home.as_deref();
     let mut html = boot::inline(&html, Source::Single { home })?;
-    let scripts = [&parts.page.glue, &parts.worker.glue];
-    let closed = scripts.iter().any(|glue| glue.contains("</script"));
+    let scripts = [&parts.page.glue, &parts.worker.glue, &parts.licences];
+    let closed = scripts.iter().any(|text| text.contains("</script"));
     ensure!(!closed, "a script would end where it should not");
     let end = html.rfind("</body>").context("the page has no end")?;
     let words = parts
@@ -98,9 +101,10 @@ fn assemble(source: &str, parts: &Parts) -> Result<String> {
         .map(|(name, bytes)| packed(name, bytes, 10));
     let words: String = words.collect();
     let scripts = format!(
-        "{words}{}{}",
+        "{words}{}{}<script id=\"licences\" type=\"text/plain\">{}</script>\n",
         parts.page.scripts("page-wasm"),
-        parts.worker.scripts("worker-wasm")
+        parts.worker.scripts("worker-wasm"),
+        parts.licences
     );
     html.insert_str(end, &scripts);
     Ok(html)
@@ -124,6 +128,7 @@ mod tests {
         let mut parts = Parts {
             home: Some("https://q.example/".into()),
             icon: "<svg/>".into(),
+            licences: "Use it.".into(),
             page: part(),
             worker: part(),
             words: vec![("de.words".into(), Vec::new())],
@@ -137,6 +142,7 @@ mod tests {
         assert!(page.contains("data-theme") || page.contains("dataset.theme"));
         assert!(page.contains("--kind-1:"), "the style is there");
         assert!(page.contains(r#""home":"https://q.example/""#));
+        assert!(page.contains(">Use it.</script>"));
         parts.worker.glue = "</script>".into();
         assert!(assemble(&site::source().unwrap(), &parts).is_err());
     }

@@ -6,6 +6,7 @@ mod generic;
 mod items;
 mod layers;
 mod manual;
+mod workflows;
 
 /// The names of all systems.
 fn systems() -> Vec<String> {

@@ -1,0 +1,51 @@
+# The checks that take too long for every push, or that time alone can break. See docs/hosting.md.
+name: weekly
+on:
+  schedule:
+    - cron: '23 3 * * 1'
+  workflow_dispatch:
+    inputs:
+      seed:
+        description: First seed; leave it empty for a new one
+permissions:
+  contents: read
+env:
+  # Each run has its own ten million seeds, and a re-run repeats them.
+  SEED: ${{ inputs.seed || format('{0}0000000', github.run_number) }}
+jobs:
+  soak:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 180
+    steps:
+      - uses: actions/checkout@v6
+      - uses: ./.github/actions/setup
+      - run: cargo xtask weekly soak --seed "$SEED"
+  tests:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 180
+    steps:
+      - uses: actions/checkout@v6
+      - uses: ./.github/actions/setup
+      - run: cargo xtask weekly tests --seed "$SEED"
+  dependencies:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v6
+      - uses: ./.github/actions/setup
+      - run: cargo xtask weekly dependencies
+  oldest-rust:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v6
+      - uses: ./.github/actions/setup
+      - run: cargo xtask weekly oldest-rust
+  release:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v6
+      - uses: ./.github/actions/setup
+      - run: cargo xtask release
+      - run: cargo xtask archive

@@ -1,0 +1,160 @@
+//! `cargo xtask archive`: packs the command line, and tests a copy that is unpacked elsewhere.
+
+use crate::{archive, licences};
+use anyhow::{Context, Result, ensure};
+use serde_json::Value;
+use std::env::consts::EXE_SUFFIX;
+use std::path::{self, Path, PathBuf};
+use xshell::{Shell, cmd};
+use xtask::{lab, project, site};
+
+/// The targets of a release.
+pub(crate) const TARGETS: [&str; 5] = [
+    "x86_64-unknown-linux-musl",
+    "aarch64-unknown-linux-musl",
+    "x86_64-apple-darwin",
+    "aarch64-apple-darwin",
+    "x86_64-pc-windows-msvc",
+];
+/// No Visual C++ runtime to install, and the 8 MiB main stack of the other platforms.
+const MSVC_FLAGS: &str = "-C target-feature=+crt-static -C link-arg=-STACK:8388608";
+
+/// Which build of the command line a task uses.
+#[derive(clap::Args)]
+pub(crate) struct Build {
+    /// Build for this target, whose programs this machine must be able to run
+    #[arg(long)]
+    target: Option<String>,
+    /// Use this program instead of making a release build
+    #[arg(long)]
+    program: Option<PathBuf>,
+}
+
+impl Build {
+    /// Builds the program if necessary, and returns its path.
+    pub(crate) fn program(&self) -> Result<PathBuf> {
+        if let Some(program) = &self.program {
+            return Ok(path::absolute(program)?);
+        }
+        let (shell, mut folder) = (project::shell()?, project::target());
+        let mut build = cmd!(
+            shell,
+            "cargo build --release --locked --package quorumscope"
+        );
+        if let Some(target) = &self.target {
+            folder.push(target);
+            build = build.args(["--target", target]);
+            if target.ends_with("-msvc") {
+                build = build.env("RUSTFLAGS", MSVC_FLAGS);
+            } else if target.ends_with("-musl") {
+                build = build.env(format!("CC_{}", target.replace('-', "_")), "musl-gcc");
+            }
+        }
+        build.run()?;
+        Ok(folder.join(format!("release/quorumscope{EXE_SUFFIX}")))
+    }
+}
+
+/// The target of this machine.
+pub(crate) fn host() -> Result<String> {
+    let shell = project::shell()?;
+    Ok(cmd!(shell, "rustc --print host-tuple").read()?)
+}
+
+/// Writes the archive into `release/`, if its contents pass the test.
+pub(crate) fn release(build: &Build) -> Result<()> {
+    let target = build.target.clone().map_or_else(host, Ok)?;
+    let (shell, name) = (project::shell()?, format!("quorumscope-{target}"));
+    let scratch = shell.create_temp_dir()?;
+    shell.change_dir(scratch.path());
+    let (packed, unpacked) = (
+        shell.create_dir("packed")?,
+        shell.create_dir("a user's folder")?,
+    );
+    let (folder, program) = (packed.join(&name), format!("quorumscope{EXE_SUFFIX}"));
+    shell.write_file(folder.join(site::LICENCES), licences::of_cli(&target)?)?;
+    shell.write_file(folder.join(lab::LICENCES), lab::engine()?.1)?;
+    for file in ["LICENSE-APACHE", "LICENSE-MIT", "README.md"] {
+        shell.copy_file(project::root().join(file), &folder)?;
+    }
+    shell.copy_file(build.program()?, folder.join(&program))?;
+    let is_zip = target.contains("-windows-");
+    let file = scratch
+        .path()
+        .join(format!("{name}.{}", if is_zip { "zip" } else { "tar.gz" }));
+    if is_zip {
+        shell.write_file(&file, archive::zip(&packed)?)?;
+        archive::unzip(&file, &unpacked)?;
+    } else {
+        // Without the variable, macOS adds a hidden file for each file's attributes.
+        cmd!(shell, "tar -czf {file} -C {packed} {name}")
+            .env("COPYFILE_DISABLE", "1")
+            .run()?;
+        cmd!(shell, "tar -xzf {file} -C {unpacked}").run()?;
+    }
+    let program = unpacked.join(&name).join(program);
+    if target.ends_with("-musl") {
+        let kind = cmd!(shell, "file --brief {program}").read()?;
+        ensure!(kind.contains("static"), "not statically linked: {kind}");
+    }
+    test(&shell, &program)?;
+    shell.copy_file(file, shell.create_dir(project::release())?)?;
+    println!("release/ has the archive {name}");
+    Ok(())
+}
+
+fn test(shell: &Shell, program: &Path) -> Result<()> {
+    cmd!(shell, "{program} --version").run()?;
+    cmd!(shell, "{program} chapters").read()?;
+    for system in systems(shell, program)? {
+        shell.write_file(
+            "starter.yaml",
+            cmd!(shell, "{program} new {system}").read()?,
+        )?;
+        trace_hash(shell, program, "starter.yaml").context(system)?;
+    }
+    // Links and result codes rely on identical traces on every platform.
+    let goldens = shell.read_file(project::root().join("tests/goldens/hashes.txt"))?;
+    let goldens = Vec::from_iter(
+        goldens
+            .lines()
+            .skip(1)
+            .filter_map(|line| line.split_once(' ')),
+    );
+    ensure!(!goldens.is_empty(), "there are no trace hashes to compare");
+    for (preset, hash) in &goldens {
+        let found = trace_hash(shell, program, &format!("--preset={preset}"))?;
+        ensure!(
+            found == *hash,
+            "{preset} has the trace hash {found}, not {hash}"
+        );
+    }
+    println!("{} presets have their trace hashes", goldens.len());
+    Ok(())
+}
+
+fn trace_hash(shell: &Shell, program: &Path, scenario: &str) -> Result<String> {
+    let output = cmd!(shell, "{program} run --json {scenario}")
+        .ignore_status()
+        .output()?;
+    // Status 1 reports a violated property, which some scenarios demonstrate.
+    let errors = String::from_utf8_lossy(&output.stderr);
+    ensure!(
+        matches!(output.status.code(), Some(0 | 1)),
+        "{scenario}: {errors}"
+    );
+    field(&String::from_utf8(output.stdout)?, "trace_hash")
+}
+
+/// The names of the program's systems.
+pub(crate) fn systems(shell: &Shell, program: &Path) -> Result<Vec<String>> {
+    let lines = cmd!(shell, "{program} describe --json").read()?;
+    ensure!(!lines.is_empty(), "the program describes no system");
+    lines.lines().map(|line| field(line, "name")).collect()
+}
+
+fn field(json: &str, name: &str) -> Result<String> {
+    let value: Value = serde_json::from_str(json)?;
+    let text = value[name].as_str().map(String::from);
+    text.with_context(|| format!("the output has no field {name}"))
+}

@@ -1,0 +1,181 @@
+//! `cargo xtask weekly`: the checks that take too long for every push, or that time alone can break.
+
+use crate::{cli, programs};
+use anyhow::{Context, Result, bail, ensure};
+use std::path::Path;
+use std::process::Command;
+use std::thread;
+use std::time::{Duration, Instant};
+use xshell::cmd;
+use xtask::{project, tools};
+
+/// The test modules. The slow tier skips the last; the others have property tests that take a seed.
+const MODULES: [&str; 3] = ["scenarios::", "determinism::", "weekly::"];
+const CASES: u64 = 2000;
+const SOAK_MILLISECONDS: u64 = 120_000;
+/// Small batches locate a panic or a hang, neither of which prints its seed.
+const BATCH: u64 = 200;
+const BATCH_TIMEOUT: Duration = Duration::from_secs(600);
+const CARGO_DENY: &str = "0.19.0";
+
+#[derive(clap::Subcommand)]
+pub(crate) enum Step {
+    /// Soak safety, liveness, the settings and every system, for two minutes each
+    Soak {
+        #[command(flatten)]
+        sample: Sample,
+        #[command(flatten)]
+        build: cli::Build,
+    },
+    /// Run 2,000 cases of each property test of parsing and determinism, and the longest tests
+    Tests(Sample),
+    /// Check the dependencies against deny.toml
+    Dependencies {
+        /// Checks of cargo-deny: advisories, bans, licenses or sources; by default all
+        checks: Vec<String>,
+    },
+    /// Check that all but the release tools compiles with the oldest supported Rust
+    OldestRust {
+        /// The name or absolute path of that toolchain; by default rustup installs it
+        #[arg(long)]
+        toolchain: Option<String>,
+    },
+}
+
+#[derive(clap::Args)]
+pub(crate) struct Sample {
+    /// The first seed
+    #[arg(long, default_value_t = 1, value_parser = clap::value_parser!(u64).range(..1 << 63))]
+    seed: u64,
+    /// The size of the run, as a percentage of the weekly one
+    #[arg(long, default_value_t = 100, value_parser = clap::value_parser!(u64).range(1..=100))]
+    percent: u64,
+}
+
+impl Sample {
+    fn scale(&self, full: u64) -> u64 {
+        (full * self.percent).div_ceil(100)
+    }
+}
+
+pub(crate) fn run(step: Step) -> Result<()> {
+    let shell = project::shell()?;
+    match step {
+        Step::Soak { sample, build } => {
+            let program = build.program()?;
+            let mut plans =
+                Vec::from(["safety", "liveness", "given --no-faults"].map(String::from));
+            let systems = cli::systems(&shell, &program)?;
+            plans.extend(systems.iter().map(|name| format!("given --system {name}")));
+            all(plans.iter().map(|plan| soak(&program, plan, &sample)))
+        }
+        Step::Tests(sample) => all(MODULES.iter().map(|module| test(module, &sample))),
+        Step::Dependencies { checks } => {
+            let deny = programs::install("cargo-deny", CARGO_DENY, &[])?;
+            Ok(cmd!(shell, "{deny} --locked --workspace check {checks...}").run()?)
+        }
+        Step::OldestRust { toolchain } => oldest_rust(toolchain.as_deref()),
+    }
+}
+
+fn oldest_rust(toolchain: Option<&str>) -> Result<()> {
+    let (shell, wasm) = (project::shell()?, tools::WASM);
+    let manifest = shell.read_file("Cargo.toml")?;
+    let oldest = manifest
+        .lines()
+        .find_map(|line| line.strip_prefix("rust-version = "));
+    let oldest = oldest.context("no rust-version")?.trim_matches('"');
+    if toolchain.is_none() {
+        cmd!(
+            shell,
+            "rustup toolchain install {oldest} --profile minimal --target {wasm} --no-self-update"
+        )
+        .run()?;
+    }
+    let toolchain = toolchain.unwrap_or(oldest);
+    let found = cmd!(shell, "rustup run {toolchain} rustc --version").read()?;
+    ensure!(
+        found.starts_with(&format!("rustc {oldest}.")),
+        "{found} is not Rust {oldest}"
+    );
+    let check = || cmd!(shell, "rustup run {toolchain} cargo check --locked");
+    check()
+        .args(["--workspace", "--all-targets", "--exclude=xtask-release"])
+        .run()?;
+    let page = ["--package=quorumscope-web", "--package=quorumscope-worker"];
+    Ok(check().args(page).args(["--target", wasm]).run()?)
+}
+
+/// Runs every check, and then reports the failures together.
+fn all(results: impl Iterator<Item = Result<()>>) -> Result<()> {
+    let failures: String = results
+        .filter_map(Result::err)
+        .map(|error| format!("\n{error:#}"))
+        .collect();
+    if failures.is_empty() {
+        return Ok(());
+    }
+    let shell = project::shell()?;
+    let commit = cmd!(shell, "git rev-parse HEAD").read().unwrap_or_default();
+    bail!("these commands fail at commit {commit}:{failures}")
+}
+
+fn soak(program: &Path, plan: &str, sample: &Sample) -> Result<()> {
+    let end = Instant::now() + Duration::from_millis(sample.scale(SOAK_MILLISECONDS));
+    let (mut from, batch) = (sample.seed, sample.scale(BATCH));
+    while from == sample.seed || Instant::now() < end {
+        let arguments = format!("soak {plan} --from {from} --seeds {batch}");
+        run_batch(program, &arguments).with_context(|| format!("`cargo xtask {arguments}`"))?;
+        from += batch;
+    }
+    println!(
+        "{plan}: {} scenarios from seed {} passed",
+        from - sample.seed,
+        sample.seed
+    );
+    Ok(())
+}
+
+/// Runs the program quietly; an error has its output.
+fn run_batch(program: &Path, arguments: &str) -> Result<()> {
+    let path = project::target().join("soak.log");
+    let (log, started) = (std::fs::File::create(&path)?, Instant::now());
+    let mut child = Command::new(program)
+        .args(arguments.split(' '))
+        .stdout(log.try_clone()?)
+        .stderr(log)
+        .spawn()?;
+    while child.try_wait()?.is_none() {
+        if started.elapsed() > BATCH_TIMEOUT {
+            child.kill()?;
+            child.wait()?;
+            bail!("no result after {BATCH_TIMEOUT:?}");
+        }
+        thread::sleep(Duration::from_millis(10));
+    }
+    let status = child.wait()?;
+    ensure!(
+        status.success(),
+        "{status}\n{}",
+        std::fs::read_to_string(path)?
+    );
+    Ok(())
+}
+
+fn test(module: &str, sample: &Sample) -> Result<()> {
+    let (shell, Sample { seed, percent }) = (project::shell()?, sample);
+    let command = || {
+        cmd!(
+            shell,
+            "cargo test --tests --locked --quiet --no-fail-fast -- --include-ignored {module}"
+        )
+    };
+    let list = command().arg("--list").read()?;
+    ensure!(list.contains(": test"), "`{}` selects no test", command());
+    command()
+        .env("PROPTEST_RNG_SEED", seed.to_string())
+        .env("PROPTEST_CASES", sample.scale(CASES).to_string())
+        .env("WEEKLY_PERCENT", percent.to_string())
+        .run()
+        .with_context(|| format!("`cargo xtask weekly tests --seed {seed} --percent {percent}`"))
+}
