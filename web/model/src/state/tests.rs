@@ -4,7 +4,9 @@ mod editing;
 mod lesson;
 mod links;
 mod loading;
+mod narration;
 mod playback;
+mod systems;
 
 use super::startup::Startup;
 use super::{Controller, Effect, Environment, State, update};
@@ -12,8 +14,9 @@ use crate::action::{Action, Change, External};
 use crate::address::{self, options::options};
 use crate::ui::Theme;
 use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::export::link::query_of;
-use serde_json::json;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::export::link::{LinkExtras, encode, query_of};
+use serde_json::{Value, json};
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -29,18 +32,29 @@ const CONTROLLERS: [&dyn Controller; 5] = [
 const LINKS: usize = 0;
 const EDITING: usize = 2;
 
-/// A browser whose clock moves only between animation frames.
+/// A browser whose clock moves only between animation frames, unless it is slow.
 #[derive(Default)]
 struct Browser {
     wall: Cell<f64>,
     address: RefCell<String>,
     storage: RefCell<BTreeMap<String, String>>,
     is_framed: bool,
+    ms_per_reading: f64,
+}
+
+impl Browser {
+    /// Each reading of its clock takes time, so long work is spread over frames.
+    fn slow() -> Rc<Self> {
+        Rc::new(Self {
+            ms_per_reading: 2.0,
+            ..Self::default()
+        })
+    }
 }
 
 impl Environment for Browser {
     fn now_ms(&self) -> f64 {
-        self.wall.get()
+        self.wall.replace(self.wall.get() + self.ms_per_reading)
     }
     fn address(&self) -> String {
         self.address.borrow().clone()
@@ -122,11 +136,21 @@ impl Page {
         effects
     }
 
+    fn frame(&mut self) {
+        self.browser.wall.set(self.browser.wall.get() + 100.0);
+        self.act(External::Frame(self.browser.wall.get()));
+    }
+
+    /// Dispatches an action, and lets the page come to rest.
+    fn finish(&mut self, action: impl Into<Action>) {
+        self.act(action);
+        self.settle();
+    }
+
     /// Gives the page animation frames until it asks for no more.
     fn settle(&mut self) {
         for _ in 0..5_000 {
-            self.browser.wall.set(self.browser.wall.get() + 100.0);
-            self.act(External::Frame(self.browser.wall.get()));
+            self.frame();
             if !self.state.needs_frame() {
                 return;
             }
@@ -138,9 +162,21 @@ impl Page {
         self.state.view.present.now
     }
 
+    fn notice(&self) -> &str {
+        self.state.view.notice.as_ref().map_or("", |it| &it.text)
+    }
+
     fn faults(&self) -> usize {
         self.state.view.scenario.script.len()
     }
+}
+
+/// The fragment that opens a scenario document.
+fn link_to(document: &Value, extras: &LinkExtras) -> String {
+    format!(
+        "#s={}",
+        encode(&Scenario::from_value(document).unwrap(), extras)
+    )
 }
 
 fn crash(node: u16) -> Change {

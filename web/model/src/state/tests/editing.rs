@@ -2,10 +2,11 @@
 
 use super::*;
 use crate::action::{Edit, History, Navigation, UiAction};
+use crate::edit::experiments::fitting;
 use crate::edit::setup::with_count;
 use crate::edit::variation::Variation;
 
-fn type_nodes(count: u16) -> Action {
+pub(super) fn type_nodes(count: u16) -> Action {
     Action::Edit(Edit {
         field: Some("nodes".into()),
         change: Rc::new(move |it| with_count(it, 0, count)),
@@ -71,4 +72,58 @@ fn the_comparison_run_follows_the_clock_and_the_faults() {
         page.state.comparison.as_ref().unwrap().session.now(),
         page.now()
     );
+}
+
+#[test]
+fn a_smaller_cluster_names_the_faults_that_it_drops_and_undo_restores_them() {
+    let mut page = Page::open("?autoplay=0&n=7");
+    page.act(crash(6));
+    page.act(type_nodes(4));
+    assert!(page.notice().contains("were removed: Replica 6 crashes"));
+    page.act(History::Undo);
+    assert_eq!((page.state.view.scenario.servers(), page.faults()), (7, 1));
+}
+
+#[test]
+fn an_experiment_that_violates_a_property_pauses_there() {
+    let mut page = Page::open("?autoplay=0&speed=400");
+    let mut all = fitting(&page.state.view.scenario).into_iter();
+    page.finish(Change::Experiment(
+        all.find(|it| it.title == "Add too many traitors").unwrap(),
+    ));
+    let view = &page.state.view;
+    let worst = &view
+        .violations
+        .iter()
+        .max_by_key(|it| it.severity)
+        .unwrap()
+        .line;
+    assert_eq!((view.clock.playing, page.now()), (false, worst.at));
+    assert!(
+        worst.text.contains("Agreement")
+            && view.caption.as_ref().unwrap().text.contains("Agreement")
+    );
+}
+
+#[test]
+fn the_system_beside_a_paired_preset_waits_for_the_partition_to_end() {
+    for (preset, during, all) in [
+        ("gossip-beside-raft", 0.79, 2),
+        ("nakamoto-beside-pbft", 0.47, 9),
+    ] {
+        let counts = |page: &Page| {
+            page.state
+                .view
+                .comparison
+                .as_ref()
+                .unwrap()
+                .present
+                .request_and_response_counts()
+        };
+        let mut page = Page::open(&format!("?preset={preset}&t={during}"));
+        page.settle();
+        assert!(matches!(counts(&page), (2..=7, 1)), "{preset}");
+        page.finish(Navigation::End);
+        assert_eq!(counts(&page), (all, all), "{preset}");
+    }
 }

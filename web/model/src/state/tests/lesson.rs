@@ -1,8 +1,12 @@
 //! Grading a step's answer against its run.
 
 use super::*;
+use crate::action::{Navigation, UiAction};
+use crate::state::Signal;
 use crate::study::{Answer, CoursePage, Phase, Shared, Study};
-use quorumscope_core::course::curriculum::Bundle;
+use crate::ui::Panel;
+use quorumscope_core::course::curriculum::{Bundle, Curriculum};
+use quorumscope_core::course::library;
 
 const LESSON: &str = "---\nlesson: 1\nid: test\ntitle: Test\n---
 ## Commits {#commits}
@@ -16,37 +20,79 @@ answer: 4
 ```
 ";
 
-fn open_step() -> Page {
-    let mut page = Page::open("?autoplay=0");
-    let curriculum = Bundle::new("test.md", LESSON).open().unwrap();
-    let step = curriculum.lessons[0].lesson.steps[0].clone();
-    page.state.ui.study = Some(Study {
-        page: CoursePage::Step(0, 0),
-        phase: Phase::Open,
-        title: "".into(),
-        address: "".into(),
-        predicts: true,
-        curriculum: Shared::new(curriculum),
-        own: None,
-        progress: Rc::default(),
-        ownership: Shared::new(Default::default()),
-        asks_name: false,
-        runs: Default::default(),
-    });
-    page.state.stage_step(&step, step.scenarios().unwrap());
-    page.settle();
-    page
+const GOAL: &str = "# Test
+## Goal {#goal}
+Make the write fail.
+```run
+protocol: store
+nodes: 3
+clients: 1
+workload: { requests: 1, reads_per_mille: 0 }
+```
+```task
+goal: not response
+allow: crash
+score: faults
+stars: [2, 3]
+counts: crashes
+```
+";
+
+/// Grades in every frame, as the page's controller of lessons does.
+struct Grading;
+
+impl Controller for Grading {
+    fn on(&self, state: &mut State, signal: Signal<'_>) {
+        if matches!(signal, Signal::Advanced) {
+            state.advance_step();
+        }
+    }
+}
+
+impl Page {
+    fn at_step(curriculum: &Shared<Curriculum>, lesson: usize, index: usize) -> Self {
+        let mut page = Self::open_in(&Browser::slow(), "?autoplay=0");
+        page.state.install(CONTROLLERS.len(), &Grading);
+        let step = &curriculum.lessons[lesson].lesson.steps[index];
+        page.state.ui.study = Some(Study {
+            page: CoursePage::Step(lesson, index),
+            phase: Phase::Open,
+            title: "".into(),
+            address: "chapter=test".into(),
+            predicts: step.goal().is_none(),
+            curriculum: curriculum.clone(),
+            own: None,
+            progress: Rc::default(),
+            ownership: Shared::new(Default::default()),
+            asks_name: false,
+            runs: Default::default(),
+        });
+        page.state.stage_step(step, step.scenarios().unwrap());
+        page.finish(UiAction::OpenPanel(Panel::Lesson));
+        page
+    }
+
+    fn study(&self) -> &Study {
+        self.state.ui.study.as_ref().unwrap()
+    }
+}
+
+fn open_step(text: &str) -> Page {
+    Page::at_step(
+        &Shared::new(Bundle::new("test.md", text).open().unwrap()),
+        0,
+        0,
+    )
 }
 
 #[test]
 fn the_future_is_hidden_until_the_run_has_shown_the_answer() {
     for (typed, is_right) in [("4", true), ("5", false)] {
-        let mut page = open_step();
+        let mut page = open_step(LESSON);
         assert!(!page.state.view.clock.complete && page.state.view.ticks.is_empty());
         page.state.enter_number(&typed.into());
         assert!(page.state.ui.hides_future());
         page.settle();
-        page.state.advance_step();
         let study = page.state.ui.study.as_ref().unwrap();
         assert_eq!(study.phase, Phase::Explained(Answer::Number));
         assert_eq!(
@@ -58,8 +104,114 @@ fn the_future_is_hidden_until_the_run_has_shown_the_answer() {
 
 #[test]
 fn a_text_that_is_no_number_is_no_attempt() {
-    let mut page = open_step();
+    let mut page = open_step(LESSON);
     page.state.enter_number(&"four".into());
     let study = page.state.ui.study.as_ref().unwrap();
     assert!(study.runs.rejection.is_some() && study.progress.steps.is_empty());
+}
+
+#[test]
+fn a_question_is_about_its_own_run_whatever_the_learner_did_to_it() {
+    let mut page = open_step(LESSON);
+    page.finish(crash(0));
+    page.finish(crash(1));
+    assert_eq!(page.faults(), 2);
+    page.state.enter_number(&"4".into());
+    page.settle();
+    assert!(
+        page.study()
+            .progress
+            .steps
+            .get("test.commits")
+            .unwrap()
+            .right
+    );
+    assert_eq!(page.now(), page.study().shown_outcome().unwrap().stop);
+    assert_eq!((page.faults(), page.state.view.can_undo), (0, false));
+}
+
+#[test]
+fn a_worse_solution_does_not_replace_the_recorded_one() {
+    let mut progress = Rc::default();
+    let runs = [(2, 3), (3, 2)].map(|(crashes, stars)| {
+        let mut page = open_step(GOAL);
+        page.state
+            .update_study(|it| it.progress = Rc::clone(&progress));
+        for node in 0..crashes {
+            page.finish(crash(node));
+        }
+        page.finish(Navigation::End);
+        let study = page.study();
+        assert_eq!(study.phase, Phase::Reached(Some(stars)));
+        progress = Rc::clone(&study.progress);
+        progress
+            .steps
+            .get(&study.step().unwrap().name)
+            .unwrap()
+            .run
+            .clone()
+            .unwrap()
+    });
+    assert_eq!(runs[0], runs[1]);
+}
+
+#[test]
+fn a_run_that_misses_its_goal_is_told_so_at_its_end() {
+    let course = Shared::new(library::course());
+    let mut page = Page::at_step(&course, course.find("one-service").unwrap(), 4);
+    assert_eq!(page.study().phase, Phase::Open);
+    page.finish(Navigation::End);
+    assert_eq!(page.study().phase, Phase::Missed);
+}
+
+#[test]
+fn choosing_a_system_leaves_the_lesson() {
+    let mut page = open_step(LESSON);
+    page.browser.address.replace(format!("{SITE}?chapter=test"));
+    let effects = page.act(Change::System("hadoop".into()));
+    assert!(!page.state.view.ui.offers(Panel::Lesson));
+    let leaves = |link: &str| !link.starts_with('#') && !link.contains("chapter");
+    assert!(
+        effects
+            .iter()
+            .any(|it| matches!(it, Effect::WriteAddress(link) if leaves(link))),
+        "{effects:?}"
+    );
+}
+
+#[test]
+#[ignore = "slow tier"]
+fn every_stored_solution_is_accepted_and_never_called_wrong() {
+    let course = Shared::new(library::course());
+    let mut count = 0;
+    for (lesson, entry) in course.lessons.iter().enumerate() {
+        for (index, step) in entry.lesson.steps.iter().enumerate() {
+            let Some(solution) = step.solution().unwrap() else {
+                continue;
+            };
+            let mut page = Page::at_step(&course, lesson, index);
+            page.state.ui.preferences.reduced_motion = true;
+            page.act(Change::Revise(
+                Scenario::parse(&solution.canonical().to_string())
+                    .unwrap()
+                    .into(),
+            ));
+            page.frame();
+            if step.goal().unwrap().is_tested() {
+                page.state.test_setup();
+            } else {
+                page.act(Navigation::End);
+            }
+            let is_reached = (0..5_000).any(|_| {
+                let study = page.study();
+                assert_ne!(study.phase, Phase::Missed, "{}", step.name);
+                assert_eq!(study.runs.rejection, None, "{}", step.name);
+                page.frame();
+                matches!(page.study().phase, Phase::Reached(_))
+            });
+            assert!(is_reached, "{}", step.name);
+            count += 1;
+        }
+    }
+    assert!(count >= 10, "only {count} solutions");
 }

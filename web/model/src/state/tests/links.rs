@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::action::{Navigation, UiAction};
-use crate::ui::{Dialog, Panel};
+use crate::ui::{BottomPanel, Dialog, Panel};
 
 #[test]
 fn a_reload_restores_the_run_the_instant_and_the_panel() {
@@ -46,4 +46,89 @@ fn parameters_open_dialogs() {
             (Some(dialog), removed)
         );
     }
+}
+
+#[test]
+fn the_moment_and_the_trace_survive_every_reload() {
+    let mut page = Page::open("?autoplay=0");
+    page.act(editing::type_nodes(7));
+    page.finish(Navigation::PauseAt(Time(90_000)));
+    let first = Rc::clone(&page.state.view);
+    for _ in 0..2 {
+        page = page.reload();
+        page.settle();
+        let view = &page.state.view;
+        assert!(view.matches_link && !view.clock.playing && view.notice.is_none());
+        assert_eq!(
+            (view.scenario.servers(), view.present.hash, view.final_hash),
+            (7, first.present.hash, first.final_hash)
+        );
+    }
+}
+
+#[test]
+fn the_valid_part_of_a_nonsensical_view_is_restored() {
+    let view = json!({ "deck": "ledger", "panel": 7, "level": ["x"], "selected": ["cell", 99, 1], "through": -1, "more": null });
+    let page = Page::open(&link_to(
+        &json!({}),
+        &LinkExtras {
+            view: Some(view),
+            ..LinkExtras::default()
+        },
+    ));
+    assert_eq!(
+        (page.state.view.ui.bottom.panel, page.notice()),
+        (BottomPanel::Table, "")
+    );
+}
+
+#[test]
+fn a_run_that_differs_from_its_link_is_reported_once_its_end_is_known() {
+    let extras = LinkExtras {
+        engine: Some("0.0.1".into()),
+        trace: Some(123),
+        ..LinkExtras::default()
+    };
+    let link = link_to(
+        &json!({ "nodes": 16, "workload": { "requests": 40, "gap_ms": 1 } }),
+        &extras,
+    );
+    for (browser, is_known) in [(Rc::default(), true), (Browser::slow(), false)] {
+        let mut page = Page::open_in(&browser, &format!("?autoplay=0{link}"));
+        assert_eq!(page.notice().is_empty(), !is_known);
+        page.finish(Navigation::End);
+        let now = quorumscope_core::export::link::ENGINE;
+        assert_eq!(
+            page.notice(),
+            format!(
+                "This link was made with version 0.0.1. In this version, {now}, the run turns out differently."
+            )
+        );
+        page.finish(UiAction::Notify(None));
+        assert_eq!(page.notice(), "");
+    }
+}
+
+#[test]
+fn a_bad_parameter_is_named_and_ignored() {
+    for (path, notice) in [
+        (
+            "?preset=nakamoto-frok",
+            r#""nakamoto-fork"? It was ignored."#,
+        ),
+        ("?beside=zab", "beside=zab is not a system"),
+    ] {
+        let page = Page::open(path);
+        assert!(page.notice().contains(notice), "{}", page.notice());
+        assert!(page.state.view.comparison.is_none());
+    }
+}
+
+#[test]
+fn a_label_sets_its_setting_and_only_an_unknown_parameter_gets_a_notice() {
+    let page = Page::open("?n=7&traitors=2&liars=1&utm_source=mail&theme=dark");
+    assert_eq!(page.state.view.scenario.byzantine_by(Time::ZERO).count(), 2);
+    let quoted: Vec<_> = page.notice().split('"').skip(1).step_by(2).collect();
+    assert_eq!(quoted, ["liars"]);
+    assert!(page.notice().contains("was ignored"));
 }

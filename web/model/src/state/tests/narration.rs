@@ -1,0 +1,79 @@
+//! Captions and announcements.
+
+use super::*;
+use crate::action::Navigation;
+use crate::ui::{StepDirection, StepUnit};
+use std::collections::BTreeSet;
+
+/// What the caption says about a fault without an effect.
+fn effect(page: &Page) -> Option<&str> {
+    let harmless = page.state.view.harmless.as_ref()?;
+    harmless.recent.then_some(&harmless.explanation)
+}
+
+#[test]
+fn each_step_has_its_own_announcement() {
+    let mut page = Page::open("?autoplay=0");
+    let mut all = BTreeSet::new();
+    for _ in 0..12 {
+        page.finish(Navigation::Step(StepUnit::Event, StepDirection::Forward, 1));
+        all.insert(Rc::clone(&page.state.view.announcement));
+    }
+    assert_eq!(all.len(), 12, "{all:?}");
+    assert!(
+        all.iter()
+            .any(|it| it.contains("proposes request 1 of C4 as number 1"))
+    );
+}
+
+#[test]
+fn a_fault_that_stalls_the_system_is_not_called_harmless() {
+    let mut page = Page::open("?t=0.1");
+    page.settle();
+    page.finish(crash(3));
+    assert!(effect(&page).unwrap().starts_with("Tolerated"));
+    page.finish(crash(2));
+    assert!(
+        page.state
+            .view
+            .caption
+            .as_ref()
+            .unwrap()
+            .text
+            .contains("Replica 2 crashes")
+    );
+    assert_eq!(effect(&page), None);
+}
+
+#[test]
+fn an_action_after_the_end_has_its_warning_at_the_start_only() {
+    let open = |script, seconds| {
+        let link = link_to(
+            &json!({ "protocol": "raft", "script": script }),
+            &LinkExtras::default(),
+        );
+        let mut page = Page::open(&format!("?t={seconds}{link}"));
+        page.settle();
+        page
+    };
+    let late = json!({ "at_ms": 30_000, "do": "crash", "node": 0 });
+    assert!(
+        effect(&open(json!([late]), 0.0))
+            .unwrap()
+            .contains("No effect: the run ends before it")
+    );
+    let page = open(
+        json!([{ "at_ms": 100, "do": "crash", "node": 1 }, late]),
+        0.1,
+    );
+    assert!(
+        page.state
+            .view
+            .caption
+            .as_ref()
+            .unwrap()
+            .text
+            .contains("crashes")
+    );
+    assert_eq!(effect(&page), None);
+}

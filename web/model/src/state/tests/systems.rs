@@ -1,0 +1,104 @@
+//! Choosing a system, and its first settings.
+
+use super::*;
+use crate::action::{Edit, History, UiAction};
+use crate::edit::setup::{Field, reconciled};
+use crate::ui::Target;
+use quorumscope_core::engine::model::knob::{self, ParameterType};
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::systems::{self, presets};
+
+fn chosen(system: &str) -> Page {
+    let mut page = Page::open_in(&Browser::slow(), "?autoplay=0");
+    page.act(Change::System(system.into()));
+    page
+}
+
+fn presentation(page: &Page) -> (f64, crate::ui::BottomPanel) {
+    (page.state.view.clock.speed, page.state.view.ui.bottom.panel)
+}
+
+/// An edit for each option of a field that is a list.
+fn choices(scenario: &Scenario, field: Field) -> Vec<(knob::Value, Edit)> {
+    let (spec, name) = (scenario.spec, field.name(scenario.spec));
+    let takes = match field {
+        Field::Workload(index) => &spec.workload[index].takes,
+        Field::System(index) => &spec.knobs[index].takes,
+        Field::Fifo => &ParameterType::Flag,
+        _ => return Vec::new(),
+    };
+    let values = match takes {
+        ParameterType::Flag => [false, true].map(knob::Value::Flag).into(),
+        ParameterType::Choice(names) => names.iter().copied().map(knob::Value::Name).collect(),
+        _ => Vec::new(),
+    };
+    let edit = |value: knob::Value| {
+        Edit::standalone(move |before| {
+            let (mut next, value) = (before.clone(), Some(value.clone()));
+            match field {
+                Field::Fifo => next.set_fifo(value == Some(knob::Value::Flag(true))),
+                Field::Workload(_) => {
+                    next.workload = knob::with(spec.workload, &next.workload, name, value);
+                }
+                _ => next.settings = spec.with(&next.settings, name, value),
+            }
+            reconciled(next, name)
+        })
+    };
+    values
+        .into_iter()
+        .map(|it| (it.clone(), edit(it)))
+        .collect()
+}
+
+#[test]
+fn every_choice_among_the_first_settings_can_be_made() {
+    let mut count = 0;
+    for spec in systems::known() {
+        let mut page = chosen(spec.name);
+        assert_eq!(page.state.view.scenario.spec.name, spec.name);
+        for field in Field::first(spec) {
+            for (value, edit) in choices(&page.state.view.scenario, field) {
+                page.act(Action::Edit(edit));
+                assert_eq!(page.notice(), "", "{}: {value:?}", spec.name);
+                count += 1;
+            }
+        }
+    }
+    assert!(count > systems::known().len());
+}
+
+#[test]
+fn another_system_starts_clean_and_undo_brings_the_run_back() {
+    let mut page = Page::open(
+        "?protocol=raft&seed=9&f=1&behaviour=silent&broken=beat-truncates&beside=pbft&speed=3&t=1",
+    );
+    page.settle();
+    page.act(crash(1));
+    page.act(UiAction::Select(Some(Target::Node(NodeId(1)))));
+    let before = Rc::clone(&page.state.view);
+    assert_eq!(
+        (page.faults(), page.notice(), before.comparison.is_some()),
+        (2, "", true)
+    );
+    page.act(Change::System("store".into()));
+    let (view, fresh) = (&page.state.view, chosen("store"));
+    assert_eq!(view.scenario, fresh.state.view.scenario);
+    assert!(view.clock.playing && view.comparison.is_none() && view.ui.selection.current.is_none());
+    assert_eq!(presentation(&page), presentation(&fresh));
+    page.act(History::Undo);
+    assert_eq!(page.state.view.scenario, before.scenario);
+}
+
+#[test]
+fn the_opening_run_looks_the_same_from_the_chooser_its_link_and_the_gallery() {
+    let linked = presentation(&Page::open("?preset=raft-failover"));
+    assert_ne!(presentation(&Page::open("")), linked);
+    assert_eq!(presentation(&chosen("raft")), linked);
+    let mut page = Page::open("?protocol=raft");
+    assert_ne!(presentation(&page), linked);
+    page.act(Change::Watch(
+        presets::find("raft-failover").unwrap().scenario().into(),
+    ));
+    assert_eq!(presentation(&page), linked);
+}
