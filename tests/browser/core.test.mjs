@@ -2,9 +2,9 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { command } from './controls.mjs';
 import { becomes, hasStarted, openHost, openPage } from './harness.mjs';
 import { native } from './native.mjs';
+import { SYSTEMS } from './registry.mjs';
 
 const quorumscope = native('--bin', 'quorumscope');
 
@@ -25,7 +25,7 @@ async function play(frame) {
   // The first press stops where only periodic messages remain, such as heartbeats.
   const main = frame.locator('main');
   await becomes(async () => {
-    await command(frame, 'To the end', 'playback-options');
+    await frame.locator('.play').press('End');
     return main.getAttribute('data-ended');
   }, 'true', 'the run ends');
   return main.getAttribute('data-trace-hash');
@@ -33,7 +33,7 @@ async function play(frame) {
 
 const systems = output(['describe', '--json']).split('\n').map((line) => JSON.parse(line).name);
 
-test('the command line lists the systems', () => assert.ok(systems.length >= 11, systems.join()));
+test('the command line lists every system', () => assert.deepEqual(systems.toSorted(), SYSTEMS));
 
 for (const system of systems) {
   test(`${system} loads, plays and ends with the native trace hash`, async () => {

@@ -5,6 +5,7 @@ import { readFile } from 'node:fs/promises';
 import { before, test } from 'node:test';
 import { behaviours, faults, initSync, presets, run, systems } from '../wasm/pkg/quorumscope_in_wasm.js';
 import { native } from './native.mjs';
+import { CRATES, SYSTEMS } from './registry.mjs';
 
 const report = native('--example', 'report');
 
@@ -25,7 +26,7 @@ const SCRIPT = [
   { at_ms: 4000, do: 'heal' },
 ];
 
-/** Every fault, in every one of its mechanisms. */
+/** Every fault that systems share, in every one of its mechanisms. */
 const FAULTS = [
   [{ do: 'crash', node: 0, at_ms: 70 }, { do: 'restart', node: 0, at_ms: 900, keeps: 'everything' }],
   [{ do: 'restart', node: 1, at_ms: 500, keeps: 'stale', lost_writes: 3 }],
@@ -46,77 +47,23 @@ const FAULTS = [
   [{ do: 'surge', at_ms: 100, per_mille: 3000, until_ms: 900 }],
   [{ do: 'corrupt', node: 0, behaviour: 'puppet' }, { do: 'dictate', at_ms: 50, message: 2, to: 1, choice: 'withhold' }],
   [{ do: 'set-clock', at_ms: 300, node: 1, offset_ms: 250 }],
-  [{ do: 'event', at_ms: 100, node: 1, to: 2 }],
-  [{ do: 'time-out', at_ms: 1500, node: 1 }, { do: 'hand-over', at_ms: 2500, to: 3 }],
-  [{ do: 'members', at_ms: 1500, members: [0, 1, 2] }, { do: 'restart', at_ms: 3000, node: 1, keeps: 'no-vote' }],
   [{ do: 'isolate', at_ms: 100, node: 1, until_ms: 1500 }],
   [{ do: 'isolate', at_ms: 1500, node: 'leader', hold: true, until_ms: 3000 }, { do: 'crash', at_ms: 3500, node: 'follower' }, { do: 'restart', at_ms: 4000, node: 'crashed' }],
   [{ do: 'write', at_ms: 100 }, { do: 'read', at_ms: 900 }],
   [{ do: 'write', at_ms: 100, key: 'x', value: 'red' }, { do: 'read', at_ms: 900, key: 'x' }],
   [{ do: 'wear', mttf_ms: 900, mttr_ms: 300, until_ms: 6000 }],
-  [{ do: 'broadcast', at_ms: 30, node: 1 }],
-  [{ do: 'transfer', at_ms: 30, node: 1, to: 2, amount: 7 }, { do: 'snapshot', at_ms: 35, node: 2 }],
-  [{ do: 'propose', at_ms: 30, node: 5, value: 'Y', prepare_to: [1, 2, 3] }],
   [{ do: 'time-out', at_ms: 30, node: 1 }],
-  [{ do: 'acquire', at_ms: 3, node: 1, hold_ms: 80, timestamp: 12 }],
-  [{ do: 'elect', at_ms: 30, node: 2 }],
-  [{ do: 'join', at_ms: 30, node: 5 }, { do: 'stabilize', at_ms: 600, node: 5 }, { do: 'lookup', at_ms: 700, node: 1, key: 54 }],
-  [{ do: 'update', at_ms: 30, node: 1, op: 'remove', value: 'A' }, { do: 'gossip', at_ms: 40, node: 1, to: 2 }],
-  [{ do: 'mine', at_ms: 30, node: 1 }],
-  [{ do: 'corrupt', node: 3, behaviour: 'double-spend', give_up: 2 }],
-  [{ do: 'call', at_ms: 30, node: 4, body: { type: 'echo', echo: 'a' } }],
 ];
 
-/** Four nodes that serve and two that ask, of each system. */
-const SETUPS = {
-  pbft: { clients: 2, settings: { checkpoint_interval: 2, batch: 2, tentative: true } },
-  raft: {
-    nodes: 4,
-    clients: 2,
-    settings: { pre_vote: true, check_quorum: true, reads: 'index', snapshot_every: 4, client_timeout_ms: 400 },
-    workload: { requests: 12, gap_ms: 50, keys: 3, reads_per_mille: 300 },
-  },
-  service: {
-    cast: { balancers: 2, servers: 2, clients: 2 },
-    settings: { policy: 'two-choices', probe_ms: 300, attempts: 3, timeout_ms: 400, backoff_ms: 20 },
-    workload: { arrivals: 'poisson', rate_per_s: 20, requests: 40, work: 'exponential' },
-  },
-  hadoop: {
-    cast: { workers: 3, clients: 2 },
-    settings: { blocks: 3, map_ms: 200, reduce_ms: 100, heartbeat_ms: 300, backups: 'late' },
-    workload: { arrivals: 'poisson', rate_per_s: 2, requests: 2 },
-  },
-  store: {
-    nodes: 4,
-    clients: 2,
-    settings: { write_back: true, repair: true, anti_entropy_ms: 300, timeout_ms: 400 },
-    workload: { requests: 12, gap_ms: 50, keys: 3 },
-  },
-  cache: {
-    cast: { edges: 3, clients: 2 },
-    settings: { coherence: 'lease', capacity: 2, timeout_ms: 400, routing: 'ring' },
-    workload: { requests: 12, gap_ms: 50, keys: 3, reads_per_mille: 800 },
-  },
-  generals: { nodes: 6, settings: { algorithm: 'sm', m: 2 } },
-  vote: { nodes: 4, settings: { coin: true } },
-  detector: { nodes: 6, settings: { mode: 'phi' } },
-  clocks: { cast: { servers: 2, nodes: 4 }, settings: { mode: 'ntp' } },
-  logical: { nodes: 6, settings: { events: 20 } },
-  broadcast: { nodes: 6, settings: { algorithm: 'lamport' } },
-  snapshot: { nodes: 6 },
-  commit: { cast: { participants: 5 }, settings: { phases: 3 } },
-  paxos: { cast: { acceptors: 4 }, settings: { multi: true, starters: 2 } },
-  mutex: { nodes: 6, settings: { algorithm: 'maekawa' } },
-  election: { nodes: 6, settings: { ids: [17, 24, 1, 28, 15, 9] } },
-  chord: { nodes: 6, settings: { outside: [5], keys: [10, 24, 30, 54] } },
-  gossip: { nodes: 6, settings: { data_type: 'or-set', updates: 3 } },
-  nakamoto: { nodes: 6, settings: { power: [4, 1, 2, 5, 1, 1], block_ms: 200, switch_per_mille: 500 } },
-  own: { cast: { servers: 4, clients: 2 }, until_ms: 8000 },
-  echo: { nodes: 4, clients: 2, settings: { timeout_ms: 120 } },
-};
+/** From each system's crate: a scenario with four nodes that serve and two that ask, and scripts with its own actions. */
+const SETUPS = {};
+for (const crate of [...SYSTEMS.map((name) => new URL(`${name}/`, CRATES)), new URL('../echo/', import.meta.url)]) {
+  const setup = JSON.parse(await readFile(new URL('tests/determinism.json', crate)));
+  SETUPS[setup.scenario.protocol] = setup;
+}
 
 function scenario(system, seed, more) {
-  return JSON.stringify({ version: 1, protocol: system, seed, ...SETUPS[system], ...more });
+  return JSON.stringify({ version: 1, seed, ...SETUPS[system].scenario, ...more });
 }
 
 before(async () => {
@@ -131,10 +78,17 @@ function runNatively(document) {
   return stdout.trim();
 }
 
+const reports = new Map();
+
+function runOnce(document) {
+  if (!reports.has(document)) reports.set(document, run(document));
+  return reports.get(document);
+}
+
 /** Not all systems have every disk image, behaviour and choice. */
 function accepted(document) {
   try {
-    return Boolean(run(document));
+    return Boolean(runOnce(document));
   } catch {
     return false;
   }
@@ -143,7 +97,7 @@ function accepted(document) {
 function same(document) {
   const natively = runNatively(document);
   assert.match(JSON.parse(natively).trace_hash, /^[0-9a-f]{16}$/);
-  assert.equal(run(document).trim(), natively);
+  assert.equal(runOnce(document).trim(), natively);
 }
 
 test('every preset', () => {
@@ -168,7 +122,7 @@ for (const system of Object.keys(SETUPS)) {
   });
 
   test(`${system}: every fault`, () => {
-    const scripts = FAULTS.filter((script) => accepted(scenario(system, 5, { script })));
+    const scripts = FAULTS.filter((script) => accepted(scenario(system, 5, { script }))).concat(SETUPS[system].scripts ?? []);
     const drawn = new Set(scripts.flat().map((order) => order.do));
     assert.deepEqual([...drawn].sort(), faults(system).sort());
     for (const script of scripts) same(scenario(system, 5, { script }));
@@ -179,10 +133,8 @@ for (const system of Object.keys(SETUPS)) {
     same(scenario(system, 4, { fifo: true, script }));
   });
 
-  if (['broadcast', 'snapshot', 'commit', 'paxos', 'mutex', 'election', 'chord', 'gossip', 'own'].includes(system)) continue;
-
   test(`${system}: every behaviour of a traitor`, () => {
-    assert.notEqual(behaviours(system).length, 0);
+    assert.equal(behaviours(system).length > 0, faults(system).includes('corrupt'));
     for (const behaviour of behaviours(system)) {
       // Two that serve, or two clients.
       const scripts = [[0, 3], [4, 5]].map((nodes) => nodes.map((node) => ({ do: 'corrupt', node, behaviour, at_ms: node * 100 })));

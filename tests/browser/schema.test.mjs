@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import Ajv from 'ajv';
 import { native } from './native.mjs';
+import { SYSTEMS } from './registry.mjs';
 import { DIST } from './site.mjs';
 
 const quorumscope = native('--bin', 'quorumscope');
@@ -103,7 +104,7 @@ test('every preset is valid: as written, canonical, and with its defaults filled
 
 test('every starter is valid', () => {
   const systems = JSON.parse(printed).properties.protocol.oneOf.map((system) => system.const);
-  assert.ok(systems.length >= 11, systems.join());
+  assert.deepEqual(systems.toSorted(), SYSTEMS);
   for (const system of systems) {
     const starter = output(quorumscope(['new', system, '--format', 'json']));
     assertValid(JSON.parse(starter.replace(/^ *\/\/.*$/gm, '')), system);
