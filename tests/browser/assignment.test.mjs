@@ -7,7 +7,7 @@ import { fileURLToPath } from 'node:url';
 import { deflateRawSync } from 'node:zlib';
 import { theSite } from './chromium.mjs';
 import { accessible, becomes, fitsSideways, openHost, openPage } from './harness.mjs';
-import { LESSON, fragment, publish, unzip } from './lessons.mjs';
+import { LESSON, fragment, publish } from './lessons.mjs';
 import { native } from './native.mjs';
 
 const quorumscope = native('--bin', 'quorumscope');
@@ -132,7 +132,7 @@ test('a lesson in a link is assigned in a frame, whose link out keeps the assign
 test('a learning management system names the student, and keeps the assignment', async () => {
   const { origin, below, pages } = await theSite();
   const file = (path) => readFile(new URL(`../../${path}`, import.meta.url), 'utf8');
-  pages.set(`${below}sco.html`, (await file('dist/index.html')).replace('<script', '<script src="lms.js"></script><script'));
+  pages.set(`${below}sco.html`, (await (await fetch(origin + below)).text()).replace('<script', '<script src="lms.js"></script><script'));
   pages.set(`${below}lms.js`, await file('static/lms.js'));
   pages.set('/runtime.js', await file('node_modules/scorm-again/dist/scorm-again.min.js'));
   pages.set('/system.html', `<!doctype html><title>A system</title><link rel="icon" href="data:,"><script src="runtime.js"></script><script>
@@ -164,8 +164,6 @@ test('instructors make links for a chapter, the course and their own lesson', as
   await page.locator('.handout').getByLabel('Keyword of the assignment').fill('ds27');
   await becomes(async () => (await page.getByLabel('Link to the lesson').inputValue()).includes('?keyword=ds27#l='), true);
   assert.match(await page.getByLabel('HTML of the frame').inputValue(), /embed=1&amp;keyword=ds27#l=/);
-  const [zip] = await Promise.all([page.waitForEvent('download'), button(page, 'Download for SCORM 1.2').click()]);
-  assert.match(String(unzip(await readFile(await zip.path())).get('imsmanifest.xml')), /parameters="[^"]+&amp;keyword=ds27"/);
 });
 
 test('a result code as a link is restored, but never over the work of somebody else', async () => {

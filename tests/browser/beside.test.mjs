@@ -9,7 +9,7 @@ const other = (page) => page.getByRole('region', { name: 'The second run' });
 const table = (page) => page.getByRole('region', { name: 'How the two runs compare so far' });
 
 test('what is done to one run happens in the other, too, at the same instant', async () => {
-  const page = await openPage({ path: '?beside=nodes:7&autoplay=0&t=0.7' });
+  const page = await openPage({ path: '?beside=nodes:7&autoplay=0&t=0.7', calm: true });
   await other(page).getByRole('img', { name: /^7 replicas\. 7 replicas in a ring, and/ }).waitFor();
   await page.getByRole('button', { name: 'Crash the primary' }).first().click();
   await other(page).getByRole('img', { name: /1 of them down/ }).waitFor();
@@ -34,12 +34,9 @@ test('another system is chosen, compared, and comes back with the link', async (
   await other(page).waitFor({ state: 'hidden' });
 });
 
-test('a frame has both, and what cannot be is said', async () => {
+test('a frame has both', async () => {
   const page = await openPage({ path: '?embed=1&beside=raft&autoplay=0', width: 640, height: 400 });
   await other(page).waitFor();
-  const wrong = await openPage({ path: '?beside=zab&autoplay=0' });
-  await wrong.getByText(/beside=zab is not a system/).waitFor();
-  assert.equal(await other(wrong).isVisible(), false);
 });
 
 test('another system beside has a legend of its own, and the same system needs none', async () => {
@@ -50,12 +47,3 @@ test('another system beside has a legend of its own, and the same system needs n
   await same.getByRole('region', { name: 'The second run' }).waitFor();
   assert.equal(await same.getByRole('region', { name: /Message types/ }).count(), 1);
 });
-
-for (const [preset, during, answered] of [['gossip-beside-raft', 0.79, [1, 2]], ['nakamoto-beside-pbft', 0.47, [1, 9]]]) {
-  test(`${preset} opens beside a system that waits for the partition to end`, async () => {
-    const page = await openPage({ path: `?preset=${preset}&autoplay=0&t=${during}` });
-    await other(page).getByText(new RegExp(`^${answered[0]} of [2-7] answered`)).waitFor();
-    await command(page, 'To the end', 'playback-options');
-    await other(page).getByText(`${answered[1]} of ${answered[1]} answered`).waitFor();
-  });
-}

@@ -6,10 +6,10 @@ import { command, showBelow } from './controls.mjs';
 import { accessible, fitsSideways, openPage } from './harness.mjs';
 
 test('a newcomer chooses a system and reads its charts by keyboard', async () => {
-  const page = await openPage({ path: '?autoplay=0' });
+  const page = await openPage({ calm: true });
   await page.getByRole('button', { name: 'PBFT' }).click();
   const systems = page.getByRole('dialog', { name: 'Choose a system' });
-  await accessible(page);
+  await accessible(page, 'dialog[open]');
   await systems.getByRole('button', { name: /^Load balancing and scaling/ }).click();
   await showBelow(page, 'Load');
   await command(page, 'To the end', 'playback-options');

@@ -9,6 +9,7 @@ import { deflateRawSync } from 'node:zlib';
 import { accessible, becomes, fitsSideways, hasStarted, openPage, scenarioOf } from './harness.mjs';
 import { LESSON, fragment } from './lessons.mjs';
 import { native } from './native.mjs';
+import { SPLIT_ONLY } from './split.mjs';
 
 /** @typedef {import('playwright-core').Page} Page */
 
@@ -117,7 +118,7 @@ test('an ambiguous column of ids is reported, and chosen as by the command', asy
   const page = await open();
   await choose(page, ['two-ids.csv', 'week3.md']);
   await page.getByText('several columns may hold the id').waitFor();
-  await accessible(page);
+  await accessible(page, 'dialog[open]');
   const select = page.getByLabel('Identify students by');
   await select.focus();
   await select.selectOption({ label: 'column 2 (7001)' });
@@ -147,7 +148,7 @@ test('the table sorts, and a student unfolds into steps with a link to the run',
   await button(page, 'Student B').click();
   await page.getByRole('cell', { name: '<b>Student B</b>', exact: true }).waitFor();
   await page.getByRole('cell', { name: '(4) All are answered', exact: true }).waitFor();
-  await accessible(page);
+  await accessible(page, 'dialog[open]');
   const url = await page.getByRole('link', { name: 'Open the run' }).getAttribute('href');
   assert.equal((await scenarioOf(await openPage({ url, calm: true }))).protocol, 'raft');
 });
@@ -162,11 +163,11 @@ test('a folder is read without hidden files and lessons, and downloads stay Engl
   await page.keyboard.press('Enter');
   await page.locator('.flags p').first().waitFor();
   await equalsCommand(page, 'steps.csv', 'class', ['--csv', '--word', 'autumn']);
-  await accessible(page);
+  await accessible(page, 'dialog[open]');
   await fitsSideways(page);
 });
 
-test('nobody is marked while a system is missing, and a check can be cancelled', async () => {
+test('nobody is marked while a system is missing, and a check can be cancelled', SPLIT_ONLY, async () => {
   const page = await open();
   let release;
   const held = new Promise((resolve) => { release = resolve; });
@@ -207,7 +208,7 @@ test('a thousand students are shown in pages, and sorted and searched as a whole
   await order(page, '999');
 });
 
-test('the course leads to the checker, which is loaded only then and has its own address', async () => {
+test('the course leads to the checker, which is loaded only then and has its own address', SPLIT_ONLY, async () => {
   const page = await openPage({ path: '?course', calm: true });
   const isLoaded = () => page.evaluate(() => performance.getEntriesByType('resource').some(({ name }) => name.endsWith('split_marking.wasm')));
   const way = page.getByRole('button', { name: 'For instructors: check result codes' });

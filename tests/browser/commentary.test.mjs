@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { deflateRawSync } from 'node:zlib';
 import { command, openPanel } from './controls.mjs';
-import { accessible, becomes, fitsSideways, openPage, scenarioOf } from './harness.mjs';
+import { accessible, becomes, closePage, fitsSideways, openPage, scenarioOf } from './harness.mjs';
 
 const TITLE = 'A <b>crash</b> & {who}';
 const DESCRIPTION = 'Watch how the others replace the primary.';
@@ -42,21 +42,16 @@ for (const [where, query, size] of [
   ['on a phone', 'autoplay=0', { width: 390, height: 844, touch: true }],
   ['in a frame', 'embed=1', { width: 640, height: 400 }],
 ]) {
-  test(`the title and description are in sight ${where}`, async () => {
-    const page = await openPage({ path: address(query), ...size });
+  test(`the title and description are in sight, and the longest note moves no control and leaves the stage its room ${where}`, async () => {
+    const text = 'A long note has many words. '.repeat(18).slice(0, 500);
+    const notes = [{ at_ms: 100, text, pause: true }];
+    const page = await openPage({ path: address(`${query}&speed=2000`, { ...LESSON, notes }), ...size });
     await about(page).getByRole('heading', { name: TITLE }).waitFor();
     const { y, height } = await about(page).getByText(DESCRIPTION).boundingBox();
     assert.ok(y + height < page.viewportSize().height / 2);
     await becomes(() => page.title(), `${TITLE} · Quorumscope`);
     assert.equal(await page.getByText('This is your own scenario').locator('visible=true').count(), 0);
     await accessible(page);
-  });
-
-  test(`the longest note moves no control and leaves the stage its room ${where}`, async () => {
-    const text = 'A long note has many words. '.repeat(18).slice(0, 500);
-    const notes = [{ at_ms: 100, text, pause: true }];
-    const page = await openPage({ path: address(`${query}&speed=2000`, { ...LESSON, notes }), ...size });
-    await about(page).waitFor();
     const before = await page.locator('.play').boundingBox();
     await page.locator('.play').click();
     await becomes(note(page), text);
@@ -66,7 +61,7 @@ for (const [where, query, size] of [
     assert.ok(shown.y + shown.height <= transport.y + 1, 'the controls do not cover the note');
     assert.ok((await page.locator('.stage').first().boundingBox()).height >= 180);
     await fitsSideways(page);
-    await accessible(page);
+    await accessible(page, '.authors-note');
   });
 }
 
@@ -100,10 +95,20 @@ test('a link, the list and a step lead to a note, and going to the end does not 
   await becomes(note(page), LATE);
 });
 
-test('the card folds to its title', async () => {
-  const page = await openPage({ path: address('autoplay=0') });
+test('the card folds to its title, the embed code has it, and another run has the page title again', async () => {
+  const page = await openPage({ path: address('autoplay=0'), calm: true });
   await button(page, 'Description and notes').click();
   await becomes(() => about(page).innerText(), TITLE);
+
+  await button(page, 'Share').click();
+  await button(page, 'Web page').click();
+  const code = await page.getByRole('textbox', { name: 'Web page', exact: true }).inputValue();
+  assert.ok(code.includes('title="A &lt;b&gt;crash&lt;/b&gt; &amp; {who}"'), code);
+  await page.keyboard.press('Escape');
+  await openPanel(page, 'Scenarios');
+  await page.locator('.card.run').first().click();
+  await becomes(async () => (await page.title()).startsWith('Quorumscope: '), true);
+  await becomes(() => about(page).count(), 0);
 });
 
 test('a frame without controls continues from a note that pauses, even at the start', async () => {
@@ -122,6 +127,7 @@ test('an exercise and a page without a caption have no notes and do not pause', 
     await becomes(() => page.locator('main').getAttribute('data-ended'), 'true');
     assert.equal(await page.locator('.authors-note').count(), 0);
     assert.equal((await page.title()).includes(TITLE), query !== 'reveal=0');
+    await closePage(page);
   }
 });
 
@@ -165,17 +171,4 @@ test('commentary and names survive a fault, a resize and undo, and are in the ad
   await kept(({ nodes }) => nodes === 7);
   await command(page, 'Undo');
   await kept(({ nodes }) => nodes === undefined);
-});
-
-test('the embed code has the title, and another run has the page title again', async () => {
-  const page = await openPage({ path: address('autoplay=0') });
-  await button(page, 'Share').click();
-  await button(page, 'Web page').click();
-  const code = await page.getByRole('textbox', { name: 'Web page', exact: true }).inputValue();
-  assert.ok(code.includes('title="A &lt;b&gt;crash&lt;/b&gt; &amp; {who}"'), code);
-  await page.keyboard.press('Escape');
-  await openPanel(page, 'Scenarios');
-  await page.locator('.card.run').first().click();
-  await becomes(async () => (await page.title()).startsWith('Quorumscope: '), true);
-  await becomes(() => about(page).count(), 0);
 });

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { command, openMenu, openPanel } from './controls.mjs';
-import { accessible, becomes, fitsSideways, hasStarted, openHost, openPage, scenarioOf } from './harness.mjs';
+import { accessible, becomes, closePage, fitsSideways, hasStarted, openHost, openPage, scenarioOf } from './harness.mjs';
 import { LESSON, fragment } from './lessons.mjs';
 import { button, linkTo } from './scenarios.mjs';
 
@@ -81,26 +81,13 @@ const waitForWorkers = (page) => page.evaluate(() => {
   };
 });
 
-test('R = W = 1 of 3 is caught, and its run opens at the violation, with undo', async () => {
-  const page = await open(WEAK_QUORUMS);
-  await accessible(page);
+test('R = W = 1 of 3 is caught: a step opens at its moment, and the link and the run at the violation, with undo', async () => {
+  const page = await open(WEAK_QUORUMS, { permissions: ['clipboard-read', 'clipboard-write'] });
+  await accessible(page, 'dialog[open]');
   const { steps } = await found(page);
   assert.match(steps.at(-1), /Violation of No stale reads/);
   assert.match(await page.locator('.finder-report .warning').innerText(), /R \+ W/);
-  await accessible(page);
-  await button(page, 'Open this run').click();
-  await page.locator('.violation', { hasText: 'Stale read at' }).waitFor();
-  const opened = await scenarioOf(page, ({ notes }) => notes);
-  assert.deepEqual([opened.settings.r, opened.settings.w], [1, 1]);
-  assert.match(opened.title, /^Counterexample to/);
-  assert.equal(opened.description, 'A search found this run.');
-  await command(page, 'Undo');
-  assert.deepEqual((await scenarioOf(page, ({ notes }) => !notes)).settings, WEAK_QUORUMS.settings);
-});
-
-test('a step opens at its moment, and the link at the violation', async () => {
-  const page = await open(WEAK_QUORUMS, { permissions: ['clipboard-read', 'clipboard-write'] });
-  const { steps } = await found(page);
+  await accessible(page, 'dialog[open]');
   await button(page, 'Copy the link').click();
   await page.getByText('Link: copied.').waitFor();
   const other = await openPage({ url: await page.evaluate(() => navigator.clipboard.readText()) });
@@ -110,6 +97,15 @@ test('a step opens at its moment, and the link at the violation', async () => {
   assert.equal(await page.locator('.violation').isVisible(), false);
   await command(page, 'Break a rule');
   await status(page, 'Found a counterexample');
+
+  await button(page, 'Open this run').click();
+  await page.locator('.violation', { hasText: 'Stale read at' }).waitFor();
+  const opened = await scenarioOf(page, ({ notes }) => notes);
+  assert.deepEqual([opened.settings.r, opened.settings.w], [1, 1]);
+  assert.match(opened.title, /^Counterexample to/);
+  assert.equal(opened.description, 'A search found this run.');
+  await command(page, 'Undo');
+  assert.deepEqual((await scenarioOf(page, ({ notes }) => !notes)).settings, WEAK_QUORUMS.settings);
 });
 
 test('workers, crashing workers and the main thread find the same counterexample', async () => {
@@ -125,6 +121,7 @@ test('workers, crashing workers and the main thread find the same counterexample
     const [alive, results] = await page.evaluate(() => [globalThis.workers.alive.size, globalThis.workers.results]);
     assert.equal(alive, 0);
     assert.ok(results > 1);
+    await closePage(page);
   }
 });
 
@@ -170,7 +167,7 @@ test('the time limit ends a search on the main thread, on a phone', async () => 
   await status(page, /^Counterexamples: none in \d+ runs?\./);
   await rate(page, 'on the main thread');
   await fitsSideways(page);
-  await accessible(page);
+  await accessible(page, 'dialog[open]');
 });
 
 test('the form tells of faults beyond the tolerated ones, and of a script that is left out', async () => {
@@ -200,5 +197,6 @@ test('the search dialog leads to it, except in a read-only page, an exercise or 
     const result = button(page.locator('dialog.search'), 'Find a counterexample');
     assert.equal(await result.count(), count, path);
     if (count) await result.click().then(() => button(page, 'Start the search').waitFor());
+    await closePage(page);
   }
 });

@@ -32,7 +32,9 @@ test('who comes by the bare address takes the course, and an answer is answered'
 });
 
 test('chapters are listed by topic, and the last page of one leads to the next in that order', async () => {
-  const page = await lesson('?course');
+  const page = await lesson('?course', { calm: true });
+  await accessible(page);
+  await fitsSideways(page);
   const titles = page.locator('.chapters b');
   await titles.first().waitFor();
   assert.deepEqual((await titles.allTextContents()).slice(8, 11).map((title) => parseInt(title, 10)), [9, 23, 10]);
@@ -42,7 +44,9 @@ test('chapters are listed by topic, and the last page of one leads to the next i
 });
 
 test('a question is answered by keyboard alone', async () => {
-  const page = await lesson('?chapter=one-service&step=3&motion=0');
+  const page = await lesson('?chapter=one-service&step=3&motion=0', { dark: true });
+  await accessible(page);
+  await fitsSideways(page);
   await question(page);
   await page.waitForFunction(() => document.activeElement.matches('.lesson h3'));
   while (!await page.evaluate(() => document.activeElement.matches('[type="radio"]'))) await page.keyboard.press('Tab');
@@ -56,7 +60,7 @@ test('a question is answered by keyboard alone', async () => {
 });
 
 test('progress of an earlier version is kept whole, and the revision sheet has every chapter', async () => {
-  const page = await lesson('?course');
+  const page = await lesson('?course', { calm: true });
   const old = { version: 1, who: 'A', course: '', steps: { 'one-service.2': { first: 1, right: true, tries: 1 } }, words: { 'one-service': 'Mine.' } };
   await page.evaluate((text) => localStorage.setItem('quorumscope.progress.v1', text), JSON.stringify(old));
   await page.reload();
@@ -83,7 +87,7 @@ test('what was done is kept, and handed in as a code that another page takes up'
   assert.match(code, /^r=1\.[\w-]+$/);
   await page.reload();
   await page.locator('.chapters .state', { hasText: /^1 of / }).waitFor();
-  const other = await lesson('?course');
+  const other = await lesson('?course', { calm: true });
   await other.getByText('Hand in, or continue on another device').click();
   await other.getByLabel('Your result code from another device').fill(code);
   await other.getByRole('button', { name: 'Restore progress' }).click();
@@ -95,8 +99,8 @@ test('what was done is kept, and handed in as a code that another page takes up'
 });
 
 for (const [name, path, options] of [
-  ['the map', '?course', {}], ['a question on a phone', '?chapter=1&step=2', PHONE],
-  ['a question in the dark', '?chapter=1&step=3', { dark: true }], ['a goal at 320 pixels', '?chapter=1&step=5', { width: 320, height: 640, touch: true }],
+  ['a question on a phone', '?chapter=1&step=2', PHONE],
+  ['a goal at 320 pixels', '?chapter=1&step=5', { width: 320, height: 640, touch: true }],
 ]) {
   test(`the course is accessible and fits: ${name}`, async () => {
     const page = await lesson(path, options);

@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { deflateRawSync } from 'node:zlib';
 import { theSite } from './chromium.mjs';
 import { command, openPanel } from './controls.mjs';
-import { accessible, fitsSideways, hasStarted, openHost, openPage } from './harness.mjs';
+import { accessible, closePage, fitsSideways, hasStarted, openHost, openPage } from './harness.mjs';
 
 const notice = (page) => page.locator('dialog.fatal[open]');
 const told = async (page, words) => notice(page).getByText(words).waitFor();
@@ -36,10 +36,11 @@ const HTML = { contentType: 'text/html', body: '<!doctype html><title>Home</titl
 for (const [what, file] of Object.entries({ 'the glue': '**/quorumscope-web.js', 'the program': '**/quorumscope-web_bg.wasm' })) {
   test(`${what} does not come, or something else does`, async () => {
     for (const answer of [undefined, HTML]) {
-      const page = await broken(file, answer);
+      const page = await broken(file, answer, '?n=7', { calm: true });
       await told(page, 'The program could not be loaded.');
       if (answer) await leaves(page);
       page.problems.length = 0;
+      await closePage(page);
     }
   });
 }
@@ -71,7 +72,7 @@ test('a long wait is told, and no more once all is there', async () => {
 });
 
 test('a fault of the program is told with what to report', async () => {
-  const page = await openPage({ path: '?autoplay=0' });
+  const page = await openPage({ path: '?autoplay=0', calm: true });
   await command(page, 'Files: save, open');
   // A browser that refuses once what it never refuses: the program ends with a panic.
   await page.evaluate((code) => {

@@ -56,30 +56,33 @@ test('dialogs open and close when every frame exceeds the time slice of the rend
   }
 });
 
-for (const [dialog, name, path = PLAYING] of DIALOGS) {
-  test(`a dialog reopens before and after the browser reports that it was closed: ${dialog}`, async () => {
+for (const path of [PLAYING, '?course']) {
+  test(`each dialog reopens before and after the browser reports that it was closed: ${path}`, async () => {
     const page = await openPage({ path });
-    const opener = page.getByRole('button', { name, exact: true }).first();
-    const inMenu = IN_MENU.includes(dialog);
-    const open = () => (inMenu ? command(page, name) : opener.click());
-    await open();
-    // The menu opens behind the dialog, so that its command can follow Escape in the same task.
-    if (inMenu) await page.locator('.main-menu > .button').dispatchEvent('click');
-    await opener.evaluate((button) => {
-      // What Escape does.
-      const element = document.querySelector('dialog[open]');
-      element.dispatchEvent(new Event('cancel'));
-      element.close();
-      button.click();
-    });
-    await idle(page);
-    assert.deepEqual(await openDialogs(page), [dialog]);
+    for (const [dialog, name] of DIALOGS.filter(([, , own = PLAYING]) => own === path)) {
+      const opener = page.getByRole('button', { name, exact: true }).first();
+      const inMenu = IN_MENU.includes(dialog);
+      const open = () => (inMenu ? command(page, name) : opener.click());
+      await open();
+      // The menu opens behind the dialog, so that its command can follow Escape in the same task.
+      if (inMenu) await page.locator('.main-menu > .button').dispatchEvent('click');
+      await opener.evaluate((button) => {
+        // What Escape does.
+        const element = document.querySelector('dialog[open]');
+        element.dispatchEvent(new Event('cancel'));
+        element.close();
+        button.click();
+      });
+      await idle(page);
+      assert.deepEqual(await openDialogs(page), [dialog]);
 
-    await page.locator('dialog[open]').evaluate((element) => element.close());
-    await idle(page);
-    assert.deepEqual(await openDialogs(page), []);
-    await open();
-    assert.deepEqual(await openDialogs(page), [dialog]);
+      await page.locator('dialog[open]').evaluate((element) => element.close());
+      await idle(page);
+      assert.deepEqual(await openDialogs(page), []);
+      await open();
+      assert.deepEqual(await openDialogs(page), [dialog]);
+      await page.keyboard.press('Escape');
+    }
   });
 }
 

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
-import { hasStarted, openHost, openPage } from './harness.mjs';
+import { closePage, hasStarted, openHost, openPage } from './harness.mjs';
 import { native } from './native.mjs';
 
 const PLACE = /https:\/\/quorumscope\.example\/(v\/\d+\.\d+\.\d+\/)?/g;
@@ -45,7 +45,11 @@ async function inPage(body) {
 async function addresses(body) {
   const found = [...body.matchAll(/https:\/\/quorumscope\.example\/([^\s"<>})]*)/g)];
   assert.notEqual(found.length, 0);
-  for (const [, path] of found) await noComplaint(await openPage({ path }));
+  for (const [, path] of found) {
+    const page = await openPage({ path, calm: true });
+    await noComplaint(page);
+    await closePage(page);
+  }
 }
 
 function onTheCommandLine(body) {

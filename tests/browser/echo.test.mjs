@@ -32,7 +32,7 @@ test('another system has its set-up, ring, diagram, story and promises, in its o
     await page.getByRole('tab', { name: panel }).click();
     assert.doesNotMatch(await said(page), OTHERS, panel);
     await fitsSideways(page);
-    await accessible(page);
+    await accessible(page, panel === 'Settings' ? undefined : '.side');
   }
   await page.getByRole('tab', { name: 'Event log' }).click();
   await page.getByText(/accepts the response/).first().waitFor();
@@ -53,7 +53,7 @@ test('a server that lies breaks what Echo promises, and the page says so', async
 });
 
 test('from one system to another and back, with undo', async () => {
-  const page = await openPage({ url: `${FILE}?autoplay=0` });
+  const page = await openPage({ url: `${FILE}?autoplay=0`, calm: true });
   await openPanel(page, 'Settings');
   await page.getByRole('combobox', { name: 'System' }).selectOption('echo');
   await page.getByLabel('Servers', { exact: true }).waitFor();

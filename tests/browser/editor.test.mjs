@@ -64,7 +64,7 @@ test('a title, a note and a name go into the link as one change, and time stays'
   await page.keyboard.type('Kept');
   await dialog.getByRole('checkbox', { name: 'Pause at note 2' }).check();
   await button(dialog, 'Remove note 1').click();
-  await accessible(page);
+  await accessible(page, 'dialog[open]');
   await button(dialog, 'Apply').click();
   assert.deepEqual(annotations(await scenarioOf(page, ({ title }) => title)), {
     title: '<b>Week 3</b> {n}',
@@ -93,7 +93,7 @@ test('each invalid field has its error, also on another page of names', async ()
   await dialog.getByLabel('Nodes to name').selectOption('8');
   await field(dialog, 'Replica 99').fill('oslo');
   await dialog.locator('#editor-name-99-error').getByText('already the name').waitFor();
-  await accessible(page);
+  await accessible(page, 'dialog[open]');
   await tab(dialog, 'Source');
   await button(dialog, 'Go to the error').click();
   await focused(field(dialog, 'Title'));
@@ -118,7 +118,7 @@ test('an error in the source is marked at its line, and Apply loads another syst
   await focused(source(dialog));
   await becomes(() => caretLine(source(dialog)), 5);
   await becomes(async () => (await dialog.locator('mark').innerText()).trim(), '5');
-  await accessible(page);
+  await accessible(page, 'dialog[open]');
   await button(dialog, 'Apply').click();
   await focused(source(dialog));
   await source(dialog).fill(RAFT);
@@ -183,7 +183,7 @@ test('search opens the source, where keys are text and Tab moves on', async () =
   await focused(dialog.locator('summary'));
   await page.keyboard.press('Enter');
   await dialog.getByText('do: partition').waitFor();
-  await accessible(page);
+  await accessible(page, 'dialog[open]');
   await page.keyboard.press('Control+Enter');
   await scenarioOf(page, ({ seed }) => seed === 2);
 });
@@ -214,9 +214,15 @@ test('files open in any usual encoding, and one with an error opens in the edito
   await scenarioOf(page, ({ nodes }) => nodes === 7);
 });
 
-test('a read-only page has no editor', async () => {
-  const page = await openPage({ path: '?autoplay=0&editable=0' });
+test('a read-only page has no editor of scenarios or lessons', async () => {
+  const page = await openPage({ path: '?autoplay=0&editable=0&lesson-editor' });
+  assert.equal(await page.locator('dialog.draft').count(), 0);
+  assert.equal(await button(await openMenu(page), 'Write a lesson').count(), 0);
   assert.equal(await button(await openMenu(page), 'Edit scenario').count(), 0);
+  await command(page, 'Files: save, open');
+  await page.getByRole('dialog', { name: 'Files' }).waitFor();
+  assert.equal(await button(page, 'Write a lesson').count(), 0);
+  await page.keyboard.press('Escape');
   await button(page, 'Share').click();
   await button(page, 'Copy').waitFor();
   assert.equal(await button(page, 'Add a title or notes').count(), 0);
@@ -237,7 +243,7 @@ for (const [name, options] of Object.entries({
     await button(page, 'Edit scenario').tap();
     const dialog = dialogOf(page);
     const fits = async () => {
-      await accessible(page);
+      await accessible(page, 'dialog[open]');
       await fitsSideways(page);
       assert.ok(await dialog.getByRole('tabpanel').evaluate((own) => own.scrollWidth <= own.clientWidth));
       const { y, height } = await button(dialog, 'Apply').boundingBox();

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { theSite } from './chromium.mjs';
 import { accessible, becomes, fitsSideways, hasStarted, openHost, openPage } from './harness.mjs';
+import { SPLIT_ONLY } from './split.mjs';
 
 const STAGE = '.stage:not(.beside) canvas';
 const DECK = '.deck .body';
@@ -52,11 +53,10 @@ async function fits(page, places, width, height) {
 for (const [query, ...places] of FRAMES) {
   test(`a frame fits 640 by 400 and a phone, also for a projector: ${query || 'the default'}`, async () => {
     const page = await openPage({ path: `?embed=1&protocol=raft&t=1&${query}`, width: 640, height: 400 });
-    for (const projector of [false, true]) {
-      await page.evaluate((on) => document.documentElement.classList.toggle('projector', on), projector);
-      await fits(page, places, 640, 400);
-      await fits(page, places, 390, places.length > 2 ? 600 : 400);
-      await fits(page, places, 1280, 720);
+    for (const size of [[640, 400], [390, places.length > 2 ? 600 : 400], [1280, 720]]) {
+      await fits(page, places, ...size);
+      await page.evaluate(() => document.documentElement.classList.toggle('projector'));
+      await fits(page, places, ...size);
     }
   });
 }
@@ -138,7 +138,7 @@ test('Escape closes a dialog of the frame before it gives the keys back', async 
   await host.waitForFunction(() => document.activeElement === document.body);
 });
 
-test('the controls of a frame do not wait for the later part, and the host is greeted when that comes', async () => {
+test('the controls of a frame do not wait for the later part, and the host is greeted when that comes', SPLIT_ONLY, async () => {
   const { origin, below } = await theSite();
   const host = await openHost('<script>heard = []; addEventListener("message", ({ data }) => heard.push(data.event));</script><iframe title="A run" width="640" height="400"></iframe>');
   let resolve;

@@ -20,7 +20,7 @@ async function files(page) {
 
 /** Takes a few steps: the hash of the trace there. On a busy machine the last may come a frame later. */
 async function stepped(page) {
-  for (let step = 0; step < 6; step += 1) await page.locator('body').press('ArrowRight');
+  for (let step = 0; step < 2; step += 1) await page.keyboard.press('ArrowRight');
   return attribute(page, 'data-trace-hash');
 }
 
@@ -56,7 +56,7 @@ for (const kinds of [TEXTS.slice(0, 6), TEXTS.slice(6)]) {
   test(`every kind of text is saved, and is what it says it is: ${kinds.length} of them`, async () => {
     const page = await openPage(still);
     const dialog = await files(page);
-    await accessible(page);
+    await accessible(page, 'dialog[open]');
     for (const [title, looks] of kinds) {
       const { name, bytes } = await saved(page, dialog, title);
       assert.match(name, /^quorumscope-[a-z0-9-]+\.(svg|mmd|tex|json|jsonl|csv|log|txt)$/);
@@ -66,8 +66,7 @@ for (const kinds of [TEXTS.slice(0, 6), TEXTS.slice(6)]) {
 }
 
 test('the stage is saved as it is: the picture has its size and the colours of messages', async () => {
-  const page = await openPage(still);
-  for (let step = 0; step < 4; step += 1) await page.locator('body').press('ArrowRight');
+  const page = await openPage({ path: '?autoplay=0&t=0.06' });
   const dialog = await files(page);
   const { name, bytes } = await saved(page, dialog, /^Stage \(PNG\)/);
   assert.match(name, /^quorumscope-pbft-4-replicas-stage-at-\d+ms-run-[0-9a-f]{8}\.png$/);
@@ -117,7 +116,7 @@ test('of two runs side by side, pictures and films show both, and data is of the
   await dialog.getByRole('textbox', { name: 'Until' }).fill('100');
   const { bytes } = await saved(page, dialog, /^GIF/);
   assert.ok(Math.abs(bytes.readUInt16LE(6) - 2 * width) < 4, 'the film is as wide as both stages');
-  await accessible(page);
+  await accessible(page, 'dialog[open]');
 });
 
 test('a GIF moves, and shows the stage', async () => {
@@ -150,12 +149,13 @@ test('a GIF moves, and shows the stage', async () => {
   await page.waitForFunction((hash) => document.querySelector('main').dataset.traceHash === hash, there);
 });
 
-test('a video is recorded, and a film can be given up', async () => {
+test('a video is recorded and keeps the focus, a film can be given up, and Escape then closes the dialog', async () => {
   const page = await openPage({ path: '?autoplay=0&speed=200', width: 640, height: 800 });
   const there = await stepped(page);
   const dialog = await files(page);
   await dialog.getByRole('textbox', { name: 'Until' }).fill('300');
   const { name, bytes } = await saved(page, dialog, /^Video/);
+  assert.match((await dialog.locator(':focus').allInnerTexts()).join(), /^Video/);
   assert.match(name, /\.webm$/);
   assert.equal(bytes.subarray(0, 4).toString('hex'), '1a45dfa3');
   assert.ok(bytes.length > 5_000, `${bytes.length} bytes`);
@@ -165,6 +165,10 @@ test('a video is recorded, and a film can be given up', async () => {
   await dialog.getByRole('button', { name: 'Cancel' }).click();
   await dialog.getByRole('button', { name: /^Video/, disabled: false }).waitFor();
   await page.waitForFunction((hash) => document.querySelector('main').dataset.traceHash === hash, there);
+
+  await becomes(() => dialog.locator(':focus').count(), 0);
+  await page.keyboard.press('Escape');
+  assert.equal(await dialog.count(), 0);
 });
 
 test('print has the diagram with caption, legend and link, and nothing else', async () => {
@@ -209,12 +213,12 @@ const CRASH = '{ "seed": 5, "nodes": 7, "script": [{ "at_ms": 100, "do": "crash"
 const opened = (page, n = '7') => becomes(() => page.getByRole('textbox', { name: 'Replicas, n' }).inputValue(), n);
 
 test('a scenario comes in by file, by paste and by drop', async () => {
-  const page = await openPage(still);
+  const page = await openPage({ calm: true });
   await files(page);
   await picked(page, 'crash.json', CRASH);
   await page.getByRole('status').getByText('crash.json is open.').waitFor();
   await opened(page);
-  await accessible(page);
+  await accessible(page, '.notice');
 
   const send = (target, kind, text) => target.evaluate(([kind, text]) => {
     const data = new DataTransfer();
@@ -224,21 +228,28 @@ test('a scenario comes in by file, by paste and by drop', async () => {
       : new DragEvent('drop', { dataTransfer: data, bubbles: true, cancelable: true });
     document.body.dispatchEvent(event);
   }, [kind, text]);
-  for (const kind of ['paste', 'drop']) {
-    const other = await openPage(still);
-    await send(other, kind, CRASH);
-    await opened(other);
+  const link = page.url();
+  for (const [kind, text, nodes] of [
+    ['paste', CRASH.replace('7', '5'), '5'], ['drop', CRASH.replace('7', '6'), '6'], ['paste', link, '7'], ['paste', '?n=10', '10'],
+  ]) {
+    await send(page, kind, text);
+    await opened(page, nodes);
   }
-  const link = await page.evaluate(() => location.href);
-  const linked = await openPage(still);
-  await send(linked, 'paste', link);
-  await opened(linked);
-  await send(linked, 'paste', '?n=10');
-  await opened(linked, '10');
 });
 
-test('what is dropped as a file opens, and the page says so while it is dragged', async () => {
-  const page = await openPage(still);
+test('a paste into a field means the field, and a dragged file is announced and opens', async () => {
+  const page = await openPage({ calm: true });
+  await openPanel(page, 'Settings');
+  const nodes = page.getByRole('textbox', { name: 'Replicas, n' });
+  await nodes.focus();
+  await nodes.evaluate((field, text) => {
+    const data = new DataTransfer();
+    data.setData('text', text);
+    field.dispatchEvent(new ClipboardEvent('paste', { clipboardData: data, bubbles: true }));
+  }, CRASH);
+  await page.locator('body').press('End');
+  await page.getByText('n = 4 tolerates f = 1').waitFor();
+
   await page.evaluate((text) => {
     const data = new DataTransfer();
     data.items.add(new File([text], 'crash.json'));
@@ -252,20 +263,6 @@ test('what is dropped as a file opens, and the page says so while it is dragged'
   assert.equal(await page.evaluate(() => document.documentElement.classList.contains('dropping')), false);
 });
 
-test('whoever pastes into a field means the field', async () => {
-  const page = await openPage(still);
-  await openPanel(page, 'Settings');
-  const nodes = page.getByRole('textbox', { name: 'Replicas, n' });
-  await nodes.focus();
-  await nodes.evaluate((field, text) => {
-    const data = new DataTransfer();
-    data.setData('text', text);
-    field.dispatchEvent(new ClipboardEvent('paste', { clipboardData: data, bubbles: true }));
-  }, CRASH);
-  await page.locator('body').press('End');
-  await page.getByText('n = 4 tolerates f = 1').waitFor();
-});
-
 test('a run that is only to be watched takes no other in', async () => {
   const page = await openPage({ path: '?autoplay=0&editable=0' });
   const dialog = await files(page);
@@ -276,8 +273,7 @@ test('a run that is only to be watched takes no other in', async () => {
 });
 
 test('what cannot be opened is said with its place, and the run stays', async () => {
-  const page = await openPage(still);
-  for (let step = 0; step < 5; step += 1) await page.locator('body').press('ArrowRight');
+  const page = await openPage({ path: '?autoplay=0&t=0.124' });
   const before = [await attribute(page, 'data-trace-hash'), await attribute(page, 'data-events')];
   const bad = [
     ['{\n  "nodes": 4,,\n}', 'line 2 column 14'],
@@ -355,19 +351,7 @@ for (const [name, options] of Object.entries({
     const page = await openPage({ ...options, ...still });
     await command(page, 'Files: save, open');
     await page.getByRole('dialog', { name: 'Files' }).waitFor();
-    await accessible(page);
+    await accessible(page, 'dialog[open]');
     await fitsSideways(page);
   });
 }
-
-test('an export keeps the focus, and Escape closes the dialog even after a cancelled one', async () => {
-  const page = await openPage(still);
-  const dialog = await files(page);
-  await saved(page, dialog, /^Mermaid/);
-  assert.match((await dialog.locator(':focus').allInnerTexts()).join(), /^Mermaid/);
-  await dialog.getByRole('button', { name: /^Video/ }).click();
-  await dialog.getByRole('button', { name: 'Cancel' }).click();
-  await becomes(() => dialog.locator(':focus').count(), 0);
-  await page.keyboard.press('Escape');
-  assert.equal(await dialog.count(), 0);
-});

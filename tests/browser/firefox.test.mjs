@@ -35,19 +35,14 @@ function hashOf(scenario) {
   return JSON.parse(stdout).trace_hash;
 }
 
-for (const theme of ['light', 'dark']) {
-  shows(`the page is for everyone, ${theme}`, { path: `?autoplay=0&theme=${theme}` }, async (page) => {
+for (const [path, scenario] of Object.entries({
+  '?autoplay=0&theme=light': {},
+  '?autoplay=0&theme=dark&n=7&seed=42&latency=5..80&requests=8': { nodes: 7, seed: 42, latency: { model: 'uniform', min_ms: 5, max_ms: 80 }, workload: { requests: 8 } },
+})) {
+  shows(`the page is for everyone, and a run is that of the native core: ${path}`, { path }, async (page) => {
     await page.evaluate(await readFile(AXE, 'utf8'));
     const broken = await page.evaluate(async () => (await globalThis.axe.run()).violations.map(({ id, help }) => `${id}: ${help}`));
     assert.deepEqual(broken, []);
-  });
-}
-
-for (const [path, scenario] of Object.entries({
-  '?autoplay=0': {},
-  '?autoplay=0&n=7&seed=42&latency=5..80&requests=8': { nodes: 7, seed: 42, latency: { model: 'uniform', min_ms: 5, max_ms: 80 }, workload: { requests: 8 } },
-})) {
-  shows(`a run is that of the native core: ${path}`, { path }, async (page) => {
     await page.locator('aria/Play').click();
     await page.waitForFunction(() => Number(document.querySelector('main').dataset.events) > 3);
     await page.locator('.playback-options > .button').click();

@@ -49,7 +49,7 @@ for (const [name, path, options] of [
 
 for (const path of ['?n=7', '?preset=three-replicas', '#s=1.JcxBCoQwEETRu9Q6SLcZmSFXGURCDJpFOpIEN-LdbXBXPPh1IcqWJMKBBh4IBrnkKH3JDY7HiQxaqOnocP8L_vWJlNeiUai-7RpJWfXD3rNBrz7oZvpYHr9sfwZnrC0VUbwf']) {
   test(`a run that begins otherwise waits for its own picture: ${path.slice(0, 24)}`, async () => {
-    const [page, go] = await early(path);
+    const [page, go] = await early(path, { calm: true });
     assert.equal(await page.locator('.stills').isVisible(), false);
     go();
     await hasStarted(page);

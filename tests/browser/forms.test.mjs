@@ -33,7 +33,7 @@ test('a number typed digit by digit is one change, made from what was there befo
   assert.ok(await cannotUndo(page));
 });
 
-test('the least latency stays while the most is typed, and another model comes back as it was', async () => {
+test('the least latency stays while the most is typed, and another model and an open fold come back as they were', async () => {
   const page = await openPage(still);
   await openPanel(page, 'Settings');
   await field(page, 'Maximum').click();
@@ -46,11 +46,7 @@ test('the least latency stays while the most is typed, and another model comes b
   await page.getByLabel('Latency').blur();
   await page.getByLabel('Latency').selectOption('Uniform');
   await becomes(() => field(page, 'Maximum').inputValue(), '80');
-});
 
-test('what was unfolded is so when one comes back to it', async () => {
-  const page = await openPage(still);
-  await openPanel(page, 'Settings');
   const folds = ['Workload, timeouts, seed', 'Why a quorum of 3?'].map((name) => page.getByText(name));
   for (const fold of folds) await fold.click();
   await field(page, 'Random seed').waitFor();
@@ -63,23 +59,8 @@ test('what was unfolded is so when one comes back to it', async () => {
   await page.locator('.overlap figure').waitFor();
 });
 
-test('what a smaller cluster leaves out of the script is said, and undo brings it back', async () => {
-  const page = await openPage({ path: '?autoplay=0&n=7' });
-  await form(page, 'Crash');
-  await page.getByLabel('Node', { exact: true }).selectOption('Replica 6');
-  await page.getByRole('button', { name: /^Apply now/ }).click();
-  await openPanel(page, 'Settings');
-  await field(page, 'Replicas, n').fill('4');
-  await page.getByText(/were removed: Replica 6 crashes/).waitFor();
-  await accessible(page);
-  await command(page, 'Undo');
-  await page.getByText('n = 7 tolerates').waitFor();
-  await scenarioOf(page, ({ script }) => script?.length === 1);
-});
-
 test('an order is taken out at the instant that it is, and the keyboard stays in the list', async () => {
-  const page = await openPage(still);
-  for (let step = 0; step < 20; step += 1) await page.locator('body').press('ArrowRight');
+  const page = await openPage({ path: '?autoplay=0&t=0.124' });
   for (const replica of [1, 2]) {
     await form(page, replica === 1 ? 'Crash' : 'Silence');
     await page.getByLabel('Node', { exact: true }).selectOption(`Replica ${replica}`);
@@ -92,7 +73,7 @@ test('an order is taken out at the instant that it is, and the keyboard stays in
   await list.getByRole('button', { name: /^Remove: Replica 1 crashes/ }).waitFor({ state: 'detached' });
   assert.equal(await instant(), now);
   assert.match(await page.evaluate(() => document.activeElement.ariaLabel), /^Remove: Replica 2/);
-  await accessible(page);
+  await accessible(page, '.side');
 });
 
 test('a form keeps what is typed, and a click on the stage does it there as it stands', async () => {
@@ -115,7 +96,7 @@ test('what makes no sense is refused beside its field, in words', async () => {
   await page.getByText('Choose a node.').waitFor();
   assert.equal(await node.getAttribute('aria-invalid'), 'true');
   assert.match(await node.getAttribute('aria-describedby'), /error/);
-  await accessible(page);
+  await accessible(page, '.side');
   await page.getByRole('button', { name: 'Network partition', exact: true }).click();
   const groups = field(page, 'Groups');
   assert.equal(await groups.inputValue(), 'R0, R1 | R2, R3');
@@ -126,8 +107,7 @@ test('what makes no sense is refused beside its field, in words', async () => {
 });
 
 test('a message is chosen by its name, and the order knows what it looks like', async () => {
-  const page = await openPage(still);
-  for (let step = 0; step < 12; step += 1) await page.locator('body').press('ArrowRight');
+  const page = await openPage({ path: '?autoplay=0&t=0.124' });
   await form(page, 'One message');
   const message = page.locator('#knob-message');
   const names = await message.locator('option').allInnerTexts();

@@ -84,7 +84,7 @@ test('a link is answered in a fresh browser, and its code is marked in the page 
   assert.deepEqual(await instructor.locator('.checker-steps td:not(:nth-child(3))').allInnerTexts(), [
     'Right answer', '(4) All are answered', 'Wrong answer', '4', 'Goal reached in the replay ★★★', 'Open the run in a new tab', 'Not graded', '=Majorities intersect',
   ]);
-  await accessible(instructor);
+  await accessible(instructor, 'dialog[open]');
   assert.match(String(await download(instructor, 'Download all steps')), /^Student 1,week3\.words,claimed,,,1,,,'=Majorities intersect,/m);
 });
 
@@ -145,7 +145,7 @@ test('a bad address gets its reason, and stays for another try', async () => {
     'huge.md': 'x'.repeat(1_100_000),
   });
   const { origin, below, foreign } = await theSite();
-  const page = await open('');
+  const page = await openPage({ url: 'about:blank', started: false, calm: true });
   const asked = [];
   page.on('request', (request) => request.resourceType() === 'fetch' && asked.push(request.url()));
   for (const [path, reason] of [
@@ -212,13 +212,13 @@ test('the hand-out has a link, a QR code, frame code and the files, with the ima
   await handOut(page);
   await button(page, 'QR code').click();
   await page.getByRole('img', { name: 'QR code of the link' }).waitFor();
-  await accessible(page);
+  await accessible(page, 'dialog[open]');
   const url = await page.getByLabel('Link to the lesson').inputValue();
   const html = await page.getByLabel('HTML of the frame').inputValue();
   const files = unzip(await download(page, 'Download the files as a zip'));
   assert.deepEqual(Object.fromEntries([...files].map(([path, bytes]) => [path, String(bytes)])), FILES);
   (await theSite()).pages.clear();
-  const student = await openPage({ url });
+  const student = await openPage({ url, calm: true });
   await student.getByRole('button', { name: /Rings/ }).click();
   await imageLoads(student);
   await heading((await openHost(html)).frameLocator('iframe'), 'Distributed Systems');
@@ -236,67 +236,16 @@ test('a lesson that is too large for a link says so', async () => {
   assert.match(await page.getByLabel('HTML of the frame').inputValue(), /\?embed=1&amp;lesson=week4\.md/);
 });
 
-/** A learning management system that keeps what it is told in `data`, and launches `address`. */
-const system = (api, prefix, address) => `<!doctype html><title>A system</title><link rel="icon" href="data:,"><script>
-  const data = {};
-  const count = () => Object.keys(data).filter((key) => key.endsWith('.id')).length;
-  window.${api} = {
-    ${prefix}Initialize: () => 'true',
-    ${prefix}GetValue: (key) => (key === 'cmi.interactions._count' ? String(count()) : data[key] ?? ''),
-    ${prefix}SetValue: (key, value) => { data[key] = value; return 'true'; },
-    ${prefix}Commit: () => 'true',
-  };
-</script><iframe src="${address}" width="1200" height="760" title="The lesson"></iframe>`;
-
-for (const { version, api, prefix, response, wrong, score, status } of [
-  { version: '1.2', api: 'API', prefix: 'LMS', response: 'student_response', wrong: 'wrong', score: 'cmi.core.score.raw', status: 'cmi.core.lesson_status' },
-  { version: '2004', api: 'API_1484_11', prefix: '', response: 'learner_response', wrong: 'incorrect', score: 'cmi.score.raw', status: 'cmi.completion_status' },
-]) {
-  test(`a SCORM ${version} package from the page runs by itself and reports answers and score`, async () => {
-    await publish(FILES);
-    const page = await open('?lesson=course.md');
-    await handOut(page);
-    const files = unzip(await download(page, `Download for SCORM ${version}`));
-    const manifest = await page.evaluate((xml) => {
-      const parsed = new DOMParser().parseFromString(xml, 'application/xml');
-      const all = (name, read) => [...parsed.querySelectorAll(name)].map(read);
-      return {
-        errors: all('parsererror', (it) => it.textContent),
-        titles: all('title', (it) => it.textContent),
-        files: all('file', (it) => it.getAttribute('href')),
-        launches: all('item', (it) => parsed.querySelector('resource').getAttribute('href') + it.getAttribute('parameters')),
-      };
-    }, String(files.get('imsmanifest.xml')));
-    assert.deepEqual(manifest.errors, []);
-    assert.deepEqual(manifest.titles, ['Distributed Systems', 'Distributed Systems']);
-    assert.deepEqual(['imsmanifest.xml', ...manifest.files], [...files.keys()]);
-    assert.doesNotMatch(manifest.files.join(), /quickjs|editor\.js/);
-
-    const { origin, below, pages } = await theSite();
-    for (const [path, bytes] of files) pages.set(`/package/${path}`, bytes);
-    pages.set('/system.html', system(api, prefix, `/package/${manifest.launches[0]}`));
-    const around = await openPage({ url: `${origin}/system.html`, started: false, calm: true });
-    const outside = [];
-    around.on('request', (request) => request.url().includes(below) && outside.push(request.url()));
-    const frame = around.frameLocator('iframe');
-    await frame.getByRole('button', { name: /Rings/ }).click();
-    await imageLoads(frame);
-    await solve(frame);
-    const data = await around.evaluate('data');
-    const told = (index) => ['id', response, 'result'].map((field) => data[`cmi.interactions.${index}.${field}`]);
-    assert.deepEqual([0, 1, 2, 3].map(told), [
-      ['week4.two', 'd', 'correct'], ['week4.count', '4', wrong], ['week4.elect', 'reached', 'correct'], ['week4.words', '=Majorities intersect', 'neutral'],
-    ]);
-    assert.deepEqual([data[score], data[status], outside], ['50', 'incomplete', []]);
-  });
-}
-
-test('a SCORM package of a lab has the JavaScript engine, the editor and their licences', async () => {
+test('a SCORM package of a lab has its keyword, the JavaScript engine, the editor and their licences', async () => {
   await publish({ 'lab.md': await readFile(new URL('../../course/lab-echo.md', import.meta.url), 'utf8') });
   const page = await open('?lesson=lab.md');
   await button(page, 'Key points').click();
   await page.locator('.teacher > summary').click();
   await handOut(page);
-  const names = [...unzip(await download(page, 'Download for SCORM 1.2')).keys()];
+  await page.locator('.handout').getByLabel('Keyword of the assignment').fill('ds27');
+  await becomes(async () => (await page.getByLabel('HTML of the frame').inputValue()).includes('keyword=ds27'), true);
+  const files = unzip(await download(page, 'Download for SCORM 1.2'));
+  assert.match(String(files.get('imsmanifest.xml')), /parameters="[^"]+&amp;keyword=ds27"/);
+  const names = [...files.keys()];
   for (const file of ['quickjs.wasm', 'editor.js', 'lab-licences.txt']) assert.ok(names.some((name) => name.endsWith(file)), file);
 });

@@ -8,7 +8,6 @@ import { accessible, becomes, fitsSideways, openPage, scenarioOf } from './harne
 const still = { path: '?autoplay=0&t=0.124' };
 const node = (page, id) => page.locator(`.actor[data-node="${id}"]`);
 const now = (page) => page.locator('.clock b').innerText();
-const told = (page) => page.locator('p[role="status"][aria-live]').innerText();
 
 test('a fault that is taken up is done by a click on its target, once, with a way back beside the news', async () => {
   const page = await openPage(still);
@@ -24,7 +23,7 @@ test('a fault that is taken up is done by a click on its target, once, with a wa
   await page.waitForFunction(() => /Replica 2 crashes/.test(document.querySelector('p[role="status"][aria-live]').textContent));
   await node(page, 1).click();
   assert.equal((await scenarioOf(page, ({ script }) => script)).script.length, 1, 'the next click only selects');
-  for (let step = 0; step < 9; step += 1) await page.keyboard.press('ArrowRight');
+  for (let step = 0; step < 2; step += 1) await page.keyboard.press('ArrowRight');
   await command(page, 'Undo');
   await page.waitForFunction(() => /^Undone: Replica 2 crashes/.test(document.querySelector('p[role="status"][aria-live]').textContent));
   assert.equal(await now(page), before, 'undo goes back to where it was done');

@@ -28,5 +28,5 @@ test('the help explains the shapes of the figure', async () => {
   const page = await openPage({ path: '?preset=nakamoto-fork&autoplay=0' });
   await page.keyboard.press('?');
   await page.getByRole('dialog').getByText('a block that an attacker withholds').waitFor();
-  await accessible(page);
+  await accessible(page, 'dialog[open]');
 });

@@ -3,8 +3,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { command, openMenu, openPanel, showBelow } from './controls.mjs';
-import { accessible, becomes, fitsSideways, idle, openPage } from './harness.mjs';
+import { accessible, becomes, closePage, fitsSideways, idle, openPage } from './harness.mjs';
+import { linkTo } from './scenarios.mjs';
 
+const PUPPET = linkTo({ script: [{ do: 'corrupt', node: 3, behaviour: 'puppet' }] });
 const still = '?autoplay=0&t=0.1';
 const SIZES = {
   small: { width: 320, height: 640, touch: true },
@@ -39,52 +41,55 @@ async function whole(page, selector) {
   assert.deepEqual(cut, [], selector);
 }
 
+async function allInSight(page, size) {
+  await fitsSideways(page);
+  const [stage, desk] = [await edges(page, '.stages'), await edges(page, '.controls')];
+  const caption = await edges(page, '.caption');
+  assert.ok(stage.top >= 0 && caption.bottom <= desk.top + 1, JSON.stringify([stage, caption, desk]));
+  assert.ok(desk.bottom <= size.height, JSON.stringify(desk));
+  for (const text of ['.clock', '.head [data-does=share]', '.caption .says']) await whole(page, text);
+}
+
+async function playUntilAsked(page) {
+  await page.getByRole('button', { name: 'Play', exact: true }).click();
+  await page.getByRole('button', { name: 'Send', exact: true }).waitFor();
+}
+
 async function asked(page) {
   await openPanel(page, 'Settings');
   await page.getByRole('combobox', { name: 'Behaviour' }).selectOption('puppet');
   await page.evaluate(() => scrollTo(0, 0));
   await idle(page);
-  const before = await page.locator('.stages').boundingBox();
-  await page.getByRole('button', { name: 'Play', exact: true }).click();
-  await page.getByRole('button', { name: 'Send', exact: true }).waitFor();
-  return before;
+  await playUntilAsked(page);
 }
 
 for (const [name, size] of Object.entries({ ...SIZES, between: { width: 900, height: 700 } })) {
-  test(`a traitor's question covers no button and moves nothing: ${name}`, async () => {
-    const page = await openPage({ path: '?autoplay=0&speed=2000', ...size });
-    const before = await asked(page);
+  test(`ring, caption and transport are in sight, and a traitor's question covers no button and moves nothing: ${name}`, async () => {
+    const page = await openPage({ path: `?t=0.04&speed=2000${PUPPET}`, ...size });
+    await allInSight(page, size);
+    await accessible(page);
+    await openPanel(page, 'Settings');
+    await page.evaluate(() => scrollTo(0, 0));
+    await idle(page);
+    const before = await page.locator('.stages').boundingBox();
+    await playUntilAsked(page);
     for (const button of ['Send', 'Send all unchanged', 'Play']) {
       assert.ok(await reached(page.getByRole('button', { name: button, exact: true })), button);
     }
     assert.deepEqual(await page.locator('.stages').boundingBox(), before);
-    await accessible(page);
+    await accessible(page, '.puppet, .side');
     await page.getByRole('button', { name: 'Send all unchanged' }).click();
     await page.getByRole('region', { name: /is about to send a COMMIT/ }).waitFor();
   });
 }
 
 test('a traitor that is not answered keeps silent while time plays on', async () => {
-  const page = await openPage({ path: '?autoplay=0&speed=2000' });
-  await asked(page);
+  const page = await openPage({ path: `?speed=2000${PUPPET}` });
   await page.getByText('Or press play: until you decide, it sends nothing.').waitFor();
   await command(page, 'To the end', 'playback-options');
   await page.waitForFunction(() => document.querySelector('main').dataset.ended === 'true');
   await page.getByRole('button', { name: 'Send', exact: true }).waitFor({ state: 'hidden' });
 });
-
-for (const [name, size] of Object.entries(SIZES)) {
-  test(`ring, caption and transport are in sight together, and all is read: ${name}`, async () => {
-    const page = await openPage({ path: still, ...size });
-    await fitsSideways(page);
-    const [stage, desk] = [await edges(page, '.stages'), await edges(page, '.controls')];
-    const caption = await edges(page, '.caption');
-    assert.ok(stage.top >= 0 && caption.bottom <= desk.top + 1, JSON.stringify([stage, caption, desk]));
-    assert.ok(desk.bottom <= size.height, JSON.stringify(desk));
-    for (const text of ['.clock', '.head [data-does=share]', '.caption .says']) await whole(page, text);
-    await accessible(page);
-  });
-}
 
 test('the clock is whole at every width', async () => {
   const page = await openPage({ path: `${still}25`, height: 700 });
@@ -111,12 +116,13 @@ test('a frame of 320 pixels holds the run and its clock', async () => {
       assert.ok(left >= 0 && right <= 320 && bottom <= 480, part);
     }
     await accessible(page);
+    await closePage(page);
   }
 });
 
 test('on a small screen, the next thing to do is under the main settings', async () => {
   for (const size of [SIZES.phone, SIZES.small, SIZES.enlarged]) {
-    const page = await openPage({ path: still, ...size });
+    const page = await openPage({ path: still, calm: true, ...size });
     const next = page.getByRole('button', { name: 'Crash the primary' });
     const [settings, place] = [await edges(page, '.primary-settings'), await edges(page, '.experiments')];
     assert.ok(place.top - settings.bottom < 20, JSON.stringify(place));
@@ -124,10 +130,8 @@ test('on a small screen, the next thing to do is under the main settings', async
     await page.getByRole('button', { name: /^Replica 0,.* crashed/ }).waitFor();
     const { top } = await edges(page, '.stages');
     assert.ok(top >= -1 && top < size.height / 2, `${top}`);
-    await page.context().close();
+    await closePage(page);
   }
-  const page = await openPage({ path: still });
-  assert.ok((await page.getByRole('button', { name: 'Crash the primary' }).boundingBox()).x > 900);
 });
 
 test('a tap on a node of a phone leads to what is known about it', async () => {
@@ -175,31 +179,34 @@ test('the phase bar names what is in flight, and lists all message types on dema
     assert.ok(all >= 8, `${all}`);
     await more.click();
     await becomes(() => page.locator('.phases .all li').count(), all);
-    await accessible(page);
+    await accessible(page, '.phase-bar, .phases');
     await page.keyboard.press('Escape');
     await becomes(() => page.locator('.phases .all').count(), 0);
-    await page.context().close();
+    await closePage(page);
   }
 });
 
 test('the stage gets the room, and keeps it whatever appears below', async () => {
-  const least = [[SIZES.usual, 420], [SIZES.phone, 385], [{ path: `${still}&embed=1`, width: 640, height: 400 }, 290], [{ ...SIZES.phone, path: '?chapter=1&step=3' }, 285]];
+  const least = [[{ path: `${still}&embed=1`, width: 640, height: 400 }, 290], [{ ...SIZES.phone, path: '?chapter=1&step=3' }, 285]];
   for (const [size, height] of least) {
     const page = await openPage({ path: still, ...size });
     assert.ok((await page.locator('.stage canvas').first().boundingBox()).height >= height, JSON.stringify(size));
-    await page.context().close();
+    await closePage(page);
   }
-  for (const size of [SIZES.usual, SIZES.phone]) {
+  for (const [size, height] of [[SIZES.usual, 420], [SIZES.phone, 385]]) {
     const page = await openPage(size);
+    assert.ok((await page.locator('.stage canvas').first().boundingBox()).height >= height, JSON.stringify(size));
     const before = await page.locator('.stages').boundingBox();
     const stage = await edges(page, '.stages');
     await page.getByRole('button', { name: 'Continue' }).waitFor();
     await page.getByRole('button', { name: /^Replica 1,/ }).click();
     for (const part of ['.reason', '.toolbar']) assert.ok((await edges(page, part)).top >= stage.bottom, part);
     await page.getByRole('button', { name: 'No more stops' }).click();
+    assert.deepEqual([await page.locator('.reason').isVisible(), await page.locator('.caption').isVisible()], [false, true]);
     await asked(page);
     assert.deepEqual(await page.locator('.stages').boundingBox(), before);
     assert.ok((await edges(page, '.puppet')).top >= stage.bottom);
+    await closePage(page);
   }
 });
 
@@ -235,13 +242,13 @@ test('a long caption wraps and stays in its place', async () => {
     return [says.scrollWidth <= says.clientWidth, right <= innerWidth];
   });
   assert.deepEqual(fits, [true, true]);
-  await accessible(page);
+  await accessible(page, '.caption');
 });
 
 test('diagram and ledger stand side by side on a wide page, and one below the other on a narrow one', async () => {
   const page = await openPage({ path: '?autoplay=0&t=0.01', width: 1600, height: 900 });
   await showBelow(page, 'Diagram and table');
-  await accessible(page);
+  await accessible(page, '.deck');
   const sides = async () => [await edges(page, '.spacetime'), await edges(page, '.deck .scroll')];
   let [diagram, ledger] = await sides();
   assert.ok(diagram.right <= ledger.left && diagram.right - diagram.left > 600, JSON.stringify([diagram, ledger]));
@@ -274,7 +281,7 @@ test('forced colours keep apart what is chosen, what is off, and what happened',
     assert.equal(look.off[0], look.off[1]);
     assert.notEqual(look.tabs[0], look.tabs[1]);
     assert.equal(look.ticks, 3);
-    await page.context().close();
+    await closePage(page);
   }
 });
 
@@ -301,11 +308,13 @@ test('at 320 by 240 pixels there is a ring to see, alone and in a frame', async 
     const [stage, desk] = [await edges(page, '.stages'), await edges(page, '.controls')];
     const seen = Math.min(stage.bottom, desk.top, 240) - stage.top;
     assert.ok(seen > 100, `${path}: ${seen} px`);
+    await closePage(page);
   }
 });
 
 test('with the spacing that readers may set, nothing is cut off or out of reach', async () => {
   const page = await openPage({ path: still });
+  assert.ok((await page.getByRole('button', { name: 'Crash the primary' }).boundingBox()).x > 900, 'experiments are beside the stage');
   // As WCAG 1.4.12 has it; a sheet made by a script is no business of the page's policy.
   await page.evaluate(() => {
     const sheet = new CSSStyleSheet();

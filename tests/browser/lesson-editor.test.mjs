@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
-import { command, openMenu } from './controls.mjs';
+import { command } from './controls.mjs';
 import { accessible, becomes, fitsSideways, hasStarted, openPage } from './harness.mjs';
 
 /** @typedef {import('playwright-core').Page} Page */
@@ -86,13 +86,13 @@ test('the preview shows the step at the caret with its figures, and outlasts an 
   await source(page).fill(LESSON.replace('every', '<b>every</b>'));
   await shows(page, 'Is <b>every</b> request answered?');
   await dialogOf(page).getByRole('button', { name: /^Warning on line 5 HTML/ }).first().waitFor();
-  await accessible(page);
+  await accessible(page, 'dialog[open]');
   await source(page).fill(LESSON.replace('claims:', 'clames:'));
   await dialogOf(page).getByRole('button', { name: /^Error on line 17 .*clames/ }).click();
   await becomes(() => caretLine(page), 17);
   await shows(page, 'last valid version');
   await shows(page, 'There are 3 servers.');
-  await accessible(page);
+  await accessible(page, 'dialog[open]');
   await page.keyboard.press('Control+Home');
   await shows(page, 'Introduction');
 });
@@ -104,7 +104,7 @@ test('a false claim is reported while typing, and the check finds one that fails
   await dialogOf(page).getByText('This step passes the check').waitFor();
   await tab(page, 'Check');
   await shows(page, 'The check found 1 error and 0 warnings.');
-  await accessible(page);
+  await accessible(page, 'dialog[open]');
   await dialogOf(page).getByRole('button', { name: /^Error on line 17 with seed 110/ }).click();
   await becomes(() => caretLine(page), 17);
   await source(page).fill(LESSON);
@@ -113,7 +113,7 @@ test('a false claim is reported while typing, and the check finds one that fails
   await shows(page, 'The check found no problems.');
 });
 
-test('the current run and moment go into the step, and one undo takes them out', async () => {
+test('the current run and moment go into the step with undo, and an added step has its title selected', async () => {
   const page = await edit(LESSON, { path: '?autoplay=0&nodes=7&t=0.12&view=ledger&lesson-editor' });
   await button(page, 'Use the current run and moment').click();
   await holds(page, 'protocol: pbft\nnodes: 7\n');
@@ -121,10 +121,7 @@ test('the current run and moment go into the step, and one undo takes them out',
   await shows(page, 'There are 7 servers.');
   await page.keyboard.press('Control+z');
   await becomes(() => source(page).inputValue(), LESSON);
-});
 
-test('an added step works, and its title is ready to be typed over', async () => {
-  const page = await edit(LESSON);
   await button(page, 'Add a step').click();
   await button(page, 'Reach a goal').click();
   await shows(page, 'Your solution reaches the goal.');
@@ -151,7 +148,7 @@ test('a draft survives closing, a reload, and being replaced', async () => {
   await button(page, 'Write a lesson').click();
   await holds(page, 'id: my-one-service');
   await tab(page, 'Files');
-  await accessible(page);
+  await accessible(page, 'dialog[open]');
   await button(page, 'Restore: my-lesson.md').click();
   await becomes(() => source(page).inputValue(), LESSON);
   const [download] = await Promise.all([page.waitForEvent('download'), button(page, 'Download').click()]);
@@ -245,20 +242,11 @@ test('the course map leads to the editor, and a chapter to a copy of itself', as
 
 test('on a phone the source and the preview are tabs', async () => {
   const page = await edit(LESSON, { width: 390, height: 844, touch: true, dark: true });
-  await accessible(page);
+  await accessible(page, 'dialog[open]');
   await tab(page, 'Preview');
   await shows(page, 'There are 3 servers.');
   assert.equal(await source(page).isVisible(), false);
   await tab(page, 'Format');
-  await accessible(page);
+  await accessible(page, 'dialog[open]');
   await fitsSideways(page);
-});
-
-test('a read-only page has no editor', async () => {
-  const page = await openPage({ path: '?editable=0&lesson-editor' });
-  assert.equal(await button(await openMenu(page), 'Write a lesson').count(), 0);
-  await command(page, 'Files: save, open');
-  await page.getByRole('dialog', { name: 'Files' }).waitFor();
-  assert.equal(await button(page, 'Write a lesson').count(), 0);
-  assert.equal(await page.locator('dialog.draft').count(), 0);
 });

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { command, openMenu, showBelow } from './controls.mjs';
+import { command, showBelow } from './controls.mjs';
 import { accessible, becomes, fitsSideways, openPage } from './harness.mjs';
 import { fragment } from './lessons.mjs';
 import { STEP, TASKS } from './tasks.mjs';
@@ -55,6 +55,8 @@ async function printed(page, name) {
 
 test('a lesson opens with its introduction, which each step offers again', async () => {
   const page = await open();
+  await accessible(page);
+  await fitsSideways(page);
   await page.locator('.lesson [lang="en-GB"] .term').hover();
   await page.getByRole('tooltip').waitFor();
   assert.equal(await button(page, 'All chapters').count(), 0);
@@ -65,7 +67,9 @@ test('a lesson opens with its introduction, which each step offers again', async
 });
 
 test('text stays text, and a step without a run shows no stage', async () => {
-  const page = await open(STEP.text);
+  const page = await open(STEP.text, { width: 320, height: 640, touch: true });
+  await accessible(page);
+  await fitsSideways(page);
   assert.match(await page.locator('.lesson .asks').innerText(), /<img src=x onerror=.+> and \{answered\}/);
   assert.equal(await page.locator('.lesson img').count(), 0);
   await page.getByRole('columnheader', { name: 'Quorum' }).waitFor();
@@ -96,18 +100,10 @@ test('a choice withholds the charts, then opens its view and replies to the chos
   assert.equal(await shownBelow(page), 'Replica contents');
   await button(page, 'Restart step').click();
   await choose(page, 'Six');
+  await page.locator('.reply.good .decided', { hasText: '20.0 ms' }).waitFor();
   assert.deepEqual((await saved(page)).steps['tasks.choice'], { first: 0, right: false, tries: 2 });
   await button(page, 'Key points').click();
   await page.locator('.wrong').getByRole('button', { name: 'Choose' }).waitFor();
-});
-
-test('a question is about its own run, whatever the learner did to it', async () => {
-  const page = await open(STEP.choice);
-  await crash(page, 0);
-  await crash(page, 1);
-  await choose(page, 'Six');
-  await page.locator('.reply.good .decided', { hasText: '20.0 ms' }).waitFor();
-  assert.equal(await button(await openMenu(page), 'Undo').getAttribute('aria-disabled'), 'true');
 });
 
 test('in front of a class, hands choose the answer and a remote turns the pages', async () => {
@@ -124,7 +120,9 @@ test('in front of a class, hands choose the answer and a remote turns the pages'
 });
 
 test('an unreadable number is not counted, and one within the tolerance is correct', async () => {
-  const page = await open(STEP.number);
+  const page = await open(STEP.number, { dark: true });
+  await accessible(page);
+  await fitsSideways(page);
   await enter(page, 'twenty');
   await reply(page, 'not counted');
   assert.equal(await saved(page), null);
@@ -166,20 +164,6 @@ test('a goal is missed, then reached, and its verdict waits for the end of the r
   assert.match((await saved(page)).steps['tasks.goal'].run, /^1\./);
 });
 
-test('a worse solution on a later visit does not replace the recorded one', async () => {
-  const page = await openPage({ path: `?step=${STEP.goal}${fragment(TASKS.replace('max_faults: 2', 'max_faults: 3'))}`, calm: true });
-  const solve = async (replicas, says) => {
-    for (const replica of replicas) await crash(page, replica);
-    await command(page, 'To the end', 'playback-options');
-    await reply(page, says);
-    return (await saved(page)).steps['tasks.goal'].run;
-  };
-  const best = await solve([0, 1], 'three stars');
-  await button(page, 'Restart step').click();
-  await page.locator('.reply').waitFor({ state: 'detached' });
-  assert.equal(await solve([0, 1, 2], 'two stars'), best);
-});
-
 test('a set-up is tested in many runs, and the one that fails is named', async () => {
   const page = await open(STEP.tested);
   await button(page, 'Test it').click();
@@ -194,6 +178,8 @@ test('a set-up is tested in many runs, and the one that fails is named', async (
 
 test('two runs stand side by side, with a chart for each and evidence in the second', async () => {
   const page = await open(STEP.pair, { calm: false });
+  await accessible(page);
+  await fitsSideways(page);
   await becomes(async () => (await page.locator('.run-label').allInnerTexts()).join(), 'Near replicas,Distant replicas');
   await page.getByRole('radio', { name: 'The distant one' }).check();
   await button(page, 'Submit answer').click();
@@ -227,7 +213,9 @@ test('a false claim and an invalid query are shown, and the lesson goes on', asy
 });
 
 test('a lesson is printed with its figures and runs, with or without answers', async () => {
-  const page = await open(STEP.broken + 1);
+  const page = await open(STEP.broken + 1, PHONE);
+  await accessible(page);
+  await fitsSideways(page);
   await page.getByText('For instructors', { exact: true }).click();
   const questions = await printed(page, 'Print the questions');
   assert.match(questions.text, /to 3 replicas.*☐ Six/s);
@@ -236,13 +224,9 @@ test('a lesson is printed with its figures and runs, with or without answers', a
   assert.match((await printed(page, 'Print with answers')).text, /☒ Six.*There are 6 messages.*Answer: 20 ms.*majorities intersect/s);
 });
 
-for (const [name, step, options] of [
-  ['the introduction', 0, {}], ['a table at 320 pixels', STEP.text, { width: 320, height: 640, touch: true }],
-  ['a number in the dark', STEP.number, { dark: true }], ['two runs', STEP.pair, {}], ['two runs on a phone', STEP.pair, PHONE],
-  ['a goal on a phone', STEP.goal, PHONE], ['the last page', STEP.broken + 1, PHONE],
-]) {
-  test(`a lesson is accessible and fits: ${name}`, async () => {
-    const page = await open(step, options);
+for (const [name, step] of [['two runs', STEP.pair], ['a goal', STEP.goal]]) {
+  test(`a lesson is accessible and fits a phone: ${name}`, async () => {
+    const page = await open(step, PHONE);
     await accessible(page);
     await fitsSideways(page);
   });

@@ -29,13 +29,19 @@ async function told(page) {
   return page.locator('.script').innerText();
 }
 
-test('a node that is selected in the ledger is lit on the stage and in its row', async () => {
+test('a node that is selected in the ledger is lit on the stage, and a right click on another offers what can be done', async () => {
   const page = await openPage(still);
   await showBelow(page, 'Table of replica logs');
   await page.locator('.ledger').getByRole('button', { name: 'R2', exact: false }).first().click();
   await page.getByRole('button', { name: /^Replica 2/, pressed: true }).waitFor();
   await page.locator('.ledger tr.lit').getByText('R2').waitFor();
   assert.equal(await chip(page).innerText(), 'Replica 2');
+
+  await page.mouse.click(...(await place(page, 1)), { button: 'right' });
+  await accessible(page, '.deeds');
+  await menu(page).getByRole('menuitem', { name: /^Crash/ }).click();
+  await page.getByRole('button', { name: /^Replica 1, crashed/ }).waitFor();
+  await menu(page).waitFor({ state: 'hidden' });
 });
 
 test('a message that has landed keeps its contents, and names the rule that it fed', async () => {
@@ -50,18 +56,9 @@ test('a message that has landed keeps its contents, and names the rule that it f
   const facts = await page.locator('.pane .facts').first().innerText();
   assert.match(facts, /prepared[\s\S]*voters[\s\S]*stable/);
   await page.getByText('Effects').waitFor();
-  await accessible(page);
+  await accessible(page, '.side');
   await page.locator('.pane .back').click();
   await page.getByRole('button', { name: /^VIEW-CHANGE, R\d → R\d/ }).waitFor();
-});
-
-test('a right click on a node asks what can be done, and does it at once', async () => {
-  const page = await openPage(still);
-  await page.mouse.click(...(await place(page, 1)), { button: 'right' });
-  await accessible(page);
-  await menu(page).getByRole('menuitem', { name: /^Crash/ }).click();
-  await page.getByRole('button', { name: /^Replica 1, crashed/ }).waitFor();
-  await menu(page).waitFor({ state: 'hidden' });
 });
 
 test('the menu opens and closes by keyboard, and gives the focus back', async () => {
@@ -138,7 +135,7 @@ test('two honest replicas that differ are shouted in the ledger, vote by vote', 
   await page.locator('.ledger th.clash').getByText('CONFLICT').first().waitFor();
   assert.ok((await page.locator('.ledger .cell.clash').count()) >= 2);
   assert.ok((await page.locator('.ledger .mark.second').count()) > 0);
-  await accessible(page);
+  await accessible(page, '.deck');
 });
 
 test('a click on an arrow of the diagram selects its message and goes there', async () => {

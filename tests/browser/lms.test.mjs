@@ -30,7 +30,7 @@ const NEW = ['Initialize', 'GetValue', 'SetValue', 'Commit', 'Terminate'];
 
 async function opened(document) {
   const { origin, below, pages } = await theSite();
-  const page = await file('dist/index.html');
+  const page = await (await fetch(origin + below)).text();
   pages.set(`${below}sco.html`, page.replace('<script', '<script src="lms.js"></script><script'));
   pages.set(`${below}lms.js`, await file('static/lms.js'));
   pages.set('/system.html', document);

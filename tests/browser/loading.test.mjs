@@ -99,23 +99,20 @@ for (const [how, interrupt] of [['stalls', () => {}], ['breaks off', (response) 
     response.writeHead(200, { 'content-type': 'text/html' }).write(text.slice(0, text.length / 2), () => interrupt(response));
   };
 
-  test(`a returning visitor gets the saved page when its download ${how}`, async () => {
-    const page = await openControlled('?autoplay=0&n=7');
-    pages.set(below, halfOf(await readFile(`${DIST}/index.html`, 'utf8')));
-    await page.reload();
-    await hasStarted(page);
-    assert.equal(await page.locator('.stage .actor').count(), 8);
-  });
-
-  test(`a returning visitor gets the saved lesson file when its download ${how}`, async () => {
+  test(`a returning visitor gets the saved lesson file and the saved page when their download ${how}`, async () => {
     const text = '# Week 3\n\nQuorums intersect.\n';
     pages.set(`${below}week3.md`, text);
-    const page = await openControlled('?autoplay=0');
+    const page = await openControlled('?autoplay=0&n=7');
     await page.evaluate(() => navigator.serviceWorker.controller.postMessage({ lesson: ['week3.md'], parts: [] }));
     await becomes(() => page.evaluate(async () => Boolean(await caches.match('week3.md'))), true);
     pages.set(`${below}week3.md`, halfOf(text));
     const read = async () => (await fetch('week3.md', { signal: AbortSignal.timeout(30_000) })).text();
     assert.equal(await page.evaluate(read), text);
+
+    pages.set(below, halfOf(await readFile(`${DIST}/index.html`, 'utf8')));
+    await page.reload();
+    await hasStarted(page);
+    assert.equal(await page.locator('.stage .actor').count(), 8);
   });
 }
 

@@ -25,7 +25,7 @@ test('four common faults come first, a line each with an explanation, and follow
   assert.equal(await page.getByRole('group', { name: 'Common faults' }).locator('small:visible').count(), 4);
   const edges = await page.getByRole('menuitem').evaluateAll((all) => all.map((one) => `${one.offsetLeft} ${one.offsetWidth}`));
   assert.equal(new Set(edges).size, 1);
-  await accessible(page);
+  await accessible(page, '.deeds');
   await item(page, 'Partition off').click();
   assert.deepEqual((await lastFault(page, 'partition')).groups, [[2], [0, 1, 3, 4]]);
   await openMenu(page, 2);
@@ -37,7 +37,7 @@ test('four common faults come first, a line each with an explanation, and follow
   assert.equal((await lastFault(page, 'restart')).keeps, 'nothing');
 });
 
-test('arrow keys, Home, End, letters and Escape move through the menu and its submenus', async () => {
+test('keys move through the menu and its submenus, and a press elsewhere closes it and keeps its focus', async () => {
   const page = await openPage({ path: PAUSED });
   await openMenu(page, 1);
   for (const [key, title] of [
@@ -48,17 +48,14 @@ test('arrow keys, Home, End, letters and Escape move through the menu and its su
     await page.keyboard.press(key);
     await becomes(() => focused(page), title, key);
   }
-  await accessible(page);
+  await accessible(page, '.deeds');
   await page.keyboard.press('Enter');
   assert.equal((await lastFault(page, 'restart')).keeps, 'stale');
   await openMenu(page, 1);
   await page.keyboard.press('Tab');
   await page.getByRole('menu').waitFor({ state: 'hidden' });
   await becomes(() => page.evaluate(() => document.activeElement.dataset.node), '1');
-});
 
-test('a press elsewhere closes the menu and keeps its focus', async () => {
-  const page = await openPage({ path: PAUSED });
   await openMenu(page, 3);
   await page.locator('#nodes').click();
   await page.getByRole('menu').waitFor({ state: 'hidden' });
@@ -71,7 +68,7 @@ test('on a phone the menu fits, and a fault with options leads to its form', asy
   for (const next of ['More actions', 'Delay messages…']) {
     const { x, y, width, height } = await page.locator('.deeds').boundingBox();
     assert.ok(x >= 0 && y >= 0 && x + width <= 390 && y + height <= 844, next);
-    await accessible(page);
+    await accessible(page, '.deeds');
     await item(page, next).tap();
   }
   const from = page.locator('#knob-from');

@@ -16,7 +16,7 @@ afterEach(async () => (await theSite()).pages.clear());
 const saveButton = (page) => page.getByRole('button', { name: 'Save for offline use' });
 
 async function openFiles() {
-  const page = await openPage({ serviceWorkers: 'allow', path: '?autoplay=0' });
+  const page = await openPage({ serviceWorkers: 'allow', path: '?autoplay=0', calm: true });
   await command(page, 'Files: save, open');
   await saveButton(page).waitFor();
   return page;
@@ -44,7 +44,7 @@ test('one button saves every part, and what was never opened then works offline'
   assert.notEqual(await uncached(page, ''), '');
   await save(page);
   assert.equal(await uncached(page, ''), '');
-  await accessible(page);
+  await accessible(page, 'dialog[open]');
   await page.context().setOffline(true);
   // This page was loaded before the service worker existed.
   await page.keyboard.press('Escape');
@@ -70,7 +70,7 @@ test('the chapter of a first visit opens offline', async () => {
   assert.ok(await page.getByRole('button', { name: 'Restart step' }).isEnabled());
 });
 
-test('a part that is not saved says that the browser is offline, and saving can be retried', async () => {
+test('a part that is not saved says that the browser is offline, saving can be retried, and a new release is then saved in full', async () => {
   const page = await openFiles();
   await page.context().setOffline(true);
   await saveButton(page).click();
@@ -84,11 +84,7 @@ test('a part that is not saved says that the browser is offline, and saving can 
   await command(page, 'Files: save, open');
   await save(page);
   page.problems.length = 0;
-});
 
-test('a new release is saved in full if the last one was', async () => {
-  const page = await openFiles();
-  await save(page);
   const { below, pages } = await theSite();
   const worker = await readFile(new URL('sw.js', DIST), 'utf8');
   pages.set(`${below}sw.js`, worker.replace(/VERSION = '\w+'/, "VERSION = 'newer'"));

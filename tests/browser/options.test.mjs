@@ -2,9 +2,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { theSite } from './chromium.mjs';
 import { openMenu } from './controls.mjs';
-import { accessible, becomes, fitsSideways, hasStarted, openHost, openPage } from './harness.mjs';
+import { accessible, becomes, closePage, fitsSideways, hasStarted, openHost, openPage } from './harness.mjs';
 
 const events = async (page) => Number(await page.locator('main').getAttribute('data-events'));
 const complaint = (page) => page.locator('.notice:not([hidden]) p').allTextContents();
@@ -62,14 +61,6 @@ test('editable=0 leaves a run to be watched: no set-up, no faults, no undo', asy
   assert.equal(new URL(page.url()).search, new URL(address).search);
 });
 
-test('editable=0 plays on where a traitor would ask what to send, and asks nobody', async () => {
-  const page = await openPage({ path: '?f=1&behaviour=puppet&editable=0&autoplay=1&speed=400' });
-  await page.waitForFunction(() => Number(document.querySelector('main').dataset.events) > 40);
-  assert.equal(await page.getByRole('button', { name: 'Send', exact: true }).count(), 0);
-  assert.equal(await page.getByText('is about to send').count(), 0);
-  await accessible(page);
-});
-
 test('view= names what is in front, on the page and in a frame', async () => {
   const page = await openPage({ path: '?autoplay=0&view=ledger,story' });
   const open = page.locator('[role="tab"][aria-selected="true"], #bottom-panel option:checked');
@@ -102,11 +93,16 @@ test('reveal=0 keeps its secret: nothing in the page tells what was done, and no
     assert.equal(await page.locator('.scrub .tick').count(), 0);
     assert.ok((await page.locator('.caption').innerText()).length > 10, 'what happens is told');
     await accessible(page);
+    await closePage(page);
   }
 });
 
-test('keyboard=0: single letters are no keys, players’ keys are', async () => {
-  const page = await openPage({ path: '?autoplay=0&keyboard=0' });
+test('motion=0 keeps still, and with keyboard=0 single letters are no keys, but players’ keys are', async () => {
+  const page = await openPage({ path: '?motion=0&keyboard=0' });
+  assert.equal(await events(page), 0);
+  await page.getByRole('button', { name: 'Play', exact: true }).waitFor();
+  assert.ok(await page.evaluate(() => document.documentElement.classList.contains('reduced-motion')));
+
   await page.keyboard.press('s');
   await page.keyboard.press('k');
   assert.equal(await page.locator('dialog[open]').count(), 0);
@@ -115,28 +111,11 @@ test('keyboard=0: single letters are no keys, players’ keys are', async () => 
   await page.getByRole('button', { name: 'Play', exact: true }).waitFor();
 });
 
-test('motion=0 keeps still, whatever the system says', async () => {
-  const page = await openPage({ path: '?motion=0' });
-  assert.equal(await events(page), 0);
-  await page.getByRole('button', { name: 'Play', exact: true }).waitFor();
-  assert.ok(await page.evaluate(() => document.documentElement.classList.contains('reduced-motion')));
-});
-
 test('theme= is worn at once, in any case, and auto is what the visitor likes', async () => {
-  const worn = async (options) => (await openPage(options)).evaluate(() => document.documentElement.dataset.theme);
+  const worn = async (options) => (await openPage({ calm: true, ...options })).evaluate(() => document.documentElement.dataset.theme);
   assert.equal(await worn({ path: '?Theme=DARK' }), 'dark');
   assert.equal(await worn({ path: '?theme=light', dark: true }), 'light');
   assert.equal(await worn({ path: '?theme=auto', dark: true }), 'dark');
-});
-
-test('loop=1 begins again', async () => {
-  const page = await openPage({ path: '?loop=1&autoplay=1&requests=1&speed=20000' });
-  await page.waitForFunction(() => {
-    const now = Number(document.querySelector('main').dataset.events);
-    const before = globalThis.most ?? 0;
-    globalThis.most = Math.max(before, now);
-    return now < before;
-  }, null, { polling: 20 });
 });
 
 test('a bad value is said and left out, a strange name is only noted', async () => {

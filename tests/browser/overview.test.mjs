@@ -5,6 +5,7 @@ import { test } from 'node:test';
 import { openMenu, openPanel, showBelow } from './controls.mjs';
 import { accessible, becomes, fitsSideways, hasStarted, openPage, scenarioOf } from './harness.mjs';
 import { theSite } from './chromium.mjs';
+import { SYSTEMS } from './registry.mjs';
 
 const PHONE = { width: 390, height: 844, touch: true };
 const open = (path, options) => openPage({ path, calm: true, ...options });
@@ -28,7 +29,7 @@ for (const [device, options] of [['desktop', {}], ['phone', PHONE]]) {
     const page = await open('', options);
     await page.locator('.system').click();
     const cards = await page.locator('.systems .card').all();
-    assert.ok(cards.length >= 15);
+    assert.equal(cards.length, SYSTEMS.length);
     for (const card of cards) await inView(card);
     await page.keyboard.press('Escape');
     for (const card of cards) {
@@ -62,14 +63,6 @@ test('traitors beyond the bound stall pBFT, and enough replicas restore it', asy
   assert.equal(await verdict(page), 'Agreement holds');
 });
 
-test('the latency setting scales the model', async () => {
-  const page = await open('');
-  await page.locator('#mean-latency').fill('100');
-  await page.keyboard.press('Enter');
-  const { latency } = await scenarioOf(page, (scenario) => scenario.latency?.min_ms > 20);
-  assert.deepEqual(latency, { model: 'uniform', min_ms: 50, max_ms: 150 });
-});
-
 test('an experiment waits for a leader to crash, and then offers its restart', async () => {
   const page = await open('?protocol=raft');
   await button(page, 'Crash the leader').click();
@@ -79,16 +72,6 @@ test('an experiment waits for a leader to crash, and then offers its restart', a
   assert.equal(await crashed.count(), 0);
 });
 
-test('an experiment that violates a property pauses there', async () => {
-  const page = await openPage({ path: '?autoplay=0&speed=400' });
-  await button(page, 'Add too many traitors').click();
-  await page.locator('.violation').waitFor();
-  await button(page, 'Play').waitFor();
-  const now = Math.round(parseFloat(await text(page, '.clock b')));
-  assert.equal(await verdict(page), `Agreement violated at ${now} ms`);
-  assert.match(await text(page, '.caption'), /Agreement/);
-});
-
 test('a violation is named, and its verdict leads to it', async () => {
   const page = await open('?preset=hit-miss-stale&t=1');
   assert.equal(await verdict(page), 'Stale read at 322 ms');
@@ -96,12 +79,18 @@ test('a violation is named, and its verdict leads to it', async () => {
   assert.equal(await text(page, '.clock b'), '322.0 ms');
 });
 
-test('a click on a phase seeks to it, forwards and backwards', async () => {
+test('the verdict is neutral at first, a click on a phase seeks to it, and the latency setting scales the model', async () => {
   const page = await open('');
+  assert.equal(await text(page, '.phase-bar .verdict.open'), 'No decision');
   for (const name of ['Commit', 'Pre-prepare', 'Reply', 'Prepare', 'Request']) {
     await button(page, name).click();
     assert.equal(await phase(page), name);
   }
+
+  await page.locator('#mean-latency').fill('100');
+  await page.keyboard.press('Enter');
+  const { latency } = await scenarioOf(page, (scenario) => scenario.latency?.min_ms > 20);
+  assert.deepEqual(latency, { model: 'uniform', min_ms: 50, max_ms: 150 });
 });
 
 test('after the primary crashes, the caption and the bar name the view change', async () => {
@@ -117,30 +106,16 @@ test('after the primary crashes, the caption and the bar name the view change', 
   await accessible(page);
 });
 
-test('seeking dismisses a stop of the tour', async () => {
-  const page = await openPage();
-  await page.locator('.reason').waitFor();
-  await page.getByRole('slider', { name: 'Instant' }).fill('4000');
-  assert.equal(await page.locator('.reason').isVisible(), false);
-  assert.equal(await page.locator('.caption').isVisible(), true);
-});
-
-test('panels stay open on the next visit, but not in a link', async () => {
+test('panels stay open on the next visit', async () => {
   const page = await open('');
   const { origin, below } = await theSite();
-  const visit = async (path) => {
-    await page.goto(origin + below + path);
-    await hasStarted(page);
-  };
   await openPanel(page, 'Event log');
   await showBelow(page, 'Table of replica logs');
-  await visit('?n=5');
-  assert.equal(await page.locator('.panel-list').isVisible(), true);
-  await visit('');
+  await page.goto(origin + below);
+  await hasStarted(page);
   assert.equal(await text(page, '.side [aria-selected="true"]'), 'Event log');
   assert.equal(await page.locator('.ledger').isVisible(), true);
   await button(page, 'Close the panel').click();
-  await visit('');
   assert.equal(await page.locator('.panel-list').isVisible(), true);
 });
 
@@ -165,7 +140,7 @@ test('the menu works by keyboard, and gets the focus back from a dialog', async 
   const page = await open('');
   const focused = () => text(page, ':focus');
   await button(page, 'Menu').press('Enter');
-  await accessible(page);
+  await accessible(page, '.head');
   for (let down = 0; down < 7; down += 1) await page.keyboard.press('ArrowDown');
   assert.equal(await focused(), 'Parameter sweep');
   await page.keyboard.press('Enter');

@@ -27,8 +27,14 @@ after(() => rm(folder, { recursive: true }));
 
 const executed = (page) => page.locator('main[data-ended="true"]').waitFor({ timeout: 20_000 });
 
-test('the one file opens from a disk and runs what its link says', async () => {
-  const page = await openPage({ url: `${pathToFileURL(file)}?n=7&seed=42&requests=1&speed=2000` });
+test('the one file opens from a disk, asks for nothing else, runs what its link says, and writes files', async () => {
+  const url = `${pathToFileURL(file)}?n=7&seed=42&requests=1&speed=2000`;
+  const page = await openPage({ url: 'about:blank', started: false });
+  const asked = [];
+  page.on('request', (request) => asked.push(request.url()));
+  await page.goto(url);
+  await hasStarted(page);
+  assert.deepEqual(asked.filter((it) => !it.startsWith('data:')), [url]);
   await page.getByRole('heading', { level: 1 }).waitFor();
   await page.keyboard.press('End');
   await executed(page);
@@ -37,15 +43,23 @@ test('the one file opens from a disk and runs what its link says', async () => {
   await online.keyboard.press('End');
   await executed(online);
   assert.equal(await online.locator('main').getAttribute('data-trace-hash'), hash);
-});
 
-test('the one file asks for nothing but itself', async () => {
-  const page = await openPage({ url: pathToFileURL(file).href, started: false });
-  const asked = [];
-  page.on('request', (request) => asked.push(request.url()));
-  await page.reload();
-  await hasStarted(page);
-  assert.deepEqual(asked.filter((url) => !url.startsWith('data:')), [pathToFileURL(file).href]);
+  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  // A release that was built with --url hands out links to that site.
+  const home = await page.evaluate(() => globalThis.quorumscope.home);
+  if (home) {
+    assert.ok((await page.getByRole('dialog').getByRole('textbox').first().inputValue()).startsWith(home));
+    await page.keyboard.press('Escape');
+    await command(page, 'Files: save, open');
+  } else {
+    await page.getByRole('dialog').getByText('This page is a local file').waitFor();
+    await page.getByRole('button', { name: 'Save as a file…' }).click();
+  }
+  const [download] = await Promise.all([
+    page.waitForEvent('download'),
+    page.getByRole('dialog', { name: 'Files' }).getByRole('button', { name: /^Scenario/ }).click(),
+  ]);
+  assert.match(await readFile(await download.path(), 'utf8'), /"protocol": "pbft"/);
 });
 
 test('a deck on a disk plays runs from the one file without a network', async () => {
@@ -65,30 +79,9 @@ test('a deck on a disk plays runs from the one file without a network', async ()
   }
 });
 
-test('the one file writes files, too', async () => {
-  const page = await openPage({ url: pathToFileURL(file).href });
-  await page.getByRole('button', { name: 'Share', exact: true }).click();
-  // A release that was built with --url hands out links to that site.
-  const home = await page.evaluate(() => globalThis.quorumscope.home);
-  if (home) {
-    assert.ok((await page.getByRole('dialog').getByRole('textbox').first().inputValue()).startsWith(home));
-    await page.keyboard.press('Escape');
-    await command(page, 'Files: save, open');
-  } else {
-    await page.getByRole('dialog').getByText('This page is a local file').waitFor();
-    await page.getByRole('button', { name: 'Save as a file…' }).click();
-  }
-  const [download] = await Promise.all([
-    page.waitForEvent('download'),
-    page.getByRole('dialog', { name: 'Files' }).getByRole('button', { name: /^Scenario/ }).click(),
-  ]);
-  assert.match(await readFile(await download.path(), 'utf8'), /"protocol": "pbft"/);
-});
-
 test('the one file speaks other languages, too', async () => {
-  const page = await openPage({ url: `${pathToFileURL(file)}?lang=de` });
-  await page.getByRole('button', { name: 'Teilen', exact: true }).waitFor();
   const service = await openPage({ url: `${pathToFileURL(file)}?lang=de&protocol=service&autoplay=0` });
+  await service.getByRole('button', { name: 'Teilen', exact: true }).waitFor();
   await openPanel(service, 'Szenarien');
   await service.locator('.card.run', { hasText: 'Warteschlange' }).first().waitFor();
 });

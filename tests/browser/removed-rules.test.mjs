@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { command, openPanel } from './controls.mjs';
-import { accessible, becomes, fitsSideways, openPage, scenarioOf } from './harness.mjs';
+import { accessible, becomes, closePage, fitsSideways, openPage, scenarioOf } from './harness.mjs';
 import { fragment } from './lessons.mjs';
 import { button, linkTo } from './scenarios.mjs';
 
@@ -70,15 +70,6 @@ test('the form removes a rule by its title, describes it, and one click restores
   assert.equal(await field.inputValue(), 'none');
 });
 
-test('another system has all its rules', async () => {
-  const page = await openPage({ path: linkTo(TRUNCATES), calm: true });
-  await openPanel(page, 'Settings');
-  await page.locator('#system').selectOption('store');
-  assert.equal((await scenarioOf(page, ({ protocol }) => protocol === 'store')).settings?.broken, undefined);
-  await banner(page).waitFor({ state: 'detached' });
-  assert.equal(await page.getByLabel('Removed rule', { exact: true }).inputValue(), 'none');
-});
-
 test('the mark shows on a phone and in frames; read-only pages and exercises cannot restore the rule', async () => {
   const cases = [
     ['', { width: 390, height: 844, touch: true }, true, 1],
@@ -92,6 +83,7 @@ test('the mark shows on a phone and in frames; read-only pages and exercises can
     assert.equal((await page.locator('body').textContent()).includes(TITLE), isNamed, query);
     assert.equal(await button(page, 'Restore the rule').count(), buttons, query);
     await fitsSideways(page);
+    await closePage(page);
   }
 });
 
@@ -141,7 +133,7 @@ test('a stored counterexample plays up to the step at which the rule would act',
   await command(page, 'Break a rule');
   await page.getByLabel('Rule to remove').selectOption('too-few');
   await page.getByText('A stored counterexample to No stale reads').waitFor();
-  await accessible(page);
+  await accessible(page, 'dialog[open]');
   await button(page, 'Watch this run').click();
   await page.getByText('This is a stored run.').waitFor();
   await page.locator('.commentary [aria-current]', { hasText: 'acks from only 1 of 3 replicas' }).waitFor();

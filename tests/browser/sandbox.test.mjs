@@ -58,29 +58,26 @@ function nativeReport(scenario) {
 /** Runs in the page. */
 const readState = () => ({ ...document.querySelector('main').dataset, error: document.querySelector('.lab-error')?.textContent ?? '' });
 
-/** Plays every program to its end, given a browser's functions. */
-async function playAll(t, { open, pressEnd, evaluate, typeAndRun }) {
+/** Plays every program to its end in one page, and then a typed one, given a browser's functions. */
+async function playAll({ open, pressEnd, evaluate, typeAndRun }) {
   const { origin, below } = await theSite();
-  for (const [index, [name, scenario, kind]] of PROGRAMS.entries()) {
-    await t.test(name, async () => {
-      const report = nativeReport(scenario);
-      const { error } = report.servers[0].state;
-      assert.equal(error?.kind, kind);
-      // A different query makes the browser load the page again.
-      await open(`${origin}${below}?lang=en&autoplay=0&instance=${index}${linkTo(scenario)}`);
-      await becomes(async () => {
-        await pressEnd();
-        return (await evaluate(readState)).ended;
-      }, 'true', 'the run ends');
-      assert.equal((await evaluate(readState)).traceHash, report.trace_hash);
-      if (error) await becomes(async () => (await evaluate(readState)).error.includes(error.message), true, error.message);
-    });
+  await open(`${origin}${below}?lang=en&autoplay=0${linkTo(ARITHMETIC)}`);
+  for (const [name, scenario, kind] of PROGRAMS) {
+    const report = nativeReport(scenario);
+    const { error } = report.servers[0].state;
+    assert.equal(error?.kind, kind, name);
+    // Until it is idle, the page may still write its own address.
+    await becomes(() => evaluate(() => globalThis.quorumscopeActivity()), 'idle');
+    await evaluate((hash) => { location.hash = hash; }, linkTo(scenario));
+    await becomes(async () => {
+      await pressEnd();
+      const { ended, traceHash } = await evaluate(readState);
+      return `${name}: ${ended} ${traceHash}`;
+    }, `${name}: true ${report.trace_hash}`);
+    if (error) await becomes(async () => (await evaluate(readState)).error.includes(error.message), true, `${name}: ${error.message}`);
   }
-  await t.test('a typed program runs with Ctrl+Enter', async () => {
-    await open(`${origin}${below}?lang=en&protocol=own`);
-    await typeAndRun('misspelt;');
-    await becomes(async () => /main\.js:1.*misspelt is not defined/.test((await evaluate(readState)).error), true);
-  });
+  await typeAndRun('misspelt;');
+  await becomes(async () => /main\.js:1.*misspelt is not defined/.test((await evaluate(readState)).error), true, 'a typed program runs');
 }
 
 const EDITOR = '.lab .cm-content';
@@ -98,12 +95,12 @@ async function replaceProgram(page, text) {
   await withControl('Enter');
 }
 
-test('Chromium agrees with the command line', (t) => {
+test('Chromium agrees with the command line', () => {
   let page;
-  return playAll(t, {
+  return playAll({
     open: async (url) => { page = await openPage({ url }); },
     pressEnd: () => page.keyboard.press('End'),
-    evaluate: (read) => page.evaluate(read),
+    evaluate: (...call) => page.evaluate(...call),
     typeAndRun: (text) => replaceProgram(page, text),
   });
 });
@@ -111,10 +108,10 @@ test('Chromium agrees with the command line', (t) => {
 test('Firefox agrees with the command line', async (t) => {
   t.after(firefox.close);
   const page = await firefox.newPage({ url: 'about:blank' });
-  await playAll(t, {
+  await playAll({
     open: (url) => page.goto(url).then(() => page.waitForSelector(EDITOR)),
     pressEnd: () => page.keyboard.press('End'),
-    evaluate: (read) => page.evaluate(read),
+    evaluate: (...call) => page.evaluate(...call),
     typeAndRun: (text) => replaceProgram(page, text),
   });
   assert.deepEqual(page.problems, []);
@@ -122,10 +119,10 @@ test('Firefox agrees with the command line', async (t) => {
 
 const skip = process.platform !== 'linux' && 'WebKitGTK needs Linux';
 
-test('WebKit agrees with the command line', { skip }, (t) => withWebKit((driver) => playAll(t, {
+test('WebKit agrees with the command line', { skip }, () => withWebKit((driver) => playAll({
   open: (url) => driver.get(url).then(() => driver.wait(async () => (await driver.findElements({ css: EDITOR })).length, 60_000)),
   pressEnd: () => driver.actions().sendKeys(Key.END).perform(),
-  evaluate: (read) => driver.executeScript(read),
+  evaluate: (...call) => driver.executeScript(...call),
   typeAndRun: async (text) => {
     const withControl = (key) => driver.actions().keyDown(Key.CONTROL).sendKeys(key).keyUp(Key.CONTROL).perform();
     await driver.findElement({ css: EDITOR }).click();

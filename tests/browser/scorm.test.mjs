@@ -2,7 +2,8 @@
 
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
-import { readFile } from 'node:fs/promises';
+import { readFile, readdir } from 'node:fs/promises';
+import { join, relative, sep } from 'node:path';
 import { afterEach, test } from 'node:test';
 import { deflateRawSync } from 'node:zlib';
 import { RELEASED, TARGET } from './built.mjs';
@@ -10,6 +11,7 @@ import { theSite } from './chromium.mjs';
 import { openMenu } from './controls.mjs';
 import { accessible, becomes, openPage } from './harness.mjs';
 import { FILES, publish, unzip } from './lessons.mjs';
+import { DIST } from './site.mjs';
 
 const file = (path) => readFile(new URL(`../../${path}`, import.meta.url));
 const button = (page, name) => page.getByRole('button', { name, exact: true });
@@ -47,17 +49,35 @@ async function upload(zip) {
 
 const released = async (version) => upload(await readFile(new URL(`scorm-${version.name}.zip`, RELEASED ?? TARGET)));
 
-/** Opens the hand-out of the editor with this button, and uploads the package that it makes. */
+/** The released package with the site's files in place of its single file, which takes seconds to start. */
+async function releasedInParts(version) {
+  const [uploaded, { pages }] = [await released(version), await theSite()];
+  const [adapter] = /<script src="lms\.js".*?<\/script>/.exec(pages.get('/package/index.html'));
+  for (const entry of await readdir(DIST, { recursive: true, withFileTypes: true })) {
+    const path = join(entry.parentPath, entry.name);
+    if (entry.isFile()) pages.set(`/package/${relative(DIST, path).replaceAll(sep, '/')}`, await readFile(path));
+  }
+  pages.set('/package/index.html', String(pages.get('/package/index.html')).replace('<script', `${adapter}<script`));
+  return uploaded;
+}
+
+/** Opens the hand-out of the editor with this button, and returns the package that it makes. */
 async function madeInPage(page, opener, version) {
   await button(page, opener).click();
   await page.getByRole('tab', { name: 'Hand out' }).click();
   const [zip] = await Promise.all([page.waitForEvent('download', { timeout: 120_000 }), button(page, `Download for SCORM ${version.name}`).click()]);
-  return upload(await readFile(await zip.path()));
+  return readFile(await zip.path());
 }
+
+/** The package of the instructor's course for each version. */
+const ownPackages = new Map();
 
 async function ownCourse(version) {
   await publish(FILES);
-  return madeInPage(await openPage({ path: '?lesson=course.md', calm: true }), 'Open in the editor', version);
+  if (!ownPackages.has(version)) {
+    ownPackages.set(version, await madeInPage(await openPage({ path: '?lesson=course.md', calm: true }), 'Open in the editor', version));
+  }
+  return upload(ownPackages.get(version));
 }
 
 /** Installs a new runtime with a learner's data. `log` has what it refused, and how often it was ended. */
@@ -103,8 +123,8 @@ async function loadsAgain(page, act) {
   await frame.waitForFunction(() => !globalThis.isOld && document.querySelector('.lesson'));
 }
 
-async function choose(frame) {
-  await frame.getByRole('radio').first().check();
+async function choose(frame, option = 0) {
+  await frame.getByRole('radio').nth(option).check();
   await button(frame, 'Submit answer').click();
   await frame.locator('.lesson .answer.right').waitFor();
 }
@@ -121,10 +141,11 @@ async function write(frame, words) {
   await button(frame, 'Save my answer').click();
 }
 
-/** From the list of lessons, does every step of one of the instructor's. */
+/** From the list of lessons, does every step of one of the instructor's. The second has an image, and gets the right choice. */
 async function solve(frame, lesson, words) {
   await frame.locator('.chapters button').nth(lesson - 1).click();
-  await choose(frame);
+  if (lesson === 2) await becomes(() => frame.getByAltText('A ring').evaluate((image) => image.naturalWidth), 40);
+  await choose(frame, lesson === 2 ? 3 : 0);
   await button(frame, 'Continue').click();
   await frame.getByLabel('Your answer').fill('4');
   await button(frame, 'Submit answer').click();
@@ -167,7 +188,7 @@ for (const version of [OLD, NEW]) {
   });
 
   test(`${version.name}: a learner inherits nothing from the browser, or from the learner before`, async () => {
-    const { page, manifest } = await released(version);
+    const { page, manifest } = await releasedInParts(version);
     const other = JSON.stringify({ version: 1, who: 'Student 1', steps: { 'one-service.waiting': { first: 0, right: true, tries: 1 } } });
     await page.evaluate((text) => localStorage.setItem('quorumscope.progress.v1', text), other);
     for (let learner = 0; learner < 2; learner += 1) {
@@ -182,22 +203,38 @@ for (const version of [OLD, NEW]) {
     assert.equal(await page.evaluate(() => localStorage.getItem('quorumscope.progress.v1')), other);
   });
 
-  test(`${version.name}: an instructor's course is complete when all its lessons are`, async () => {
+  test(`${version.name}: an instructor's course runs by itself, reports each answer, and is complete when all its lessons are`, async () => {
     const { page, manifest } = await ownCourse(version);
     assert.deepEqual([manifest.errors, manifest.items, manifest.rules.length], [0, 1, version === NEW ? 3 : 0]);
+    const files = unzip(ownPackages.get(version));
+    const [titles, listed] = await page.evaluate((xml) => {
+      const all = (name) => [...new DOMParser().parseFromString(xml, 'application/xml').querySelectorAll(name)];
+      return [all('title').map((it) => it.textContent), all('file').map((it) => it.getAttribute('href'))];
+    }, String(files.get('imsmanifest.xml')));
+    assert.deepEqual(titles, ['Distributed Systems', 'Distributed Systems']);
+    assert.deepEqual(['imsmanifest.xml', ...listed], [...files.keys()]);
+    assert.doesNotMatch(listed.join(), /quickjs|editor\.js/);
+    const [{ below }, outside] = [await theSite(), []];
+    page.on('request', (request) => request.url().includes(below) && outside.push(request.url()));
     await install(page, version);
     const frame = await launch(page, manifest.address);
     await solve(frame, 1, 'Majorities\nintersect');
     assert.deepEqual([await score(page, version), await value(page, version.status)], ['50', 'incomplete']);
     await button(frame.locator('.onward'), 'All chapters').click();
-    await solve(frame, 2, 'They overlap');
+    await solve(frame, 2, '=They overlap');
     assert.deepEqual([await score(page, version), await value(page, version.status)], ['100', 'completed']);
     if (version === NEW) assert.deepEqual([await value(page, 'cmi.success_status'), await value(page, 'cmi.score.scaled')], ['passed', '1.00']);
     assert.deepEqual([await log(page), await stored(page)], [{ refused: [], ends: 0 }, []]);
+    const [response, wrong] = version === OLD ? ['student_response', 'wrong'] : ['learner_response', 'incorrect'];
+    const answers = Object.values(await value(page, 'cmi.interactions')).map((it) => [it.id, it[response], it.result]);
+    assert.deepEqual(answers.slice(4), [
+      ['week4.two', 'd', 'correct'], ['week4.count', '4', wrong], ['week4.elect', 'reached', 'correct'], ['week4.words', '=They overlap', 'neutral'],
+    ]);
+    assert.deepEqual(outside, []);
   });
 
   test(`${version.name}: a refused commit and a refused start are shown`, async () => {
-    const { page, manifest } = await released(version);
+    const { page, manifest } = await releasedInParts(version);
     await install(page, version);
     const frame = await launch(page, manifest.address);
     const commits = (result) => page.evaluate(([name, it]) => { globalThis.runtime[name] = () => it; }, [`${version.prefix}Commit`, result]);
@@ -219,7 +256,7 @@ for (const version of [OLD, NEW]) {
   });
 
   test(`${version.name}: a frame in a pop-up finds the opener's runtime of its own version`, async () => {
-    const { page } = await released(version);
+    const { page } = await releasedInParts(version);
     await install(page, version === OLD ? NEW : OLD);
     await install(page, version);
     const [popup] = await Promise.all([page.waitForEvent('popup'), page.evaluate(() => { open('system.html'); })]);
@@ -232,7 +269,7 @@ for (const version of [OLD, NEW]) {
 test('a chapter is packaged alone, and work in other lessons leaves its score and data as they are', async () => {
   const author = await openPage({ path: '?chapter=1&step=99', calm: true });
   await author.getByText('For instructors', { exact: true }).click();
-  const { page, manifest } = await madeInPage(author, 'Edit a copy', OLD);
+  const { page, manifest } = await upload(await madeInPage(author, 'Edit a copy', OLD));
   await install(page, OLD);
   const frame = await launch(page, manifest.address);
   const steps = frame.getByRole('button', { name: /^Step \d+ of/ });
@@ -274,7 +311,7 @@ test('answers that outgrow SCORM 1.2 are announced, survive a reload, and keep t
 });
 
 test('progress that does not fit at all, or cannot be read, is announced and keeps its score', async () => {
-  const { page, manifest } = await released(OLD);
+  const { page, manifest } = await releasedInParts(OLD);
   await install(page, OLD, { suspend_data: '1.cut', core: { score: { raw: '40' } } });
   const frame = await launch(page, manifest.address);
   await warning(frame, 'cannot be read');
@@ -288,6 +325,6 @@ test('progress that does not fit at all, or cannot be read, is announced and kee
 });
 
 test('a package without a system says that no score is reported', async () => {
-  const { page, manifest } = await released(NEW);
+  const { page, manifest } = await releasedInParts(NEW);
   await warning(await launch(page, manifest.address), 'No learning management system was found');
 });

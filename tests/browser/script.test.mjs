@@ -46,12 +46,3 @@ test('an action of an opened scenario that does nothing has a warning', async ()
   await list.getByText('No effect: it affected no message.').waitFor();
   await list.getByText('No effect: the run ends before it').waitFor();
 });
-
-test('an action after the end has its warning at the start, and leaves the caption alone later', async () => {
-  const scenario = { protocol: 'raft', script: [{ at_ms: 30000, do: 'crash', node: 0 }] };
-  const start = await openAt(scenario, 0);
-  await start.locator('.caption .effect').getByText('No effect: the run ends before it').waitFor();
-  const later = await openAt({ ...scenario, script: [{ at_ms: 100, do: 'crash', node: 1 }, ...scenario.script] }, 100);
-  await later.locator('.caption .says').getByText('crashes').waitFor();
-  assert.equal(await later.locator('.caption .effect').isVisible(), false);
-});

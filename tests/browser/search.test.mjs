@@ -28,7 +28,7 @@ test('an exam term, typed and entered, plays its example', async () => {
   }
 });
 
-test('what is not covered is said plainly', async () => {
+test('what is not covered is said plainly, and everyday words find the commands for teaching', async () => {
   const page = await openPage({ path: '?autoplay=0' });
   await search(page, 'saga');
   await page.locator('.result').first().getByText('Quorumscope does not simulate this.').waitFor();
@@ -37,17 +37,23 @@ test('what is not covered is said plainly', async () => {
   await dialogOf(page).getByRole('status').getByText('No match for “<b>xyzzy</b>”').waitFor();
   await page.keyboard.press('Escape');
   await dialogOf(page).waitFor({ state: 'hidden' });
+
+  await page.getByRole('button', { name: 'Search', exact: true }).click();
+  for (const [word, name] of [['quiz', 'Write a lesson'], ['present', 'Projector mode'], ['grading', 'Check result codes'], ['pdf', 'Files'], ['qr', 'Share']]) {
+    await page.locator('dialog[open] input').fill(word);
+    await page.locator('.result').getByRole('button', { name }).waitFor();
+  }
 });
 
 test('a setting of another system is found, and takes the focus', async () => {
-  const page = await openPage({ path: '?autoplay=0' });
+  const page = await openPage({ calm: true });
   await search(page, 'replication factor');
   await page.getByRole('button', { name: 'Go to the setting' }).first().click();
   await becomes(() => page.evaluate(() => document.activeElement.labels?.[0]?.textContent), 'Replication factor');
 });
 
 test('arrow keys move through the results, and a term leads to its chapter', async () => {
-  const page = await openPage({ path: '?autoplay=0' });
+  const page = await openPage({ calm: true });
   await search(page, 'byzantine');
   const row = () => page.evaluate(() => [...document.querySelectorAll('.result')].indexOf(document.activeElement.closest('.result')));
   for (const [key, wanted] of [['ArrowDown', 0], ['ArrowDown', 1], ['ArrowUp', 0], ['ArrowUp', -1]]) {
@@ -65,10 +71,10 @@ test('arrow keys move through the results, and a term leads to its chapter', asy
 
 for (const [name, options] of Object.entries({ 'on a desk': {}, 'on a phone in the dark': { ...PHONE, dark: true } })) {
   test(`?term= opens a definition ${name}`, async () => {
-    const page = await openPage({ path: '?term=linearizability', ...options });
+    const page = await openPage({ path: '?term=linearizability', calm: true, ...options });
     assert.equal(await best(page).innerText(), 'Linearizability');
     await fitsSideways(page);
-    await accessible(page);
+    await accessible(page, 'dialog[open]');
     await dialogOf(page).getByRole('searchbox').fill('');
     await dialogOf(page).getByRole('button', { name: 'Split brain' }).click();
     await becomes(() => best(page).innerText(), 'Split brain');
@@ -97,11 +103,11 @@ test('a tap on a term opens its definition', async () => {
 });
 
 test('on a phone the header leads to the course, the search and the languages', async () => {
-  const page = await openPage(PHONE);
+  const page = await openPage({ ...PHONE, calm: true });
   const header = page.locator('.head');
   await header.getByRole('button', { name: 'Course' }).waitFor();
   await header.getByRole('button', { name: 'Menu' }).tap();
-  await accessible(page);
+  await accessible(page, '.head');
   await header.getByRole('combobox', { name: 'Language' }).selectOption('de');
   await page.locator('html[lang="de"] .head').getByRole('button', { name: 'Suchen' }).tap();
   await page.locator('dialog.search input').fill('Vektoruhren');
@@ -109,19 +115,10 @@ test('on a phone the header leads to the course, the search and the languages', 
 });
 
 test('an example opens with the panel that shows its term', async () => {
-  const page = await openPage({ path: '?autoplay=0' });
+  const page = await openPage({ calm: true });
   for (const [query, panel] of [['universal scalability law', 'Scalability'], ['retry storm', 'Load'], ['rack awareness', 'Blocks']]) {
     await search(page, query);
     await page.getByRole('button', { name: 'Run the example' }).first().click();
     await becomes(() => page.locator('#bottom-panel').inputValue(), panel);
-  }
-});
-
-test("an instructor's words find the commands for teaching", async () => {
-  const page = await openPage({ path: '?autoplay=0' });
-  await page.getByRole('button', { name: 'Search', exact: true }).click();
-  for (const [word, name] of [['quiz', 'Write a lesson'], ['present', 'Projector mode'], ['grading', 'Check result codes'], ['pdf', 'Files']]) {
-    await page.locator('dialog[open] input').fill(word);
-    await page.locator('.result').getByRole('button', { name }).waitFor();
   }
 });

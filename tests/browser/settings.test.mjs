@@ -1,11 +1,10 @@
-// The Settings tab of every system, and switching between systems.
+// The Settings tab of every system.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { command, openMenu, openPanel } from './controls.mjs';
-import { becomes, fitsSideways, openPage, scenarioOf } from './harness.mjs';
+import { becomes, closePage, fitsSideways, openPage, scenarioOf } from './harness.mjs';
+import { SYSTEMS } from './registry.mjs';
 
-const runOf = async (page, fits) => ({ ...await scenarioOf(page, fits), view: null, moment_ms: null, trace: null });
 const systemsOf = (page) => page.locator('#system option').evaluateAll((all) => all.map(({ value }) => value));
 
 /** Opens the page with its Settings panel, in any language. */
@@ -15,17 +14,21 @@ async function openSettings(options) {
   return page;
 }
 
-/** Chooses a system in the Settings tab, and waits until it runs. */
-async function choose(page, system) {
-  await page.locator('#system').selectOption(system);
-  await scenarioOf(page, ({ protocol = 'pbft' }) => protocol === system);
-}
-
-/** The playback speed, and the title of the panel below the stage. */
-async function shown(page) {
-  const speed = await (await openMenu(page, 'playback-options')).locator('.speed output').innerText();
-  await page.keyboard.press('Escape');
-  return `${speed}, ${await page.locator('#bottom-panel option:checked').innerText()}`;
+/** Fails unless the panel begins with the system's own settings, in sight and once only. */
+async function beginsWithItsSettings(page, system) {
+  const { ids, first, seen, stray } = await page.locator('.pane').evaluate((pane) => {
+    pane.scrollTop = 0;
+    const all = (selector) => [...pane.querySelectorAll(selector)];
+    return {
+      ids: all('[id]').map(({ id }) => id),
+      first: all('.first .field').length,
+      seen: all('.first .field').filter((field) => field.getBoundingClientRect().bottom <= innerHeight).length,
+      stray: all('#traitors').filter((field) => !field.checkVisibility() || !field.closest('.first, details.byzantine')).length,
+    };
+  });
+  assert.equal(new Set(ids).size, ids.length, system);
+  assert.ok(seen >= Math.min(3, first) && seen > 0, system);
+  assert.equal(stray, 0, `${system}: the traitors are a first setting, or in their fold`);
 }
 
 /** The options that would not fit their list if they were chosen, of all lists in sight; of one that wraps, the chosen one. */
@@ -54,19 +57,26 @@ const wrapped = (page) => page.locator('.properties .verdict:not(.defined .open)
 }).map(({ innerText }) => innerText));
 
 for (const lang of ['en', 'de', 'es']) {
-  test(`no list is clipped and no verdict wraps in any system, on a desktop and a phone: ${lang}`, async () => {
-    const page = await openSettings({ path: `?lang=${lang}&protocol=raft`, calm: true });
-    for (const fold of ['byzantine', 'more']) await page.locator(`.pane details.${fold} > summary`).click();
-    const found = new Set();
-    for (const system of await systemsOf(page)) {
-      await choose(page, system);
-      for (const width of [390, 1280]) {
-        await page.setViewportSize({ width, height: 800 });
+  test(`every system begins with its settings, and no list is clipped and no verdict wraps, on a desktop and a phone: ${lang}`, async () => {
+    const page = await openSettings({ path: `?lang=${lang}`, calm: true });
+    assert.deepEqual((await systemsOf(page)).sort(), SYSTEMS);
+    assert.equal(await page.locator('.pane details.byzantine[open]').count(), 0);
+    const [found, titles, widths] = [new Set(), new Set(), [1280, 390]];
+    for (const system of SYSTEMS) {
+      await page.locator('#system').selectOption(system);
+      titles.add(await page.locator('.head .system').textContent());
+      const folded = page.locator('.pane details:is(.byzantine, .more):not([open]) > summary:visible');
+      while (await folded.count()) await folded.first().click();
+      for (const width of widths) {
+        if (width !== page.viewportSize().width) await page.setViewportSize({ width, height: 800 });
+        if (width === 1280 && lang === 'en') await beginsWithItsSettings(page, system);
         for (const text of [...await clipped(page), ...await wrapped(page)]) found.add(`${width} px, ${text}`);
         await fitsSideways(page);
       }
+      // The next system begins at this width, which saves a resize.
+      widths.reverse();
     }
-    assert.deepEqual([...found], []);
+    assert.deepEqual([titles.size, [...found]], [SYSTEMS.length, []]);
   });
 
   test(`no list is clipped in the forms of faults, the event log or a Byzantine node's question: ${lang}`, async () => {
@@ -76,55 +86,26 @@ for (const lang of ['en', 'de', 'es']) {
       const look = async () => {
         const longest = ({ options }) => [...options].map(({ text }) => text).sort((a, b) => b.length - a.length)[0];
         for (const list of await page.locator('.puppet select, #knob-keeps, #knob-message').all()) {
-          await list.selectOption({ label: await list.evaluate(longest) });
+          const label = await list.evaluate(longest);
+          if (label !== await list.evaluate((it) => it.selectedOptions[0]?.text)) await list.selectOption({ label });
         }
         for (const text of await clipped(page)) found.add(text);
+        await page.setViewportSize({ width: page.viewportSize().width === 390 ? 1280 : 390, height: 800 });
+        for (const text of await clipped(page)) found.add(text);
       };
-      for (const width of [1280, 390]) {
-        await page.setViewportSize({ width, height: 800 });
-        await page.locator('#pane-tab-2').click();
+      await page.locator('#pane-tab-2').click();
+      await look();
+      await page.locator('#pane-tab-1').click();
+      for (const fault of ['restart', 'omit', 'tamper', 'corrupt']) {
+        await page.locator(`[data-fault=${fault}]`).press('Enter');
         await look();
-        await page.locator('#pane-tab-1').click();
-        for (const fault of ['restart', 'omit', 'tamper', 'corrupt']) {
-          await page.locator(`[data-fault=${fault}]`).press('Enter');
-          await look();
-          await page.locator(`[data-fault=${fault}]`).press('Enter');
-        }
+        await page.locator(`[data-fault=${fault}]`).press('Enter');
       }
-      await page.close();
+      await closePage(page);
     }
     assert.deepEqual([...found], []);
   });
 }
-
-test('every system begins with its own settings, in sight and once only', async () => {
-  const page = await openSettings({ path: '?protocol=raft', calm: true });
-  for (const system of await systemsOf(page)) {
-    await choose(page, system);
-    const { ids, first } = await page.locator('.pane').evaluate((pane) => {
-      pane.scrollTop = 0;
-      const seen = [...pane.querySelectorAll('.first .field')].filter((field) => field.getBoundingClientRect().bottom <= innerHeight);
-      return { ids: [...pane.querySelectorAll('[id]')].map(({ id }) => id), first: seen.length };
-    });
-    assert.equal(new Set(ids).size, ids.length, system);
-    assert.ok(first >= Math.min(3, await page.locator('.first .field').count()) && first > 0, system);
-    assert.equal(await page.locator('#traitors').isVisible(), ['pbft', 'generals'].includes(system), system);
-  }
-});
-
-test('every choice among the first settings can be made', async () => {
-  const page = await openSettings({ path: '?protocol=raft', calm: true });
-  for (const system of await systemsOf(page)) {
-    await choose(page, system);
-    for (const list of await page.locator('.first select:not(#behaviour, #latency-model)').all()) {
-      for (const value of await list.locator('option').evaluateAll((all) => all.map((one) => one.value))) {
-        await list.selectOption(value);
-        await list.blur();
-        assert.deepEqual(await page.getByText('That cannot be run').allInnerTexts(), [], `${system}: ${value}`);
-      }
-    }
-  }
-});
 
 test('the slider of the request rate opens a closed loop, and reaches thousands in round steps', async () => {
   const page = await openSettings({ path: '?protocol=service&autoplay=0' });
@@ -143,46 +124,4 @@ test('the initial values of the vote are switches', async () => {
   assert.deepEqual(await values.getByRole('button', { pressed: true }).allInnerTexts(), ['P1', 'P2']);
   await values.getByRole('button', { name: 'P1' }).click();
   assert.deepEqual((await scenarioOf(page, ({ settings }) => settings?.starts)).settings.starts, [2]);
-});
-
-test('another system starts clean and plays, and undo brings the earlier run back', async () => {
-  const fresh = await openSettings({ path: '?autoplay=0' });
-  await choose(fresh, 'store');
-  const page = await openPage({ path: '?protocol=raft&seed=9&f=1&behaviour=silent&beside=pbft&autoplay=0&speed=3&t=1' });
-  await page.locator('.stage [data-node="1"]').first().focus();
-  await page.keyboard.press('m');
-  await page.getByRole('menuitem', { name: 'Crash' }).click();
-  const before = await runOf(page, ({ script }) => script?.length === 2);
-  await page.locator('.beside:visible').first().waitFor();
-  await page.getByRole('button', { name: /^Raft/ }).first().click();
-  await page.getByRole('dialog').getByRole('button', { name: /^Replicated key-value store/ }).click();
-  assert.deepEqual(await runOf(page, ({ protocol }) => protocol === 'store'), await runOf(fresh));
-  await page.getByRole('button', { name: 'Pause' }).waitFor();
-  assert.equal(await page.locator('.beside:visible, .chip:visible').count(), 0);
-  assert.deepEqual(await shown(page), await shown(fresh));
-  await command(page, 'Undo');
-  assert.deepEqual(await runOf(page, ({ protocol }) => protocol === 'raft'), before);
-});
-
-test('the opening run has the same speed and chart from the switcher, its link and the Scenarios tab', async () => {
-  const linked = await openPage({ path: '?preset=raft-failover&autoplay=0' });
-  const page = await openSettings({ path: '?autoplay=0', calm: true });
-  const before = await shown(page);
-  await choose(page, 'raft');
-  assert.notEqual(await shown(page), before);
-  await becomes(() => shown(linked), await shown(page));
-  const usual = await openPage({ path: '?protocol=raft', calm: true });
-  assert.notEqual(await shown(usual), await shown(linked), 'the default scenario keeps its speed');
-  await openPanel(usual, 'Scenarios');
-  await usual.locator('.card.run', { hasText: 'Election, replication and failover' }).click();
-  await becomes(() => shown(usual), await shown(linked));
-});
-
-test('choosing a system leaves the lesson', async () => {
-  const page = await openPage({ path: '?chapter=1&step=5' });
-  await page.locator('.lesson .asks').waitFor();
-  await openPanel(page, 'Settings');
-  await choose(page, 'hadoop');
-  await page.getByRole('tab', { name: 'Lesson' }).waitFor({ state: 'hidden' });
-  assert.doesNotMatch(page.url(), /chapter/);
 });

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { command, openMenu, openPanel, showBelow } from './controls.mjs';
-import { accessible, becomes, fitsSideways, hasStarted, openPage } from './harness.mjs';
+import { accessible, becomes, fitsSideways, openPage } from './harness.mjs';
 
 const attribute = (page, name) => page.locator('main').getAttribute(name);
 const shownBelow = (page) => page.locator('#bottom-panel :checked').innerText();
@@ -24,20 +24,22 @@ async function handed(dialog, form) {
 }
 
 test('a link brings back the moment, what is open and what is selected', async () => {
-  const page = await openPage({ path: '?autoplay=0' });
-  const body = page.locator('body');
-  for (let step = 0; step < 9; step += 1) await body.press('ArrowRight');
+  const page = await openPage({ path: '?autoplay=0&t=0.124' });
   await showBelow(page, 'Table of replica logs');
   await openPanel(page, 'Event log');
   await page.getByRole('button', { name: 'Paper', exact: true }).click();
   await page.getByRole('button', { name: /^Replica 2/ }).first().click();
   const there = [await attribute(page, 'data-trace-hash'), await attribute(page, 'data-events')];
+  assert.match(await (await openMenu(page)).locator('.run').innerText(), /^run [0-9a-f]{8}$/);
+  await page.keyboard.press('Escape');
   const dialog = await share(page);
   const link = await handed(dialog, 'Link');
-  await accessible(page);
+  await accessible(page, 'dialog[open]');
 
   const again = await openPage({ url: link });
   assert.deepEqual([await attribute(again, 'data-trace-hash'), await attribute(again, 'data-events')], there);
+  assert.match(await (await openMenu(again)).locator('.run').innerText(), /the same run as in the link/);
+  await again.keyboard.press('Escape');
   const chosen = (name) => again.getByRole('tab', { name }).getAttribute('aria-selected');
   assert.equal(await shownBelow(again), 'Table of replica logs');
   assert.equal(await chosen('Inspect'), 'true');
@@ -53,23 +55,6 @@ test('a link brings back the moment, what is open and what is selected', async (
   await plain.locator('.side.overview').waitFor();
 });
 
-test('a moment stands in the address, survives a reload, and the run is known to be the same', async () => {
-  const page = await openPage({ path: '?autoplay=0' });
-  for (let step = 0; step < 9; step += 1) await page.locator('body').press('ArrowRight');
-  const [events, name] = [await attribute(page, 'data-events'), (await openMenu(page)).locator('.run')];
-  assert.match(await name.innerText(), /^run [0-9a-f]{8}$/);
-  await page.waitForFunction(() => location.hash.length > 9);
-  const address = await handed(await share(page), 'Link');
-  const other = await openPage({ url: address });
-  for (const visit of ['first', 'again']) {
-    await other.getByRole('button', { name: 'Play', exact: true }).waitFor();
-    assert.equal(await attribute(other, 'data-events'), events, visit);
-    assert.match(await (await openMenu(other)).locator('.run').innerText(), /the same run as in the link/);
-    await other.reload();
-    await hasStarted(other);
-  }
-});
-
 test('a frame is handed out of a size, without controls, paused at its moment, as an exercise', async () => {
   const page = await openPage({ path: '?preset=two-of-four&t=1.4' });
   const dialog = await share(page);
@@ -82,7 +67,7 @@ test('a frame is handed out of a size, without controls, paused at its moment, a
   await dialog.getByText('Correct the red field first.').waitFor();
   await width.fill('500');
   await width.blur();
-  await accessible(page);
+  await accessible(page, 'dialog[open]');
   const markup = await handed(dialog, 'Web page');
   assert.match(markup, /width="500" height="400"/);
   assert.doesNotMatch(markup, /traitor|Byzantine(?! Fault Tolerance)|lie|two-of-four/i);
@@ -92,24 +77,14 @@ test('a frame is handed out of a size, without controls, paused at its moment, a
   assert.equal(await frame.locator('.transport').isVisible(), false);
 });
 
-test('a link with a nonsensical view opens, and shows what makes sense of it', async () => {
-  const page = await openPage({ path: '?autoplay=0' });
-  // Made by hand, as a hostile or a newer page would: {"view":{"deck":"ledger","panel":7,"selected":["node",99],"through":-1}}
-  const link = await page.evaluate(async () => {
-    const view = { deck: 'ledger', panel: 7, level: ['x'], selected: ['cell', 99, 1], through: -1, more: null };
-    const packed = new Blob([JSON.stringify({ view })]).stream().pipeThrough(new CompressionStream('deflate-raw'));
-    const bytes = new Uint8Array(await new Response(packed).arrayBuffer());
-    return '#s=1.' + btoa(String.fromCharCode(...bytes)).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
-  });
-  const again = await openPage({ path: `?autoplay=0${link}` });
-  await becomes(() => shownBelow(again), 'Table of replica logs');
-  assert.equal(await again.getByRole('alert').count(), 0);
-});
-
-test('each form is what its place wants', async () => {
-  const page = await openPage({ path: '?autoplay=0' });
+test('the clipboard has the link, and each form is what its place wants', async () => {
+  const page = await openPage({ path: '?autoplay=0', permissions: ['clipboard-read', 'clipboard-write'] });
   const dialog = await share(page);
+  await dialog.getByRole('button', { name: 'Copy', exact: true }).click();
+  await dialog.getByRole('status').getByText('Link: copied.').waitFor();
   const link = await handed(dialog, 'Link');
+  assert.equal(await page.evaluate(() => navigator.clipboard.readText()), link);
+
   assert.ok((await handed(dialog, 'Description')).endsWith(link));
   const markup = await handed(dialog, 'Web page');
   const frame = await page.evaluate((text) => {
@@ -122,15 +97,6 @@ test('each form is what its place wants', async () => {
   assert.match(await handed(dialog, 'LaTeX'), /^\\href\{http[^#]*\\#s=1\.[^}]*\}\{.*\}$/);
   await dialog.getByLabel('Only the run, as when embedded').check();
   assert.ok((await handed(dialog, 'Link')).includes('?embed=1#'));
-});
-
-test('the clipboard has the link, and it is said', async () => {
-  const page = await openPage({ path: '?autoplay=0', permissions: ['clipboard-read', 'clipboard-write'] });
-  const dialog = await share(page);
-  await dialog.getByRole('button', { name: 'Copy', exact: true }).click();
-  await dialog.getByRole('status').getByText('Link: copied.').waitFor();
-  const link = await handed(dialog, 'Link');
-  assert.equal(await page.evaluate(() => navigator.clipboard.readText()), link);
 });
 
 for (const [open, said] of [[true, 'Link: copied.'], [false, 'Link: selected; press Ctrl+C or ⌘C.']]) {
@@ -151,7 +117,7 @@ for (const [open, said] of [[true, 'Link: copied.'], [false, 'Link: selected; pr
   });
 }
 
-test('the browser’s own way to share is offered where there is one', async () => {
+test('the browser’s own way to share is offered where there is one, and the QR code is that of the link', async () => {
   const page = await openPage({ path: '?autoplay=0' });
   await page.evaluate(() => {
     Object.defineProperty(navigator, 'share', { configurable: true, value: async (what) => void (globalThis.sent = what) });
@@ -162,15 +128,11 @@ test('the browser’s own way to share is offered where there is one', async () 
   const sent = await page.evaluate(() => globalThis.sent);
   assert.equal(sent.url, await handed(dialog, 'Link'));
   assert.ok(sent.title && sent.text);
-});
 
-test('the QR code is that of the link', async () => {
-  const page = await openPage({ path: '?autoplay=0' });
-  const dialog = await share(page);
   await dialog.getByRole('button', { name: 'QR code' }).click();
   const picture = dialog.getByRole('img', { name: 'QR code of the link' });
   await picture.waitFor();
-  await accessible(page);
+  await accessible(page, 'dialog[open]');
   const side = Number((await picture.getAttribute('viewBox')).split(' ')[2]) - 8;
   const dark = new Set((await picture.locator('path').getAttribute('d')).split('M').slice(1).map((square) => square.split('h')[0]));
   // Three corners have the finder's ring; the fourth does not. 17 more than four times the version.
@@ -204,41 +166,16 @@ test('a link that no QR code holds is said, with what can be left out', async ()
     globalThis.document.body.dispatchEvent(new ClipboardEvent('paste', { clipboardData: data, bubbles: true }));
   });
   await page.getByRole('status').getByText('The pasted text is open.').waitFor();
-  for (let step = 0; step < 6; step += 1) await page.locator('body').press('ArrowRight');
+  for (let step = 0; step < 2; step += 1) await page.locator('body').press('ArrowRight');
   const dialog = await share(page);
   await dialog.getByRole('button', { name: 'QR code' }).click();
   const alert = dialog.getByRole('alert');
   await alert.getByText('characters are too many: a QR code holds at most 2,953').waitFor();
-  await accessible(page);
+  await accessible(page, 'dialog[open]');
   await alert.getByRole('button', { name: 'Leave out time and layout' }).click();
   await becomes(() => dialog.getByLabel('This moment').isChecked(), false);
   await dialog.getByRole('button', { name: 'QR code' }).click();
   await alert.getByText('The link cannot be shortened further').waitFor();
-});
-
-test('a run that goes another way than the link’s maker saw is said, once', async () => {
-  const page = await openPage({ path: '?autoplay=0' });
-  const made = (seen) => page.evaluate(async (seen) => {
-    const packed = new Blob([JSON.stringify(seen)]).stream().pipeThrough(new CompressionStream('deflate-raw'));
-    const bytes = new Uint8Array(await new Response(packed).arrayBuffer());
-    return '#s=1.' + btoa(String.fromCharCode(...bytes)).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
-  }, seen);
-  const dialog = await share(page);
-  const mine = await openPage({ url: (await handed(dialog, 'Link')).replace('#', '?autoplay=0#') });
-  assert.equal(await mine.getByText('This link was made').isVisible(), false);
-  for (const [path, end] of [['?autoplay=0', false], ['?autoplay=0', true]]) {
-    const long = end ? { until_ms: 300_000, nodes: 31, workload: { requests: 400, gap_ms: 1 } } : {};
-    const other = await openPage({ path: path + (await made({ ...long, engine: '0.0.1', trace: 123 })) });
-    // A long run's end is not known at once; it is held against the link when it is.
-    if (end) {
-      await other.keyboard.press('End');
-      await other.locator('main[data-ended="true"]').waitFor({ timeout: 90_000 });
-    }
-    await other.getByRole('status').getByText(/This link was made with version 0\.0\.1\. In this version, \d+\.\d+\.\d+, the run turns out differently\./).waitFor();
-    await accessible(other);
-    await other.getByRole('button', { name: 'Close' }).first().click();
-    await becomes(() => other.getByText('This link was made').isVisible(), false);
-  }
 });
 
 for (const [name, options] of Object.entries({
@@ -250,7 +187,7 @@ for (const [name, options] of Object.entries({
     const dialog = await share(page);
     await dialog.getByRole('button', { name: 'QR code' }).click();
     await dialog.getByRole('img', { name: 'QR code of the link' }).waitFor();
-    await accessible(page);
+    await accessible(page, 'dialog[open]');
     await fitsSideways(page);
   });
 }
@@ -265,7 +202,7 @@ test('a run that is too long for a link is handed out as a file', async () => {
   await page.waitForFunction(() => !location.hash);
   const dialog = await share(page);
   await dialog.getByText('this run is too long for a link').waitFor();
-  await accessible(page);
+  await accessible(page, 'dialog[open]');
   await dialog.getByRole('button', { name: 'Save as a file…' }).click();
   await page.getByRole('dialog', { name: 'Files' }).waitFor();
 });

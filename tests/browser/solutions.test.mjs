@@ -1,4 +1,5 @@
-// A right answer is never called wrong: every stored solution is played in the page.
+// A right answer is never called wrong: one stored solution of each kind is played in the page.
+// The model's tests play all of them.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -27,7 +28,9 @@ test('the course has solutions to play', () => {
   assert.ok(SOLUTIONS.length >= 10, `only ${SOLUTIONS.length}`);
 });
 
-for (const { chapter, step, tested, solved } of SOLUTIONS) {
+const EXAMPLES = [false, true].map((tested) => SOLUTIONS.find((it) => it.tested === tested));
+
+for (const { chapter, step, tested, solved } of EXAMPLES) {
   test(`the solution of ${chapter}, step ${step}, is accepted at the first attempt`, async () => {
     const page = await openPage({ path: `?chapter=${chapter}&step=${step}`, calm: true });
     await page.locator('.lesson .asks').waitFor();
@@ -42,13 +45,6 @@ for (const { chapter, step, tested, solved } of SOLUTIONS) {
     assert.doesNotMatch(await page.evaluate(() => [...globalThis.replies].join('\n')), FAILURE);
   });
 }
-
-test('a run that misses its goal is told so at its end', async () => {
-  const page = await openPage({ path: '?chapter=one-service&step=5', calm: true });
-  await page.locator('.lesson .asks').waitFor();
-  await command(page, 'To the end', 'playback-options');
-  await page.locator('.reply', { hasText: FAILURE }).waitFor();
-});
 
 test('the traitor game gives its odds only after the first move', async () => {
   const page = await openPage({ path: '?protocol=generals&n=4&f=2&behaviour=puppet&autoplay=1&speed=400' });

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { openPanel } from './controls.mjs';
 import { openPage } from './harness.mjs';
+import { SPLIT_ONLY } from './split.mjs';
 
 /** Which parts of the program were fetched whole, by their names. */
 const fetched = (page) => page.evaluate(() => {
@@ -19,10 +20,15 @@ async function gallery(page) {
   return page.locator('.card.run');
 }
 
-test('who asks for no other system fetches none', async () => {
-  const page = await openPage({ path: '?autoplay=0' });
+test('another system is fetched only when it is chosen, and measures what it is about', SPLIT_ONLY, async () => {
+  const page = await openPage({ calm: true, fresh: true });
   const parts = await fetched(page);
   assert.ok(parts.includes('gallery') && !parts.includes('service'), parts.join(', '));
+
+  await openPanel(page, 'Settings');
+  await page.getByRole('combobox', { name: 'System' }).selectOption('service');
+  await page.getByLabel('Servers', { exact: true }).waitFor();
+  await page.getByRole('row', { name: /^Server availability/ }).waitFor();
 });
 
 test('another system is fetched by its name in the address, and its gallery follows', async () => {
@@ -32,14 +38,6 @@ test('another system is fetched by its name in the address, and its gallery foll
   assert.ok(await cards.count() > 10);
   await cards.first().click();
   await page.locator('.card.run[aria-pressed="true"]').waitFor();
-});
-
-test('another system is fetched when it is chosen, and measures what it is about', async () => {
-  const page = await openPage({ path: '?autoplay=0' });
-  await openPanel(page, 'Settings');
-  await page.getByRole('combobox', { name: 'System' }).selectOption('service');
-  await page.getByLabel('Servers', { exact: true }).waitFor();
-  await page.getByRole('row', { name: /^Server availability/ }).waitFor();
 });
 
 test('a prepared run of another system opens by its name', async () => {

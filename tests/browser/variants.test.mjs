@@ -2,7 +2,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { openPage } from './harness.mjs';
+import { theSite } from './chromium.mjs';
+import { closePage, openPage } from './harness.mjs';
 import { native } from './native.mjs';
 
 const KEY = 'quorumscope.progress.v1:week5';
@@ -23,15 +24,13 @@ function answerKey() {
 }
 
 /**
- * Opens a step with a student's name and the keyword in the saved progress.
+ * Opens the first step with a student's name and the keyword in the saved progress.
  * @param {{ who: string, fragment: string }} student
- * @param {number} step
  */
-async function open({ who, fragment }, step) {
-  const page = await openPage({ path: `?step=${step}${fragment}`, calm: true });
-  await page.locator('.lesson').waitFor();
-  await page.evaluate(([key, text]) => localStorage.setItem(key, text), [KEY, JSON.stringify({ who, course: 'ds27' })]);
-  await page.reload();
+async function open({ who, fragment }) {
+  const { origin } = await theSite();
+  const localStorage = [{ name: KEY, value: JSON.stringify({ who, course: 'ds27' }) }];
+  const page = await openPage({ path: `?step=1${fragment}`, calm: true, storageState: { cookies: [], origins: [{ origin, localStorage }] } });
   await page.locator('.lesson .question').waitFor();
   return page;
 }
@@ -42,8 +41,8 @@ test('the page accepts the answers of the key, and not those of a friend', async
   const student = key.find((it) => it.leader !== 'Server 0');
   const friend = key.find((it) => it.leader === 'Server 0');
   for (const [answers, right] of [[student, true], [friend, false]]) {
+    const page = await open(student);
     for (const [step, name] of [[1, 'week5.when'], [2, 'week5.who']]) {
-      const page = await open(student, step);
       if (step === 1) await page.getByLabel('Your answer').fill(answers.when);
       else await page.getByRole('radio', { name: answers.leader }).check();
       await page.getByRole('button', { name: 'Submit answer', exact: true }).click();
@@ -51,8 +50,9 @@ test('the page accepts the answers of the key, and not those of a friend', async
       if (step === 2) await page.locator('.answer.right', { hasText: student.leader }).waitFor();
       const saved = await page.evaluate((at) => JSON.parse(localStorage.getItem(at)), KEY);
       assert.equal(saved.steps[name].right, right);
-      await page.close();
+      if (step === 1) await page.getByRole('button', { name: 'Continue', exact: true }).click();
     }
+    await closePage(page);
   }
 });
 

@@ -9,7 +9,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { after, test } from 'node:test';
-import { becomes, hasStarted, openHost, openPage } from './harness.mjs';
+import { becomes, closePage, hasStarted, openHost, openPage } from './harness.mjs';
 import { nativePath } from './native.mjs';
 
 /** @typedef {import('playwright-core').Page} Page */
@@ -97,7 +97,7 @@ async function playFrames(text) {
     assert.deepEqual(await frame.locator('.notice:not([hidden]) p').allTextContents(), []);
     if (!html.includes('autoplay=1')) await frame.getByRole('button', { name: 'Play', exact: true }).click();
     await becomes(async () => await frame.getByRole('slider', { name: 'Instant' }).inputValue() !== '0', true);
-    await host.close();
+    await closePage(host);
   }
 }
 
