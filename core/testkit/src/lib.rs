@@ -16,8 +16,13 @@ use quorumscope_engine::world::{World, open};
 use serde_json::Value;
 
 /// Defines the registry of a test program, with the system of this crate alone.
+///
+/// Unit tests that run no scenario name no system, so that only the code under test is compiled.
 #[macro_export]
 macro_rules! register {
+    () => {
+        quorumscope_engine::define_registry!(built_in: &[], listed: []);
+    };
     ($system:ident) => {
         quorumscope_engine::define_registry!(built_in: &[$system::SYSTEM], listed: [$system]);
     };

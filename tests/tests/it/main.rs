@@ -27,6 +27,7 @@ mod presets;
 mod programs;
 mod properties;
 mod reference;
+mod registry;
 mod removable;
 mod restarts;
 mod scenarios;

@@ -437,39 +437,3 @@ fn words(world: &dyn World) -> Plot {
         }),
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use quorumscope_engine::scenario::Scenario;
-    use quorumscope_engine::world::open;
-
-    /// The charts of a job whose first DataNode crashes during a map task.
-    #[test]
-    fn a_lost_task_is_re_executed_and_its_output_fetched() {
-        let script =
-            r#"{ "protocol": "hadoop", "script": [{ "at_ms": 3400, "do": "crash", "node": 1 }] }"#;
-        let mut world = open(&Scenario::parse(script).unwrap());
-        world.run_until(Time(3_500_000), u64::MAX);
-        let lanes = |world: &dyn World| match tasks(world).shape {
-            Shape::Lanes(lanes) => lanes.rows,
-            other => panic!("{other:?}"),
-        };
-        let first = lanes(world.as_ref()).swap_remove(0).1;
-        assert_eq!((first[0].state, first[1].state), (DROPPED, DOWN));
-        world.run_until(Time::NEVER, u64::MAX);
-        let again = lanes(world.as_ref());
-        let intervals = again.iter().flat_map(|(_, intervals)| intervals);
-        assert!(
-            intervals
-                .into_iter()
-                .any(|interval| interval.name == format!("{}, attempt 2", first[0].name))
-        );
-        assert_eq!(words(world.as_ref()).says, "All counts are correct.");
-        assert!(
-            shuffle(world.as_ref())
-                .says
-                .starts_with("16 of 16 map output partitions")
-        );
-    }
-}

@@ -67,4 +67,4 @@ pub const EXTRAS: Extras = Extras {
 };
 
 #[cfg(test)]
-quorumscope_testkit::register!(crate);
+quorumscope_testkit::register!();

@@ -1,6 +1,7 @@
 //! Tests of Hadoop: rules, properties, planted bugs and presets.
 
 mod cases;
+mod charts;
 mod exact;
 mod flaws;
 mod lessons;

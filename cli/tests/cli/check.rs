@@ -1,6 +1,5 @@
 //! An instructor marks a class on the command line.
 
-#[path = "check/imports.rs"]
 mod imports;
 
 use quorumscope_core::course::code;
@@ -14,7 +13,7 @@ use std::process::Command;
 
 /// Three students' result codes from version 0.3.0, with the course keyword `ds27`. The exercise
 /// that they solve has since been retired.
-const CLASS: &str = include_str!("../../tests/compat/codes-0.3.0.txt");
+const CLASS: &str = include_str!("../../../tests/compat/codes-0.3.0.txt");
 const GOAL: &str = "always-breaking.4";
 
 struct Checked {
@@ -108,7 +107,7 @@ fn old_codes_earn_their_points_and_an_honest_class_has_no_flag() {
 #[test]
 fn the_csv_begins_with_the_columns_of_earlier_versions() {
     let now = check_codes("columns", CLASS, &["--csv"]).out;
-    let before = include_str!("../../tests/compat/codes-0.3.0.csv");
+    let before = include_str!("../../../tests/compat/codes-0.3.0.csv");
     assert_eq!(now.lines().count(), before.lines().count());
     for (now, before) in now.lines().zip(before.lines()) {
         assert!(now.starts_with(&format!("{before},")), "{now}");

@@ -10,7 +10,7 @@ use std::fs;
 use std::path::Path;
 use std::process::Command;
 
-const LESSON: &str = include_str!("variants.md");
+const LESSON: &str = include_str!("../variants.md");
 const CLASS: &str = "First name,Last name,ID number,Email address\n\
     Ada,Brook,s101,a@uni.example\nJörg,Müßig & Co.,s102,j@uni.example\n=Chen,Wei,s103,\n";
 const VARIANTS: &str = "lesson variants week5.md list.csv --word ds27 --site https://q.example/";

@@ -4,8 +4,8 @@ use clap::{Arg, Command};
 use std::collections::BTreeSet;
 
 const RELEASED: &str = concat!(
-    include_str!("../../tests/compat/31932ce7-cli.txt"),
-    include_str!("../../tests/compat/61c40a94-cli.txt"),
+    include_str!("../../../tests/compat/31932ce7-cli.txt"),
+    include_str!("../../../tests/compat/61c40a94-cli.txt"),
 );
 
 /// Every spelling of an argument: its position or its flags, with `=` if it takes a value.

@@ -102,7 +102,7 @@ fn correct_programs_satisfy_the_properties_of_their_workloads() {
     assert_no_alarm(1);
 }
 
-/// For a long search: `RUNS=2000 cargo test --test workloads -- --ignored --nocapture false_alarm`.
+/// For a long search: `RUNS=2000 cargo test --test own -- --ignored --nocapture false_alarm`.
 #[test]
 #[ignore = "slow tier"]
 fn the_search_raises_no_false_alarm() {

@@ -1,0 +1,12 @@
+//! The tests of the command line, linked as one program: `cargo test --test cli sweep::`.
+
+mod check;
+mod commands;
+mod compatibility;
+mod describe;
+mod input;
+mod lesson;
+mod run;
+mod search;
+mod sweep;
+mod variants;
