@@ -8,11 +8,26 @@ use crate::trial::Trial;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::trace::Event;
 use quorumscope_engine::world::World;
+use std::cell::Cell;
+use std::rc::Rc;
+
+thread_local! {
+    /// The last step, by the name that found it: one verdict takes several calls, and each lookup
+    /// parses a chapter.
+    static LAST: Cell<Option<(String, Rc<Step>)>> = const { Cell::new(None) };
+}
+
+fn step(name: &str) -> Option<Rc<Step>> {
+    let known = LAST.take().filter(|(known, _)| known == name);
+    let (name, step) = known.or_else(|| Some((name.into(), library::step(name)?)))?;
+    LAST.set(Some((name, Rc::clone(&step))));
+    Some(step)
+}
 
 /// The index of the correct option, if the runs confirm the step's claims.
 pub(super) fn right(name: &str, runs: &[&dyn World]) -> Option<usize> {
     let confirmed = outcome(name, runs)?.refuted.is_empty();
-    match &library::step(name)?.task {
+    match &step(name)?.task {
         Task::Choice(options) if confirmed => options.iter().position(|option| option.correct),
         _ => None,
     }
@@ -26,7 +41,7 @@ pub(super) fn decides<'a>(name: &str, runs: &[&'a dyn World]) -> Option<&'a Even
 /// The event at which the first run has shown that it reaches the goal.
 pub(super) fn reached<'a>(name: &str, runs: &[&'a dyn World]) -> Option<&'a Event> {
     let world = *runs.first()?;
-    let outcome = Evaluation::of_attempt(&library::step(name)?, world.scenario())
+    let outcome = Evaluation::of_attempt(&step(name)?, world.scenario())
         .ok()?
         .finish()
         .ok()?;
@@ -36,7 +51,7 @@ pub(super) fn reached<'a>(name: &str, runs: &[&'a dyn World]) -> Option<&'a Even
 }
 
 pub(super) fn trials(name: &str, set_up: &Scenario) -> Vec<Scenario> {
-    let trials = library::step(name).and_then(|step| Some(step.goal()?.trials(set_up)));
+    let trials = step(name).and_then(|step| Some(step.goal()?.trials(set_up)));
     trials.unwrap_or_default()
 }
 
@@ -45,7 +60,7 @@ pub(super) fn holds(name: &str, trial: &dyn World) -> bool {
 }
 
 pub(super) fn score(name: &str, scenario: &Scenario) -> u32 {
-    let count = library::step(name).and_then(|step| {
+    let count = step(name).and_then(|step| {
         let mut scenarios = step.scenarios().ok()?;
         *scenarios.first_mut()? = scenario.clone();
         let mut runs = Evaluation::new(&step, &scenarios);
@@ -72,7 +87,7 @@ fn with_runs<T>(
     given: &[&dyn World],
     read: impl Fn(&Step, &[&dyn World]) -> Option<T>,
 ) -> Option<T> {
-    let step = library::step(name)?;
+    let step = step(name)?;
     let scenarios = step.scenarios().ok()?;
     let mut others = Trial::new(scenarios.get(given.len()..).unwrap_or_default());
     others.go_on(&mut || true);

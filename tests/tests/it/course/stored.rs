@@ -1,6 +1,6 @@
 //! Result codes, saved progress and links from before the course was Markdown still work.
 
-use quorumscope_core::course::code::{self, Finding};
+use quorumscope_core::course::code::{self, Finding, Marker};
 use quorumscope_core::course::progress::Progress;
 use quorumscope_core::course::{chapters, library};
 use serde_json::json;
@@ -9,10 +9,11 @@ use serde_json::json;
 /// chapters were Rust code. `version` overrides the engine version in the codes.
 fn assert_checked_as(codes: &str, table: &str, version: Option<&str>) {
     let mut rows = vec!["who,step,result,stars,right,tries".to_owned()];
+    let mut marker = Marker::default();
     for line in codes.lines() {
         let (progress, engine) = code::decode(line).expect("it is a result code");
         for (name, record) in &progress.steps {
-            let finding = code::check(&progress, name, record, version.unwrap_or(&engine));
+            let finding = marker.check(&progress, name, record, version.unwrap_or(&engine));
             let stars = match finding {
                 Finding::Reproduced(Some(stars)) => stars.to_string(),
                 _ => String::new(),

@@ -5,9 +5,16 @@ use crate::base::rng::{Rng, Stream};
 use crate::base::sorted::ascending;
 use crate::base::time::Span;
 use crate::model::protocol::NodeId;
+use std::cell::Cell;
 use std::collections::BinaryHeap;
 
 const DRAWS: u64 = 8192;
+
+thread_local! {
+    /// The last result of [`Latency::p999`]. Sampling takes longer than a short run, and all runs of
+    /// a search or sweep ask for it.
+    static LAST_P999: Cell<Option<(Latency, Span)>> = const { Cell::new(None) };
+}
 
 impl Latency {
     /// A histogram of this model: evenly spaced bin centres, and the fraction of messages in each.
@@ -45,6 +52,13 @@ impl Latency {
     /// The 99.9th percentile of the latency.
     #[must_use]
     pub fn p999(&self) -> Span {
+        let known = LAST_P999.take().filter(|(model, _)| model == self);
+        let (model, span) = known.unwrap_or_else(|| (self.clone(), self.sampled_p999()));
+        LAST_P999.set(Some((model, span)));
+        span
+    }
+
+    fn sampled_p999(&self) -> Span {
         let mut samples = BinaryHeap::from(self.samples());
         let slower = DRAWS - 1 - DRAWS * 999 / 1000;
         let max = std::iter::from_fn(|| samples.pop()).nth(slower as usize);

@@ -146,3 +146,10 @@ fn histogram_covers_nearly_all_messages() {
     }
     assert_eq!(model(&documents()[0]).histogram(40)[0].0, Span::from_ms(10));
 }
+
+#[test]
+fn a_percentile_does_not_depend_on_the_model_asked_before() {
+    for span in [10, 10, 20, 10].map(Span::from_ms) {
+        assert_eq!(Latency::Constant(span).p999(), span);
+    }
+}

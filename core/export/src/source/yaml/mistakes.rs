@@ -10,6 +10,9 @@ use quorumscope_engine::t;
 
 /// Replaces no-break spaces in indentation and after a line's key, but not inside values.
 pub(super) fn with_plain_spaces(text: &str) -> String {
+    if text.is_ascii() {
+        return text.into();
+    }
     let mut plain = String::with_capacity(text.len());
     // The indentation of the key whose block of text is being copied.
     let mut block: Option<usize> = None;
