@@ -8,6 +8,7 @@ use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::engine::world::{issued_requests, open};
 use quorumscope_core::export::source;
 use quorumscope_core::systems;
+use quorumscope_testkit::expected::expected;
 use serde_json::{Value, json};
 use std::process::{Command, Output};
 
@@ -227,27 +228,11 @@ fn every_starter_is_the_same_scenario_in_both_formats() {
     }
 }
 
-/// The properties that a system's default algorithm or architecture does not provide by design.
-const NOT_PROVIDED: &[(&str, &[&str])] = &[
-    (
-        "broadcast",
-        &["agreement", "uniform-agreement", "total-order"],
-    ),
-    ("cache", &["fresh"]),
-    ("clocks", &["close"]),
-    ("generals", &["unanimity"]),
-    ("mutex", &["fenced-writes"]),
-    ("nakamoto", &["finality", "agreement"]),
-    ("service", &["no-single-point"]),
-    ("store", &["atomic", "converges"]),
-    ("vote", &["termination"]),
-];
-
 /// With 50 seeds: no warning, stall or violation, and every guarantee. Each request gets a response,
 /// unless it fails during the faults of the script.
 fn assert_succeeds(mut scenario: Scenario) {
     let spec = scenario.spec;
-    let exceptions = NOT_PROVIDED.iter().find(|(name, _)| *name == spec.name);
+    let not_guaranteed = expected(spec.name).not_guaranteed;
     for seed in 1..=50 {
         scenario.seed = seed;
         let run = format!("{} with seed {seed}", spec.name);
@@ -269,7 +254,7 @@ fn assert_succeeds(mut scenario: Scenario) {
         );
         for (property, verdict) in spec.promises.iter().zip(verdicts) {
             let name = property.name;
-            let is_provided = exceptions.is_none_or(|(_, names)| !names.contains(&name));
+            let is_provided = !not_guaranteed.iter().any(|it| it == name);
             assert_ne!(verdict.status, Status::Violated, "{name} of {run}");
             assert_eq!(
                 verdict.given.is_guaranteed(),
@@ -301,6 +286,10 @@ fn a_starter_is_short_and_names_its_schema() {
         assert!(text.lines().count() <= 60, "{text}");
         assert!(text.starts_with("# yaml-language-server: $schema=scenario.schema.json\n"));
     }
+}
+
+#[test]
+fn a_starter_can_name_another_schema() {
     let url = "https://example.org/scenario.schema.json";
     let text = printed(&["new", "raft", "--format", "json", "--schema", url]);
     assert!(text.contains(&format!("\"$schema\": \"{url}\"")), "{text}");

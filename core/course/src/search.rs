@@ -3,6 +3,8 @@
 //! It matches English and the current language, and tolerates synonyms, plurals and typos. Presets
 //! and settings are those of the systems that are registered.
 
+#[cfg(test)]
+mod tests;
 pub(crate) mod words;
 
 use crate::chapters;
@@ -11,6 +13,7 @@ use quorumscope_engine::analysis::preset::Preset;
 use quorumscope_engine::model::knob::Parameter;
 use quorumscope_engine::text::language::t;
 use quorumscope_systems::{self as systems, Listed};
+use std::borrow::Borrow;
 use std::cmp::Reverse;
 
 /// Characters of a query beyond this many are ignored.
@@ -76,24 +79,39 @@ impl Entry {
             Self::Chapter(_) => vec![title, t(title)],
         }
     }
+}
+
+/// An entry with the normalized words of its names and of its description.
+struct Indexed {
+    entry: Entry,
+    names: Vec<Phrase>,
+    words: Vec<String>,
+}
+
+impl Indexed {
+    fn new(entry: Entry) -> Self {
+        let (title, text) = entry.texts();
+        let (mut names, mut texts) = (entry.names(), vec![title, t(title), text, t(text)]);
+        // In English, a text and its translation are equal.
+        names.dedup();
+        texts.dedup();
+        Self {
+            entry,
+            names: names.into_iter().map(Phrase::new).collect(),
+            words: words::of(&texts.join(" ")),
+        }
+    }
 
     /// The best match, and the difference in word count between the matching name and the query.
-    fn rate(self, query: &[String]) -> Option<(Match, Reverse<usize>)> {
-        let names = self.names().into_iter().map(significant);
-        let by_name = names.filter_map(|name| {
-            Some((
-                of_name(query, &name)?,
-                Reverse(name.len().abs_diff(query.len())),
-            ))
+    fn rate(&self, query: &Phrase) -> Option<(Match, Reverse<usize>)> {
+        let by_name = self.names.iter().filter_map(|name| {
+            let difference = name.words.len().abs_diff(query.words.len());
+            Some((of_name(query, name)?, Reverse(difference)))
         });
         by_name.max().or_else(|| {
-            let (title, text) = self.texts();
-            let all = words::of(&[title, t(title), text, t(text)].join(" "));
-            let has = |word: &String| all.iter().any(|own| begins(own, word));
-            query
-                .iter()
-                .all(has)
-                .then_some((Match::Mention, Reverse(0)))
+            let has = |word: &String| self.words.iter().any(|own| begins(own, word));
+            let has_all = query.words.iter().all(has);
+            has_all.then_some((Match::Mention, Reverse(0)))
         })
     }
 }
@@ -101,11 +119,15 @@ impl Entry {
 /// Everything that matches, best first; of equal matches terms come first, and settings last.
 #[must_use]
 pub fn find(query: &str) -> Vec<(Entry, Match)> {
-    let query = significant(&query.chars().take(MAX_QUERY).collect::<String>());
-    if query.is_empty() {
+    find_in(entries().map(Indexed::new), query)
+}
+
+fn find_in(index: impl Iterator<Item = impl Borrow<Indexed>>, query: &str) -> Vec<(Entry, Match)> {
+    let query = Phrase::new(&query.chars().take(MAX_QUERY).collect::<String>());
+    if query.words.is_empty() {
         return Vec::new();
     }
-    let rated = entries().filter_map(|entry| Some((entry, entry.rate(&query)?)));
+    let rated = index.filter_map(|it| Some((it.borrow().entry, it.borrow().rate(&query)?)));
     let mut found: Vec<_> = rated.collect();
     found.sort_by_key(|(entry, (grade, length))| {
         Reverse((*grade, matches!(entry, Entry::Term(_)), *length))
@@ -133,24 +155,34 @@ fn entries() -> impl Iterator<Item = Entry> {
         .chain(settings)
 }
 
-fn significant(text: &str) -> Vec<String> {
-    let mut words = words::of(text);
-    words.retain(|word| !FILLERS.contains(&word.as_str()));
-    words
+/// The significant words of a name or query.
+struct Phrase {
+    words: Vec<String>,
+    /// Joined, "map reduce" is "MapReduce".
+    joined: String,
 }
 
-fn of_name(query: &[String], name: &[String]) -> Option<Match> {
+impl Phrase {
+    fn new(text: &str) -> Self {
+        let mut words = words::of(text);
+        words.retain(|word| !FILLERS.contains(&word.as_str()));
+        let joined = words.concat();
+        Self { words, joined }
+    }
+}
+
+fn of_name(query: &Phrase, name: &Phrase) -> Option<Match> {
+    let (asked, whole) = (&query.joined, &name.joined);
+    let (query, name) = (&query.words, &name.words);
     let each = |fits: fn(&str, &str) -> bool| {
         let has = |word: &String| name.iter().any(|own| fits(own, word));
         query.iter().all(has)
     };
-    // Joined, "map reduce" is "MapReduce".
-    let (asked, whole) = (query.concat(), name.concat());
     if asked == whole {
         Some(Match::Exact)
     } else if each(|own, word| own.starts_with(word)) {
         Some(Match::Partial)
-    } else if is_typo(&whole, &asked) {
+    } else if is_typo(whole, asked) {
         Some(Match::Typo)
     } else {
         // "Gossip protocol" asks for "Gossip".

@@ -87,8 +87,14 @@ impl Simulation {
     }
 }
 
-#[cfg(test)]
-pub(crate) mod tests;
+/// The most timer slots that a run has in use until an instant.
+#[cfg(feature = "test-support")]
+#[doc(hidden)]
+pub fn peak_timer_slots(scenario: &Scenario, until: crate::base::time::Time) -> usize {
+    let mut world = Simulation::new(scenario, scenario.spec.start.open);
+    world.run_until(until, u64::MAX);
+    world.run.state.timers.peak_len()
+}
 
 /// The most bytes that the event queue takes in a run, and the most messages that are in flight.
 #[cfg(feature = "test-support")]

@@ -1,5 +1,8 @@
 //! Proptest strategies for scenarios, derived from the specs of systems and faults.
+//!
+//! The public ones are boxed, so that no test program compiles them again.
 
+use crate::expected::expected;
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::{Index, select};
@@ -19,12 +22,14 @@ const MAX_NODES: (u16, u16) = (16, 3);
 const LATEST_ACTION: u64 = 20_000_000;
 
 /// Any scenario of a system, with up to 8 script actions of any kind.
-pub fn scenarios_of(spec: &'static Spec) -> impl Strategy<Value = Scenario> {
-    memberships(spec).prop_flat_map(move |membership| {
-        let script = vec(action(spec, membership, LATEST_ACTION), 0..8);
-        (document(spec, membership), script)
-            .prop_map(|(document, script)| with_actions(document, script))
-    })
+pub fn scenarios_of(spec: &'static Spec) -> BoxedStrategy<Scenario> {
+    memberships(spec)
+        .prop_flat_map(move |membership| {
+            let script = vec(action(spec, membership, LATEST_ACTION), 0..8);
+            (document(spec, membership), script)
+                .prop_map(|(document, script)| with_actions(document, script))
+        })
+        .boxed()
 }
 
 /// A scenario with the actions in `before`, up to 3 random ones, and one of this fault and
@@ -34,7 +39,7 @@ pub fn scenarios_with(
     fault: &'static Fault,
     behaviour: Option<&'static Behaviour>,
     before: Value,
-) -> impl Strategy<Value = Scenario> {
+) -> BoxedStrategy<Scenario> {
     const SOON: u64 = 2_500_000;
     memberships(spec).prop_flat_map(move |membership| {
         let before = before.clone();
@@ -49,7 +54,7 @@ pub fn scenarios_with(
             script.push(required);
             with_actions(document, script)
         })
-    })
+    }).boxed()
 }
 
 /// Parses the document with those of the actions that are valid in it.
@@ -294,16 +299,12 @@ fn value(
             .boxed(),
         ParameterType::Behaviour => Just(json!(behaviour.map(|one| one.name))).boxed(),
         ParameterType::Flag => any::<bool>().prop_map(Value::from).boxed(),
-        ParameterType::TEXT if parameter.name == "body" => {
-            Just(json!({ "type": "echo", "echo": 1 })).boxed()
-        }
-        ParameterType::TEXT if parameter.name == "time_of_day" => Just(json!("23:59:58.5")).boxed(),
-        ParameterType::TEXT if parameter.name == "round_trips" => {
-            Just(json!("22, 250, 20")).boxed()
-        }
-        ParameterType::TEXT => select(vec!["a", "b", "c", "To be,\nor not\nto be"])
-            .prop_map(Value::from)
-            .boxed(),
+        ParameterType::TEXT => match expected(spec.name).text_samples.remove(parameter.name) {
+            Some(sample) => Just(sample).boxed(),
+            None => select(vec!["a", "b", "c", "To be,\nor not\nto be"])
+                .prop_map(Value::from)
+                .boxed(),
+        },
         ParameterType::Answer | ParameterType::Disk | ParameterType::Choice(_) => {
             select(spec.names(parameter.takes))
                 .prop_map(Value::from)

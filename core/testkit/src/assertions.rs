@@ -79,10 +79,15 @@ const MIN_CASES: u32 = 5;
 /// As [`assert_guarantees`] does.
 pub fn assert_guarantees_in(
     spec: &'static Spec,
-    scenarios: impl Strategy<Value = Scenario>,
+    scenarios: impl Strategy<Value = Scenario> + 'static,
     cases: u32,
     exempt: &[&str],
 ) {
+    check_guarantees(spec, &scenarios.boxed(), cases, exempt);
+}
+
+/// Not generic, so that proptest's runner is compiled once for all test programs.
+fn check_guarantees(spec: &Spec, scenarios: &BoxedStrategy<Scenario>, cases: u32, exempt: &[&str]) {
     let config = Config {
         cases,
         failure_persistence: None,
@@ -90,7 +95,7 @@ pub fn assert_guarantees_in(
     };
     let rng = TestRng::deterministic_rng(RngAlgorithm::ChaCha);
     let applied = vec![Cell::new(0); spec.promises.len()];
-    let outcome = TestRunner::new_with_rng(config, rng).run(&scenarios, |scenario| {
+    let outcome = TestRunner::new_with_rng(config, rng).run(scenarios, |scenario| {
         let world = run(&scenario);
         let all = spec.promises.iter().zip(verdicts(&*world)).zip(&applied);
         for ((property, verdict), count) in all.filter(|((_, one), _)| one.given.is_guaranteed()) {
@@ -184,7 +189,7 @@ pub fn assert_presets(presets: &[&Preset], shows: impl Fn(&str, &dyn World) -> b
 fn unmet_expectation(
     preset: &Preset,
     seed: u64,
-    shows: &impl Fn(&str, &dyn World) -> bool,
+    shows: &dyn Fn(&str, &dyn World) -> bool,
 ) -> Option<String> {
     let world = run(&Scenario {
         seed,

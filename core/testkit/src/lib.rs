@@ -3,7 +3,9 @@
 pub mod arbitrary;
 pub mod assertions;
 pub mod channels;
+pub mod expected;
 pub mod inspect;
+pub mod plain;
 pub mod scripted_events;
 pub mod short_runs;
 pub mod stage;

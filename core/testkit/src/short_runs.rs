@@ -117,18 +117,20 @@ pub fn labels(document: &Value, ms: u64) -> Vec<String> {
 }
 
 /// A time in the first 300 ms; half of them are in the first 60 ms.
-pub fn early() -> impl Strategy<Value = u64> {
-    prop_oneof![0..60u64, 0..300u64]
+pub fn early() -> BoxedStrategy<u64> {
+    prop_oneof![0..60u64, 0..300u64].boxed()
 }
 
 /// An early crash, or an early restart with an intact disk.
-pub fn early_crash(nodes: u16) -> impl Strategy<Value = Value> {
+pub fn early_crash(nodes: u16) -> BoxedStrategy<Value> {
     let parts = (early(), select(vec!["crash", "restart"]), 0..nodes);
-    parts.prop_map(|(at, action, node)| act(at, action, node))
+    parts
+        .prop_map(|(at, action, node)| act(at, action, node))
+        .boxed()
 }
 
 /// An early fault that leaves disks intact. A network fault ends within 300 ms.
-pub fn early_fault(nodes: u16) -> impl Strategy<Value = Value> {
+pub fn early_fault(nodes: u16) -> BoxedStrategy<Value> {
     let side = subsequence(Vec::from_iter(0..nodes), 1..usize::from(nodes));
     let halves = side.prop_map(move |side| {
         let rest = Vec::from_iter((0..nodes).filter(|node| !side.contains(node)));
@@ -150,6 +152,7 @@ pub fn early_fault(nodes: u16) -> impl Strategy<Value = Value> {
         3 => early_crash(nodes),
         1 => (early(), 0..nodes).prop_map(|(at, node)| act(at, "time-out", node)),
     ]
+    .boxed()
 }
 
 /// The scenario of a document with any seed, latencies up to 20 ms, and perhaps FIFO channels.

@@ -7,6 +7,7 @@ use quorumscope_core::analysis::search::{
 use quorumscope_core::engine::model::knob::Value as Setting;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::systems::{LISTED, removable_rules};
+use quorumscope_tests::expected::expected;
 use quorumscope_tests::{broken, read, run};
 use serde_json::{Value, json};
 
@@ -81,8 +82,8 @@ fn a_missing_response_is_waited_for_beyond_the_end_of_the_scenario() {
 fn no_correct_protocol_has_a_counterexample_within_its_fault_model() {
     for system in LISTED {
         let mut search = search(&json!({ "scenario": { "protocol": system.name } }));
-        // Proof of work can undo a confirmed block without any fault.
-        search.guaranteed_only = system.name == "nakamoto";
+        let expected = expected(system.name);
+        search.guaranteed_only = expected.probabilistic_safety;
         let mut coverage = Coverage::default();
         // Only later trials have clock faults and membership changes.
         for number in (0..6).chain((65..85).step_by(2)) {
@@ -94,7 +95,7 @@ fn no_correct_protocol_has_a_counterexample_within_its_fault_model() {
             let is_allowed = search.faults.limit(*class) > 0;
             assert_eq!(*runs > 0, is_allowed, "{}: {class:?}", system.name);
         }
-        let elects = ["pbft", "raft"].contains(&system.name);
+        let elects = expected.search_changes_leader;
         assert!(!elects || coverage.leader_changes > 0, "{}", system.name);
     }
 }
@@ -208,17 +209,9 @@ fn a_stopped_clock_is_no_violation_of_liveness() {
 }
 
 #[test]
-fn every_rule_of_a_system_with_its_own_actions_has_a_counterexample() {
-    for system in [
-        "broadcast",
-        "snapshot",
-        "commit",
-        "paxos",
-        "mutex",
-        "election",
-        "chord",
-        "gossip",
-    ] {
+fn rules_are_found_from_their_setups() {
+    let systems = LISTED.iter().map(|it| it.name);
+    for system in systems.filter(|it| expected(it).quick_counterexamples) {
         for rule in removable_rules(system) {
             let mut scenario = serde_json::from_str(rule.setup).unwrap_or_else(|_| json!({}));
             scenario["protocol"] = system.into();
@@ -261,7 +254,8 @@ fn every_rule_is_found_from_the_default_scenario() {
             correct.settings = correct.spec.with(&correct.settings, "broken", None);
             assert!(violates(&example.scenario, &example), "{name}");
             assert!(!violates(&correct, &example), "{name}");
-            let is_complex = ["changes-at-once", "wall-clock"].contains(&name);
+            let complex = expected(system.name).rules_with_complex_faults;
+            let is_complex = complex.iter().any(|it| it == name);
             assert_ne!(has_only_simple_faults(&correct), is_complex, "{name}");
         }
     }

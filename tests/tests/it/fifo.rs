@@ -3,14 +3,12 @@
 mod random;
 
 use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::model::protocol::{NodeId, Protocol};
 use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::simulation::plain::Plain;
 use quorumscope_core::engine::trace::EventKind;
 use quorumscope_core::export::link::{self, LinkExtras};
 use quorumscope_core::export::{source, yaml};
-use quorumscope_core::systems::{broadcast, pbft, raft, snapshot, store};
 use quorumscope_tests::channels::{recorded, rejected_field, with};
+use quorumscope_tests::expected::{configurations, expected};
 use quorumscope_tests::{read, run, systems};
 use serde_json::{Value, json};
 
@@ -219,11 +217,15 @@ fn only_algorithms_that_need_fifo_channels_have_them_by_default() {
     for spec in systems() {
         assert_eq!(
             Scenario::of(spec).is_fifo(),
-            ["snapshot", "election"].contains(&spec.name),
+            expected(spec.name).fifo,
             "{}",
             spec.name
         );
     }
+}
+
+#[test]
+fn the_default_follows_the_algorithm_and_the_field_is_a_flag() {
     let lamport = json!({ "protocol": "broadcast", "settings": { "algorithm": "lamport" } });
     assert!(read(&lamport).is_fifo());
     for value in [json!("yes"), json!(1), json!([true])] {
@@ -237,11 +239,7 @@ fn only_algorithms_that_need_fifo_channels_have_them_by_default() {
 
 #[test]
 fn documents_links_and_yaml_keep_the_field() {
-    let lamport = json!({ "protocol": "broadcast", "settings": { "algorithm": "lamport" } });
-    let all = systems()
-        .into_iter()
-        .map(|spec| json!({ "protocol": spec.name }));
-    for bare in all.chain([lamport]) {
+    for bare in systems().iter().flat_map(|it| configurations(it.name)) {
         for on in [false, true] {
             let (default, scenario) = (
                 read(&bare),
@@ -275,40 +273,4 @@ fn at_constant_latency_fifo_channels_change_no_trace() {
         });
         assert_eq!(one, other, "{}", spec.name);
     }
-}
-
-/// The engine and the plain simulator send the same number of messages, and end in the same states.
-fn compare<P: Protocol>(document: &Value) {
-    let latency = json!({ "model": "uniform", "min_ms": 1, "max_ms": 90 });
-    let scenario = read(&with(json!({ "fifo": true, "latency": latency }), document));
-    let mut plain = Plain::<P>::new(&scenario);
-    while plain.step() {}
-    let world = run(&scenario);
-    assert!(plain.sent() > 100, "{document}");
-    assert_eq!(plain.sent(), world.stats().total_sent(), "{document}");
-    for node in (0..scenario.total_nodes()).map(NodeId) {
-        assert_eq!(
-            plain.node(node).sketch(),
-            world.sketch(node),
-            "{node} of {document}"
-        );
-    }
-}
-
-#[test]
-fn the_plain_simulator_agrees() {
-    let busy = |protocol: &str, nodes: u16| {
-        json!({ "protocol": protocol, "nodes": nodes, "clients": 3,
-            "workload": { "requests": 20 } })
-    };
-    compare::<pbft::Pbft>(&busy("pbft", 4));
-    compare::<pbft::Pbft>(&busy("pbft", 19));
-    compare::<raft::Raft>(&busy("raft", 5));
-    compare::<store::Store>(&busy("store", 3));
-    compare::<snapshot::Node>(
-        &json!({ "protocol": "snapshot", "settings": { "transfers": 60, "balances": 10 } }),
-    );
-    compare::<broadcast::Node>(
-        &json!({ "protocol": "broadcast", "settings": { "algorithm": "lamport", "messages": 9 } }),
-    );
 }

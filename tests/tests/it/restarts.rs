@@ -4,6 +4,7 @@ use quorumscope::soak::{self, Plan, flaw};
 use quorumscope_core::engine::scenario::action_from_value;
 use quorumscope_testkit::short_runs::verdict;
 use quorumscope_testkit::{read, report_on};
+use quorumscope_tests::expected::configurations;
 use quorumscope_tests::systems;
 use serde_json::json;
 
@@ -29,12 +30,7 @@ fn old_promises_break_paxos_only_if_the_proposer_forgets_its_ballot() {
 
 #[test]
 fn every_system_keeps_its_guarantees_with_old_duplicates() {
-    let defaults = systems()
-        .into_iter()
-        .map(|it| json!({ "protocol": it.name }));
-    let provider =
-        json!({ "protocol": "service", "cast": { "providers": 1 }, "settings": { "attempts": 1 } });
-    for mut document in defaults.chain([provider]) {
+    for mut document in systems().iter().flat_map(|it| configurations(it.name)) {
         document["until_ms"] = 4000.into();
         for node in 0..read(&document).total_nodes() {
             document["script"] = json!([

@@ -5,10 +5,9 @@ use proptest::strategy::ValueTree;
 use proptest::test_runner::{Config, RngAlgorithm, TestCaseError, TestRng, TestRunner};
 use quorumscope_core::analysis::chart::Source;
 use quorumscope_core::analysis::chart::sweep::Sweeping;
-use quorumscope_core::analysis::preset::Preset;
 use quorumscope_core::engine::base::time::{Span, Time};
 use quorumscope_core::engine::check::assumptions::FaultAssumptions;
-use quorumscope_core::engine::check::property::{ClaimFilter, Property};
+use quorumscope_core::engine::check::property::ClaimFilter;
 use quorumscope_core::engine::fault::actions;
 use quorumscope_core::engine::fault::{Fault, FaultInjection};
 use quorumscope_core::engine::model::knob::{self, Args, Parameter};
@@ -22,11 +21,11 @@ use quorumscope_core::engine::world::{World, open};
 use quorumscope_core::export::link::{self, LinkExtras};
 use quorumscope_core::export::report::report;
 use quorumscope_core::export::{self, Stretch, export};
-use quorumscope_core::systems::charts_of;
-use quorumscope_core::systems::presets;
+use quorumscope_core::systems::{charts_of, presets, presets_of};
 use quorumscope_tests::arbitrary::{applicable, scenarios_of, scenarios_with};
 use quorumscope_tests::assertions::assert_lessons;
-use quorumscope_tests::{broken, read, report_on, run, systems};
+use quorumscope_tests::expected::expected;
+use quorumscope_tests::{broken, read, run, systems};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 
@@ -124,20 +123,11 @@ fn every_lesson_reaches_its_goal() {
 
 #[test]
 #[ignore = "slow tier"]
-fn runs_are_deterministic() {
+fn a_run_is_the_same_again_from_a_snapshot_on_and_step_by_step() {
     in_any_scenario(|scenario| {
-        let (one, other) = (run(scenario), run(scenario));
-        prop_assert_eq!(one.trace_hash(), other.trace_hash());
-        prop_assert_eq!(report(one.as_ref()), report(other.as_ref()));
-        Ok(())
-    });
-}
-
-#[test]
-#[ignore = "slow tier"]
-fn a_run_is_the_same_from_a_snapshot_on_and_step_by_step() {
-    in_any_scenario(|scenario| {
-        let straight = run(scenario);
+        let outcome = |world: &dyn World| (world.trace_hash(), report(world));
+        let straight = outcome(&*run(scenario));
+        prop_assert_eq!(&outcome(&*run(scenario)), &straight);
         let mut world = open(scenario);
         world.run_until(Time::ZERO + Span::from_ms(700), u64::MAX);
         let (snapshot, hash) = (world.save(), world.trace_hash());
@@ -146,7 +136,7 @@ fn a_run_is_the_same_from_a_snapshot_on_and_step_by_step() {
         prop_assert_eq!((world.now(), world.trace_hash()), (snapshot.at, hash));
         while world.step() {}
         world.run_until(Time::NEVER, u64::MAX);
-        prop_assert_eq!(report(world.as_ref()), report(straight.as_ref()));
+        prop_assert_eq!(outcome(&*world), straight);
         Ok(())
     });
 }
@@ -211,8 +201,10 @@ fn prerequisites(fault: &Fault) -> Value {
 fn every_supported_fault_changes_some_run() {
     for spec in systems() {
         for fault in applicable(spec).filter(|fault| fault.name != "corrupt") {
-            // The detector reads only monotonic clocks, so `set-clock` must have no effect.
-            if (spec.name, fault.name) == ("detector", "set-clock") {
+            if expected(spec.name)
+                .ineffective_faults
+                .contains_key(fault.name)
+            {
                 continue;
             }
             let lie = spec.behaviours.first().copied();
@@ -265,24 +257,12 @@ fn every_kind_rule_and_claim_that_is_named_occurs() {
             }
             missing.is_empty()
         };
-        let prepared = presets::known().into_iter().map(Preset::scenario);
-        for scenario in prepared.filter(|scenario| scenario.spec == spec) {
-            look_through(&scenario);
+        for preset in presets_of(spec.name) {
+            look_through(&preset.scenario());
         }
-        // Random scenarios seldom wipe the one node that holds the data.
-        if spec.name == "cache" {
-            let wipe = json!({ "at_ms": 1000, "do": "restart", "node": 0, "keeps": "nothing" });
-            let script = [json!({ "do": "request" }), wipe];
-            look_through(&read(&json!({ "protocol": "cache", "script": script })));
-        }
-        // Random scenarios seldom restart all nodes while they are in doubt.
-        if spec.name == "commit" {
-            let script =
-                [0, 1, 2, 3].map(|node| json!({ "at_ms": 35, "do": "restart", "node": node }));
-            look_through(&read(
-                &json!({ "protocol": "commit", "settings": { "phases": 3 },
-                "latency": { "model": "constant", "ms": 10 }, "script": script }),
-            ));
+        for mut document in expected(spec.name).rare_scenarios {
+            document["protocol"] = spec.name.into();
+            look_through(&read(&document));
         }
         any_scenario(&scenarios_of(spec), look_through);
         assert!(missing.is_empty(), "{}: never {missing:?}", spec.name);
@@ -351,68 +331,43 @@ fn every_setting_round_trips_through_documents_and_links() {
     }
 }
 
+/// Runs a scenario that must violate nothing.
+fn run_unviolated(scenario: &Scenario) -> Box<dyn World> {
+    let (world, spec) = (run(scenario), scenario.spec);
+    assert_eq!(broken(&*world), [""; 0], "{}", spec.name);
+    assert_eq!(world.properties().len(), spec.promises.len());
+    world
+}
+
+#[test]
+fn a_default_run_checks_its_guaranteed_properties() {
+    for spec in systems() {
+        let world = run_unviolated(&Scenario::of(spec));
+        let assumptions = FaultAssumptions::with_byzantine(world.scenario(), 0);
+        let unchecked = world.properties().iter().filter(|it| !it.judged);
+        let guaranteed = unchecked.filter(|it| (it.promise.given)(&assumptions).is_guaranteed());
+        assert_eq!(
+            Vec::from_iter(guaranteed.map(|it| it.promise.name)),
+            expected(spec.name).unchecked_without_faults,
+            "{}: unchecked_without_faults",
+            spec.name
+        );
+    }
+}
+
 #[test]
 fn a_property_without_evidence_is_unchecked() {
     for spec in systems() {
-        let fault_free = json!({ "protocol": spec.name });
         let crash = |node| json!({ "do": "crash", "node": node });
-        let all_down: Vec<Value> = (0..Scenario::of(spec).servers()).map(crash).collect();
-        let down = json!({ "protocol": spec.name, "script": all_down });
-        for (document, is_healthy) in [(fault_free, true), (down, false)] {
-            let mut world = open(&read(&document));
-            world.record(true);
-            world.run_until(Time::NEVER, u64::MAX);
-            assert_eq!(broken(world.as_ref()), [""; 0], "{document}");
-            assert_eq!(world.properties().len(), spec.promises.len());
-            let events = &world.event_log().events;
-            let assumptions = FaultAssumptions::with_byzantine(&read(&document), 0);
-            let claimed = |filter: &ClaimFilter| {
-                let mut events = events.iter();
-                events.any(|event| matches!(&event.what, EventKind::Claimed(claim) if ClaimFilter::of(claim) == *filter))
-            };
-            let is_guaranteed =
-                |property: &Property| !is_healthy || (property.given)(&assumptions).is_guaranteed();
-            for status in world
-                .properties()
-                .iter()
-                .filter(|status| is_guaranteed(status.promise))
-            {
-                // Without a crash, there is nothing to detect.
-                let idle = is_healthy && status.promise.name == "completeness";
-                // Without a quorum, timeouts say nothing about the store's availability.
-                let excused =
-                    !is_healthy && spec.name == "store" && status.promise.name == "available";
-                // Checked only after a single crash or after a write, respectively.
-                let unmet = matches!(
-                    (spec.name, status.promise.name),
-                    ("service", "no-single-point") | ("cache", "converges")
-                );
-                // Validity says nothing about mixed initial values.
-                let mixed = spec.name == "vote" && status.promise.name == "validity";
-                // A workload has only its own property, and without a reply there is nothing to check.
-                let inapplicable = spec.is_programmable()
-                    && !(is_healthy
-                        && ["no-errors", "validity", "progress"].contains(&status.promise.name));
-                let judged = !idle
-                    && !inapplicable
-                    && !mixed
-                    && !unmet
-                    && !excused
-                    && match status.promise.is_state_based() {
-                        true => is_healthy,
-                        false => status.promise.hears.iter().any(claimed),
-                    };
-                // These also hold of the initial state.
-                let always = spec.name == "nakamoto"
-                    || ["strong-convergence", "right-count"].contains(&status.promise.name);
-                assert_eq!(
-                    status.judged,
-                    judged || always,
-                    "{:?}: {document}",
-                    status.promise
-                );
-            }
-        }
+        let script: Value = (0..Scenario::of(spec).servers()).map(crash).collect();
+        let world = run_unviolated(&read(&json!({ "protocol": spec.name, "script": script })));
+        let checked = world.properties().iter().filter(|it| it.judged);
+        assert_eq!(
+            Vec::from_iter(checked.map(|it| it.promise.name)),
+            expected(spec.name).checked_without_servers,
+            "{}: checked_without_servers",
+            spec.name
+        );
     }
 }
 
@@ -466,9 +421,9 @@ fn spec_entries_have_unique_names_and_descriptions() {
 fn every_export_can_be_made_of_every_system() {
     for spec in systems() {
         // Some systems send messages forever, and some formats hold only a few hundred.
-        let seconds = if spec.name == "gossip" { 1 } else { 2 };
+        let ms = expected(spec.name).export_until_ms.unwrap_or(2000);
         let world = recorded(&Scenario {
-            until: Time(seconds * 1_000_000),
+            until: Time(ms * 1000),
             ..Scenario::of(spec)
         });
         for format in export::ALL {
@@ -480,55 +435,6 @@ fn every_export_can_be_made_of_every_system() {
             let text = text.unwrap_or_else(|problem| panic!("{}: {problem}", format.name));
             assert!(!text.is_empty(), "{} of {}", format.name, spec.name);
         }
-    }
-}
-
-/// An Echo client uses the servers round robin, and retries at the other one on a timeout.
-#[test]
-fn a_system_from_outside_the_core_runs_by_its_name() {
-    assert!(systems().len() > 1);
-    let fault_free = report_on(&json!({ "protocol": "echo", "workload": { "requests": 4 } }));
-    let answers = |report: &Value| -> Vec<usize> {
-        let nodes = report["servers"].as_array().into_iter().flatten();
-        nodes
-            .map(|node| node["executed"].as_array().map_or(0, Vec::len))
-            .collect()
-    };
-    assert_eq!(answers(&fault_free), [2, 2]);
-    assert_eq!(
-        fault_free["messages"]["sent"],
-        json!({ "ping": 4, "pong": 4 })
-    );
-    let fixed = read(&json!({ "protocol": "echo", "settings": { "in_turn": false } }));
-    assert_eq!(answers(&report(run(&fixed).as_ref())), [5, 0]);
-    let crashed = report_on(&json!({
-        "protocol": "echo", "script": [{ "do": "crash", "node": 0 }],
-    }));
-    assert_eq!(answers(&crashed), [0, 5]);
-    assert_eq!(crashed["metrics"]["answered"], 5);
-}
-
-#[test]
-fn a_query_link_sets_system_settings_and_byzantine_nodes() {
-    let _ = systems();
-    let text = "?protocol=echo&n=3&clients=2&timeout_ms=50&in_turn=false&f=1&behaviour=wrong-echo";
-    let (scenario, _) = link::open(text).expect("a good link");
-    let meant = read(&json!({
-        "protocol": "echo", "nodes": 3, "clients": 2,
-        "settings": { "timeout_ms": 50, "in_turn": false },
-        "script": [{ "do": "corrupt", "node": 0, "behaviour": "wrong-echo" }],
-    }));
-    assert_eq!(scenario, meant);
-    assert_eq!(broken(run(&scenario).as_ref()), ["true-echo"]);
-    let (short, _) = link::open("?protocol=echo&timeout=50").expect("a good link");
-    let (long, _) = link::open("?protocol=echo&timeout_ms=50").expect("a good link");
-    assert_eq!(short, long);
-    for refused in [
-        "?protocol=echo&quorum=2",
-        "?protocol=echo&in_turn=often",
-        "?protocol=ech",
-    ] {
-        assert!(link::open(refused).is_err(), "{refused}");
     }
 }
 
@@ -551,7 +457,6 @@ fn sweep_caption(preset: &str) -> String {
 
 #[test]
 fn sweep_captions_describe_scaling_and_speculation() {
-    let _ = systems();
     let worse = sweep_caption("more-makes-it-worse");
     assert!(worse.contains("more servers lower it"), "{worse}");
     let enough = sweep_caption("one-door");

@@ -5,6 +5,7 @@ use quorumscope_core::engine::model::knob::ParameterType;
 use quorumscope_core::engine::model::membership::Role;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::systems::{self, System};
+use quorumscope_tests::expected::expected;
 
 /// All user-facing texts of a system, normalized to lowercase words between spaces.
 fn texts(system: &System) -> Vec<String> {
@@ -60,16 +61,11 @@ fn plain(text: &str) -> String {
     format!(" {} ", words.join(" ").to_lowercase())
 }
 
-/// The texts of all systems but `except` that have one of `words`.
-fn uses(words: &[&str], except: &[&str]) -> Vec<String> {
-    let systems = systems::ALL.iter();
-    let systems = systems.filter(|system| !except.contains(&system.spec.name));
-    let has = |text: &String| words.iter().any(|word| text.contains(&format!(" {word} ")));
-    let found = systems.flat_map(|system| {
-        let texts = texts(system).into_iter().filter(has);
-        texts.map(|text| format!("{}:{text}", system.spec.name))
-    });
-    found.collect()
+/// The texts of a system that have one of `words`.
+fn uses(system: &System, words: &[String]) -> Vec<String> {
+    let words = Vec::from_iter(words.iter().map(|word| plain(word)));
+    let has = |text: &String| words.iter().any(|word| text.contains(word));
+    texts(system).into_iter().filter(has).collect()
 }
 
 #[test]
@@ -77,24 +73,23 @@ fn no_system_paraphrases_a_standard_term() {
     let paraphrases = [
         "door", "doors", "beat", "seal", "seals", "sealed", "patience", "stand in",
     ];
-    assert_eq!(uses(&paraphrases, &[]), [""; 0]);
-    assert_eq!(
-        uses(&["traitor", "traitors", "liar", "liars"], &["generals"]),
-        [""; 0]
-    );
+    for system in systems::ALL {
+        let found = uses(system, &paraphrases.map(String::from));
+        assert_eq!(found, [""; 0], "{}", system.spec.name);
+    }
 }
 
 #[test]
-fn no_other_system_uses_the_words_of_pbft() {
-    let words = [
-        "pre prepare",
-        "view change",
-        "new view",
-        "checkpoint certificate",
-    ];
-    assert!(!uses(&words, &[]).is_empty());
-    assert_eq!(uses(&words, &["pbft"]), [""; 0]);
-    assert_eq!(uses(&["3f 1"], &["pbft", "generals"]), [""; 0]);
+fn no_system_uses_the_terms_that_another_reserves() {
+    let reserved = |system: &System| expected(system.spec.name).reserved_terms;
+    let all = Vec::from_iter(systems::ALL.iter().flat_map(reserved));
+    assert!(!all.is_empty());
+    for system in systems::ALL {
+        let (own, name) = (reserved(system), system.spec.name);
+        assert_eq!(uses(system, &own).is_empty(), own.is_empty(), "{name}");
+        let foreign = Vec::from_iter(all.iter().filter(|it| !own.contains(it)).cloned());
+        assert_eq!(uses(system, &foreign), [""; 0], "{name}");
+    }
 }
 
 #[test]

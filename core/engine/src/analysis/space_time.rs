@@ -354,6 +354,7 @@ fn claim_texts(claim: &Claim, scenario: &Scenario) -> Option<(String, String)> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::model::membership::Role;
 
     #[test]
     fn steps_are_round() {
@@ -375,7 +376,7 @@ mod tests {
             width: 100.0,
             top: 20.0,
             gap: 10.0,
-            cast: Scenario::default().cast,
+            cast: Membership::with_default_counts(&[Role::SERVES, Role::CLIENT]),
         };
         assert_eq!((grid.y(NodeId(4)), grid.y(NodeId(0))), (20.0, 30.0));
         assert_eq!(grid.x(Time(6_000)), 90.0);

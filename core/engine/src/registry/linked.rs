@@ -98,8 +98,8 @@ macro_rules! define_registry {
 #[cfg(test)]
 #[expect(
     unsafe_code,
-    reason = "the unit tests of this crate need a default system"
+    reason = "the unit tests of this crate must define the symbol"
 )]
 mod tests {
-    define_registry!(built_in: &[super::System::bare(crate::simulation::tests::TICKER)], listed: []);
+    define_registry!(built_in: &[], listed: []);
 }

@@ -4,6 +4,7 @@ use super::{AWKWARD, annotated, beginning};
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::export::{self, Stretch, escape};
+use quorumscope_tests::expected::expected;
 use quorumscope_tests::{read, systems};
 use serde_json::{Value, json};
 
@@ -147,10 +148,8 @@ fn tables_have_the_names_and_no_formula() {
         }
         let events = written("events-csv", &scenario);
         assert!(events.contains(",message_name,node_name\r\n"));
-        // Chord names its nodes by their identifiers, and a program by their addresses.
-        let has_own_names = ["chord", "own"].contains(&scenario.spec.name);
         let plain = written("events-csv", &scenario.unannotated());
-        let last = if has_own_names {
+        let last = if expected(spec.name).names_nodes {
             "node_name"
         } else {
             "message_name"

@@ -25,6 +25,7 @@ use crate::{Chapter, Means, Score, Step, Task};
 use quorumscope_engine::model::protocol::NodeId;
 ";
 /// The public modules that are not named after their chapter's identifier.
+// Not systems: chapters and their modules.
 const MODULES: [(&str, &str); 13] = [
     ("one-service", "service"),
     ("nothing-shared", "clocks"),

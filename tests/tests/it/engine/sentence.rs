@@ -149,7 +149,7 @@ fn changes_at_nodes() -> Changes {
         (
             json!({ "do": "omit", "node": 1 }),
             json!({ "node": 2, "direction": "receive", "cause": "corruption", "per_mille": 7,
-                "peer": 3, "kinds": ["commit"] }),
+                "peer": 3, "kinds": ["reply"] }),
         ),
         (
             json!({ "do": "omit", "node": 1, "cause": "corruption" }),
@@ -225,7 +225,7 @@ fn changes_of_actions() -> Changes {
 }
 
 fn changes_on_links() -> Changes {
-    let links = json!({ "from": 0, "to": 2, "both": true, "kinds": ["commit"], "per_mille": 7 });
+    let links = json!({ "from": 0, "to": 2, "both": true, "kinds": ["reply"], "per_mille": 7 });
     let with = |more: Json| {
         let mut all = links.clone();
         let more = more.as_object().unwrap().clone();
@@ -262,7 +262,7 @@ fn changes_to_one_message() -> Changes {
         "from": 1, "kinds": ["prepare"], "view": 0, "sequence": 3 });
     let dictate = json!({ "do": "dictate", "message": 4, "to": 0, "choice": "genuine",
         "from": 1, "kinds": ["prepare"], "view": 0, "sequence": 3 });
-    let one = json!({ "to": 2, "from": 3, "kinds": ["commit"], "view": 7, "sequence": 8 });
+    let one = json!({ "to": 2, "from": 3, "kinds": ["reply"], "view": 7, "sequence": 8 });
     vec![
         (tamper, one.clone()),
         (

@@ -7,38 +7,31 @@ use quorumscope_core::engine::trace::DropReason;
 use quorumscope_core::engine::world::open;
 use quorumscope_core::export::report::report;
 use quorumscope_core::systems::{self, System};
+use quorumscope_tests::expected::expected;
 use quorumscope_tests::files::read;
 use serde_json::Value;
 use std::collections::BTreeSet;
 
-/// Objects whose keys are data, or are listed on another page.
-const OPAQUE: [&str; 12] = [
-    "shown",
-    "disk",
-    "request",
-    "reply",
-    "scenario",
-    "metrics",
-    "sent",
-    "values",
-    "word_counts",
-    "clock",
-    "increments",
-    "decrements",
-];
+/// The objects of every report whose keys are data, or are listed on another page.
+const OPAQUE: [&str; 3] = ["scenario", "metrics", "sent"];
 
 /// Enough simulation steps for most presets to end; the rest are reported on as far as they got.
 const STEPS: u64 = 20_000;
 
 /// Collects each field's name at any depth, and whether it is part of a node's `state`.
-fn collect(value: &Value, in_state: bool, fields: &mut BTreeSet<(String, bool)>) {
+fn collect(
+    value: &Value,
+    in_state: bool,
+    opaque: &[String],
+    fields: &mut BTreeSet<(String, bool)>,
+) {
     for item in value.as_array().into_iter().flatten() {
-        collect(item, in_state, fields);
+        collect(item, in_state, opaque, fields);
     }
     for (name, inner) in value.as_object().into_iter().flatten() {
         fields.insert((name.clone(), in_state));
-        if !OPAQUE.contains(&name.as_str()) {
-            collect(inner, in_state || name == "state", fields);
+        if !OPAQUE.contains(&name.as_str()) && !opaque.contains(name) {
+            collect(inner, in_state || name == "state", opaque, fields);
         }
     }
 }
@@ -46,11 +39,12 @@ fn collect(value: &Value, in_state: bool, fields: &mut BTreeSet<(String, bool)>)
 /// The fields in the reports on a system's default scenario and presets.
 fn fields_of(system: &System) -> BTreeSet<(String, bool)> {
     let presets = system.presets.iter().map(|preset| preset.scenario());
+    let opaque = expected(system.spec.name).opaque_state;
     let mut fields = BTreeSet::new();
     for scenario in presets.chain([Scenario::of(system.spec)]) {
         let mut world = open(&scenario);
         world.run_until(Time::NEVER, STEPS);
-        collect(&report(world.as_ref()), false, &mut fields);
+        collect(&report(world.as_ref()), false, &opaque, &mut fields);
     }
     // The page documents these together, as "one for each role".
     for role in system.spec.roles {

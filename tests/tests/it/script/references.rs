@@ -185,10 +185,19 @@ fn isolation_and_a_single_group_cut_a_node_off_from_all_others() {
 
 #[test]
 fn a_reference_carries_over_to_a_system_that_has_it() {
-    let raft = played("raft", &two_crashes());
-    for spec in systems() {
-        let carried = carry_over(raft.scenario(), &mut Scenario::of(spec));
-        assert_eq!(carried[0] == Carried::Same, spec.words.leads.is_some());
+    for from in systems().iter().filter(|it| it.words.leads.is_some()) {
+        let document = json!({ "protocol": from.name, "until_ms": 8000, "script": two_crashes() });
+        let world = run(&read(&document));
+        for to in systems() {
+            let carried = carry_over(world.scenario(), &mut Scenario::of(to));
+            assert_eq!(
+                carried[0] == Carried::Same,
+                to.words.leads.is_some(),
+                "{} to {}",
+                from.name,
+                to.name
+            );
+        }
     }
 }
 

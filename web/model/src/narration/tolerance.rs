@@ -17,14 +17,18 @@ pub fn is_byzantine_tolerant(scenario: &Scenario) -> bool {
 mod tests {
     use super::*;
     use quorumscope_core::systems;
+    use quorumscope_testkit::expected::expected;
 
     #[test]
-    fn only_pbft_has_byzantine_quorums() {
-        let mut all = systems::known();
-        all.retain(|spec| is_byzantine_tolerant(&Scenario::of(spec)));
-        assert_eq!(
-            all.iter().map(|spec| spec.name).collect::<Vec<_>>(),
-            ["pbft"]
-        );
+    fn byzantine_quorums_are_recognized() {
+        for spec in systems::known() {
+            let is_tolerant = is_byzantine_tolerant(&Scenario::of(spec));
+            assert_eq!(
+                is_tolerant,
+                expected(spec.name).byzantine_quorums,
+                "{}",
+                spec.name
+            );
+        }
     }
 }

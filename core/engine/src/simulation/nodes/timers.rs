@@ -86,7 +86,7 @@ impl Timers {
     }
 
     /// The peak number of slots in use.
-    #[cfg(test)]
+    #[cfg(feature = "test-support")]
     pub(crate) fn peak_len(&self) -> usize {
         self.slots.len()
     }

@@ -1,7 +1,16 @@
 //! Tests of template rendering and of the values that it reports.
 
 use super::*;
-use crate::scenario::Scenario;
+use crate::model::membership::Role;
+
+const ROLES: &[Role] = &[
+    Role {
+        name: "replica",
+        plural: "replicas",
+        ..Role::SERVES
+    },
+    Role::CLIENT,
+];
 
 fn ids(numbers: impl IntoIterator<Item = u16>) -> Vec<NodeId> {
     numbers.into_iter().map(NodeId).collect()
@@ -9,7 +18,7 @@ fn ids(numbers: impl IntoIterator<Item = u16>) -> Vec<NodeId> {
 
 #[test]
 fn parts_without_values_are_omitted() {
-    let membership = Scenario::default().cast;
+    let membership = Membership::with_default_counts(ROLES);
     let none = Fields::new(&membership);
     let fields = none.clone().node("who", NodeId(2)).number("slot", 3u64);
     let render = |template: &str| say(template, &fields).text;
@@ -30,7 +39,7 @@ fn parts_without_values_are_omitted() {
 
 #[test]
 fn plural_form_follows_the_node_count() {
-    let membership = Scenario::default().cast;
+    let membership = Membership::with_default_counts(ROLES);
     let of = |nodes: &[NodeId]| {
         let fields = Fields::new(&membership).nodes("who", nodes);
         say("{Who} {who:agrees|agree}.", &fields).text
@@ -42,7 +51,7 @@ fn plural_form_follows_the_node_count() {
 
 #[test]
 fn long_node_lists_use_ranges() {
-    let membership = Scenario::default().cast.with(0, 40);
+    let membership = Membership::with_default_counts(ROLES).with(0, 40);
     assert_eq!(names(&ids(0..7), &membership), "replicas 0 to 6");
     let some = ids([0, 1, 2, 3, 5, 6, 9, 40]);
     assert_eq!(
@@ -58,7 +67,7 @@ fn long_node_lists_use_ranges() {
 
 #[test]
 fn only_rendered_values_are_reported() {
-    let membership = Scenario::default().cast;
+    let membership = Membership::with_default_counts(ROLES);
     let fields = Fields::new(&membership)
         .node("who", NodeId(2))
         .number("slot", 3u64);

@@ -13,6 +13,7 @@ use quorumscope_testkit::assertions::{
     assert_counterparts, assert_flaw_detected, assert_presets, metric, sent,
 };
 use quorumscope_testkit::channels::{at, preset, rejected_field, verdict_letters, with};
+use quorumscope_testkit::plain::assert_agree;
 use quorumscope_testkit::{read, replicas, report_on, run};
 use serde_json::{Value, json};
 
@@ -375,4 +376,14 @@ fn a_broadcast_arrives_when_the_script_says() {
         let script = json!([{ "do": "broadcast", "node": 1, "arrives_ms": arrivals }]);
         assert_eq!(timeline(&read(&scripted(algorithm, &script))), expected);
     }
+}
+
+#[test]
+fn the_plain_simulator_agrees() {
+    assert_agree::<quorumscope_broadcast::Node>(
+        r#"{ "nodes": 5, "settings": { "messages": 20 } }"#,
+    );
+    assert_agree::<quorumscope_broadcast::Node>(
+        r#"{ "settings": { "algorithm": "lamport", "messages": 9 } }"#,
+    );
 }

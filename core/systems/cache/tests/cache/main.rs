@@ -11,6 +11,7 @@ mod validation;
 
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::World;
+use quorumscope_testkit::plain::assert_agree;
 use quorumscope_testkit::read;
 use serde_json::{Value, json};
 
@@ -33,4 +34,11 @@ fn run(fields: &Value) -> Box<dyn World> {
 /// A script action for a GET or PUT of key 0.
 fn request(at: u64, client: u16, read: bool) -> Value {
     json!({ "at_ms": at, "do": "request", "client": client, "read": read, "key": 0 })
+}
+
+#[test]
+fn the_plain_simulator_agrees() {
+    assert_agree::<quorumscope_cache::Cache>(
+        r#"{ "clients": 3, "until_ms": 20000, "workload": { "requests": 40 } }"#,
+    );
 }

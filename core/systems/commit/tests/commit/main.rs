@@ -8,6 +8,7 @@ mod timeouts;
 use quorumscope_commit::SYSTEM;
 use quorumscope_commit::flaw::REMOVABLE;
 use quorumscope_testkit::assertions::{assert_counterparts, assert_flaw_detected, assert_presets};
+use quorumscope_testkit::plain::assert_agree;
 use quorumscope_testkit::short_runs::{self, metrics, refused_field, states, verdict, with};
 use quorumscope_testkit::{read, report_on};
 use serde_json::{Value, json};
@@ -165,4 +166,9 @@ fn bad_input_names_its_field() {
         let document = with(document(json!({}), json!([])), path, value);
         assert_eq!(refused_field(&document), field);
     }
+}
+
+#[test]
+fn the_plain_simulator_agrees() {
+    assert_agree::<quorumscope_commit::Node>(r#"{ "cast": { "participants": 40 } }"#);
 }

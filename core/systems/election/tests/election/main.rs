@@ -12,6 +12,7 @@ use quorumscope_testkit::assertions::{
 };
 use quorumscope_testkit::channels::{at, preset, rejected_field, verdict_letters, with};
 use quorumscope_testkit::inspect::state;
+use quorumscope_testkit::plain::assert_agree;
 use quorumscope_testkit::short_runs::act;
 use quorumscope_testkit::{read, run};
 use serde_json::{Value, json};
@@ -192,4 +193,9 @@ fn invalid_settings_are_rejected_with_their_field() {
         ));
         assert!(field.starts_with(&format!("settings.{name}")), "{field}");
     }
+}
+
+#[test]
+fn the_plain_simulator_agrees() {
+    assert_agree::<quorumscope_election::Node>("{}");
 }

@@ -9,6 +9,7 @@ use quorumscope_engine::world::World;
 use quorumscope_gossip::SYSTEM;
 use quorumscope_testkit::assertions::assert_presets;
 use quorumscope_testkit::channels::{preset, rejected_field, verdict_letters, with};
+use quorumscope_testkit::plain::assert_agree;
 use quorumscope_testkit::{read, replicas, run};
 use serde_json::{Value, json};
 
@@ -85,4 +86,9 @@ fn bad_input_names_its_field() {
         rejected(json!({ "script": [call(0, 1, 1)] })),
         "script[0].to"
     );
+}
+
+#[test]
+fn the_plain_simulator_agrees() {
+    assert_agree::<quorumscope_gossip::Node>("{}");
 }

@@ -15,6 +15,7 @@ use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::trace::EventKind;
 use quorumscope_engine::world::{World, open};
 use quorumscope_testkit::assertions::{metric, sent};
+use quorumscope_testkit::plain::assert_agree;
 use quorumscope_testkit::{finish, read};
 use serde_json::{Value, json};
 
@@ -43,4 +44,11 @@ fn rule_times(world: &dyn World, name: &str) -> Vec<f64> {
     let matching = events
         .filter(|event| matches!(event.what, EventKind::Because(rule, _) if rule.name == name));
     matching.map(|event| event.at.ms()).collect()
+}
+
+#[test]
+fn the_plain_simulator_agrees() {
+    assert_agree::<quorumscope_hadoop::Hadoop>(
+        r#"{ "cast": { "workers": 9 }, "until_ms": 120000, "settings": { "blocks": 40, "reduces": 4 } }"#,
+    );
 }

@@ -12,6 +12,7 @@ use quorumscope_testkit::assertions::{
     assert_counterparts, assert_flaw_detected, assert_presets, metric, sent,
 };
 use quorumscope_testkit::channels::{at, preset, rejected_field, verdict_letters, with};
+use quorumscope_testkit::plain::assert_agree;
 use quorumscope_testkit::{read, replicas, run};
 use serde_json::{Value, json};
 
@@ -203,4 +204,9 @@ fn bad_input_names_its_field() {
         rejected_field(&scripted("lease", 4, &[acquire(2, 0)])),
         "script[0].node"
     );
+}
+
+#[test]
+fn the_plain_simulator_agrees() {
+    assert_agree::<quorumscope_mutex::Node>(r#"{ "settings": { "entries": 10 } }"#);
 }

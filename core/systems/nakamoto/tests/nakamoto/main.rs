@@ -10,6 +10,7 @@ use quorumscope_nakamoto::SYSTEM;
 use quorumscope_testkit::assertions::{assert_counterparts, assert_presets, metric, sent};
 use quorumscope_testkit::channels::{preset, rejected_field, verdict_letters, with};
 use quorumscope_testkit::inspect::state;
+use quorumscope_testkit::plain::assert_agree;
 use quorumscope_testkit::short_runs::{act, drop_at, stale, wipe};
 use quorumscope_testkit::{read, run};
 use serde_json::{Value, json};
@@ -174,4 +175,9 @@ fn invalid_input_is_rejected_with_its_field() {
         rejected_field(&scripted("", &[attack])),
         "script[0].give_up"
     );
+}
+
+#[test]
+fn the_plain_simulator_agrees() {
+    assert_agree::<quorumscope_nakamoto::Node>(r#"{ "settings": { "block_ms": 100 } }"#);
 }

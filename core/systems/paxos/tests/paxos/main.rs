@@ -9,6 +9,7 @@ mod values;
 use quorumscope_paxos::SYSTEM;
 use quorumscope_paxos::flaw::REMOVABLE;
 use quorumscope_testkit::assertions::{assert_counterparts, assert_flaw_detected, assert_presets};
+use quorumscope_testkit::plain::assert_agree;
 use quorumscope_testkit::short_runs::{self, metrics, refused_field, states, verdict, with};
 use quorumscope_testkit::{read, report_on};
 use serde_json::{Value, json};
@@ -198,4 +199,11 @@ fn bad_input_names_its_field() {
         let refused = refused_field(&with(valid(), "script", script));
         assert_eq!(refused, format!("script[0].{field}"));
     }
+}
+
+#[test]
+fn the_plain_simulator_agrees() {
+    assert_agree::<quorumscope_paxos::Node>(
+        r#"{ "cast": { "acceptors": 25 }, "settings": { "starters": 2 } }"#,
+    );
 }

@@ -11,6 +11,7 @@ use proptest::strategy::Strategy;
 use quorumscope_pbft as pbft;
 use quorumscope_testkit::arbitrary::scenarios_of;
 use quorumscope_testkit::assertions::assert_guarantees_in;
+use quorumscope_testkit::plain::assert_agree;
 use quorumscope_testkit::{read, report_on};
 use serde_json::{Value, json};
 
@@ -85,4 +86,14 @@ fn no_property_is_violated_that_theory_guarantees() {
         read(&document)
     });
     assert_guarantees_in(pbft::SPEC, fast, 300, &[]);
+}
+
+#[test]
+fn the_plain_simulator_agrees() {
+    assert_agree::<quorumscope_pbft::Pbft>(
+        r#"{ "clients": 3, "until_ms": 20000, "workload": { "requests": 40 } }"#,
+    );
+    assert_agree::<quorumscope_pbft::Pbft>(
+        r#"{ "nodes": 19, "clients": 3, "until_ms": 20000, "workload": { "requests": 40 } }"#,
+    );
 }

@@ -13,6 +13,7 @@ mod validation;
 
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::{World, open};
+use quorumscope_testkit::plain::assert_agree;
 use quorumscope_testkit::{finish, read};
 use serde_json::{Value, json};
 
@@ -46,4 +47,11 @@ fn with(mut all: Value, more: &Value) -> Value {
         }
     }
     all
+}
+
+#[test]
+fn the_plain_simulator_agrees() {
+    assert_agree::<quorumscope_raft::Raft>(
+        r#"{ "nodes": 5, "clients": 3, "until_ms": 20000, "workload": { "requests": 40 } }"#,
+    );
 }

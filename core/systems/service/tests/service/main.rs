@@ -16,6 +16,7 @@ use quorumscope_engine::trace::{Event, EventKind};
 use quorumscope_engine::world::{World, open};
 use quorumscope_testkit::assertions::{metric, sent};
 use quorumscope_testkit::inspect::latencies;
+use quorumscope_testkit::plain::assert_agree;
 use quorumscope_testkit::{finish, read};
 use serde_json::{Value, json};
 
@@ -68,4 +69,11 @@ fn send_times(world: &dyn World, kind: &str) -> Vec<f64> {
 /// Whether two numbers agree within a relative tolerance.
 fn near(actual: f64, expected: f64, tolerance: f64) -> bool {
     (actual - expected).abs() <= expected * tolerance
+}
+
+#[test]
+fn the_plain_simulator_agrees() {
+    assert_agree::<quorumscope_service::Service>(
+        r#"{ "until_ms": 20000, "workload": { "requests": 2000, "arrivals": "poisson", "rate_per_s": 200 } }"#,
+    );
 }

@@ -13,6 +13,7 @@ use quorumscope_testkit::assertions::{
     assert_counterparts, assert_flaw_detected, assert_presets, metric, sent,
 };
 use quorumscope_testkit::channels::{at, preset, rejected_field, verdict_letters, with};
+use quorumscope_testkit::plain::assert_agree;
 use quorumscope_testkit::{read, replicas, report_on, run};
 use serde_json::{Value, json};
 
@@ -348,4 +349,14 @@ fn bad_input_names_its_field() {
             path
         );
     }
+}
+
+#[test]
+fn the_plain_simulator_agrees() {
+    assert_agree::<quorumscope_snapshot::Node>(
+        r#"{ "nodes": 5, "settings": { "transfers": 40 } }"#,
+    );
+    assert_agree::<quorumscope_snapshot::Node>(
+        r#"{ "settings": { "transfers": 60, "balances": 10 } }"#,
+    );
 }

@@ -11,6 +11,7 @@ mod validation;
 
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::{World, open};
+use quorumscope_testkit::plain::assert_agree;
 use quorumscope_testkit::{finish, read};
 use serde_json::{Value, json};
 
@@ -30,4 +31,11 @@ fn run(fields: &Value) -> Box<dyn World> {
     let mut world = open(&scenario(fields));
     finish(world.as_mut());
     world
+}
+
+#[test]
+fn the_plain_simulator_agrees() {
+    assert_agree::<quorumscope_store::Store>(
+        r#"{ "clients": 3, "until_ms": 20000, "workload": { "requests": 40 } }"#,
+    );
 }

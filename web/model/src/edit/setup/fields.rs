@@ -161,6 +161,7 @@ mod tests {
     use super::*;
     use quorumscope_core::engine::model::knob::Value;
     use quorumscope_core::systems;
+    use quorumscope_testkit::expected::expected;
 
     #[test]
     fn every_first_setting_is_a_field_and_is_named_once() {
@@ -175,11 +176,16 @@ mod tests {
     }
 
     #[test]
-    fn byzantine_settings_come_first_only_in_pbft_and_the_generals() {
-        let mut systems = systems::known();
-        systems.retain(|spec| Field::first(spec).contains(&Field::Byzantine));
-        let names: Vec<&str> = systems.iter().map(|spec| spec.name).collect();
-        assert_eq!(names, ["pbft", "generals"]);
+    fn byzantine_settings_come_first_only_where_they_are_the_subject() {
+        for spec in systems::known() {
+            let is_first = Field::first(spec).contains(&Field::Byzantine);
+            assert_eq!(
+                is_first,
+                expected(spec.name).byzantine_setting_first,
+                "{}",
+                spec.name
+            );
+        }
     }
 
     #[test]

@@ -122,7 +122,7 @@ fn comparable_behaviours_exist_and_all_are_mapped_or_explained() {
             else {
                 continue;
             };
-            for other in ["pbft", "raft", "generals", "hadoop"] {
+            for other in systems::LISTED.iter().map(|it| it.name) {
                 let made = apply_variation(&first, &Variation::System(other.into())).unwrap();
                 assert_eq!(made.scenario.script.len() + made.omitted.len(), 1);
                 let plain = |(_, reason): &(usize, String)| !reason.contains([':', '"', ';']);

@@ -51,83 +51,78 @@ fn with_run(scenario: &Scenario, read: impl FnOnce(Narrator<'_>)) {
 
 #[test]
 #[ignore = "slow tier"]
-fn lines_match_events_in_every_preset() {
-    for preset in presets::known() {
-        with_run(&preset.scenario(), |narrator| {
-            for level in LEVELS {
-                let events = narrator.events();
-                let some = events.iter().step_by(events.len() / SAMPLE_SIZE + 1);
-                let lines = some.filter_map(|event| narrator.narrate(event, level));
-                lines.for_each(|line| check_line(&narrator, &line, preset.name));
-            }
-        });
-    }
-}
-
-#[test]
-#[ignore = "slow tier"]
-fn grouped_lines_cover_each_event_exactly_once() {
+fn the_narration_of_every_preset_is_accurate() {
     for preset in presets::known() {
         with_run(&preset.scenario(), |narrator| {
             let story = Story::new(narrator, Level::Summary, &|_| true).scale_scan_limit(1_000);
             let lines = story.before(usize::MAX, usize::MAX);
-            lines
-                .iter()
-                .for_each(|line| check_line(&narrator, line, preset.name));
-            let mut covered: Vec<EventId> = lines.iter().flat_map(ids).collect();
-            covered.sort_unstable();
-            let events = narrator.events().iter();
-            let narrated = events.filter(|event| narrator.is_narrated(event, Level::Summary));
-            let all: Vec<EventId> = narrated.map(|event| event.id).collect();
-            assert_eq!(covered, all, "{}", preset.name);
+            lines_match_events(narrator, preset.name);
+            grouped_lines_cover_each_event_exactly_once(narrator, &lines, preset.name);
+            captions_cover_only_past_events(narrator, preset.name);
+            seeking_to_a_line_preserves_its_time_and_text(narrator, &lines, preset.name);
         });
     }
 }
 
-#[test]
-#[ignore = "slow tier"]
-fn captions_cover_only_past_events() {
-    for preset in presets::known() {
-        with_run(&preset.scenario(), |narrator| {
-            let story = Story::new(narrator, Level::Summary, &|_| true);
-            let events = narrator.events().len();
-            for count in (1..=events).step_by(events / 50 + 1) {
-                for line in story.newest(count, 8) {
-                    check_line(&narrator, &line, preset.name);
-                    assert!(ids(&line).all(|id| (id as usize) < count));
-                }
-            }
-        });
+fn lines_match_events(narrator: Narrator<'_>, preset: &str) {
+    for level in LEVELS {
+        let events = narrator.events();
+        let some = events.iter().step_by(events.len() / SAMPLE_SIZE + 1);
+        let lines = some.filter_map(|event| narrator.narrate(event, level));
+        lines.for_each(|line| check_line(&narrator, &line, preset));
     }
 }
 
-#[test]
-#[ignore = "slow tier"]
-fn seeking_to_a_line_preserves_its_time_and_text() {
-    for preset in presets::known() {
-        with_run(&preset.scenario(), |narrator| {
-            let story = Story::new(narrator, Level::Summary, &|_| true).scale_scan_limit(1_000);
-            let lines = story.before(usize::MAX, usize::MAX);
-            let every = lines.len() / 40 + 1;
-            for line in lines.iter().step_by(every) {
-                let at = format!("{}: {}", preset.name, line.text);
-                assert_eq!(
-                    (line.target, narrator.events()[line.target as usize].at),
-                    line.last,
-                    "{at}"
-                );
-                let then = story.newest(line.target as usize + 1, 30);
-                let there = then.iter().find(|other| other.id == line.id);
-                assert_eq!(there.map(|other| &other.text), Some(&line.text), "{at}");
-                for node in &line.nodes {
-                    let membership = narrator.scenario.cast;
-                    let found =
-                        Search::new(&membership.short(*node), membership).retarget(line.clone());
-                    let event = &narrator.events()[found.target as usize];
-                    assert_eq!((event.node, event.at), (*node, found.at), "{at}");
-                }
-            }
-        });
+fn grouped_lines_cover_each_event_exactly_once(
+    narrator: Narrator<'_>,
+    lines: &[Line],
+    preset: &str,
+) {
+    lines
+        .iter()
+        .for_each(|line| check_line(&narrator, line, preset));
+    let mut covered: Vec<EventId> = lines.iter().flat_map(ids).collect();
+    covered.sort_unstable();
+    let events = narrator.events().iter();
+    let narrated = events.filter(|event| narrator.is_narrated(event, Level::Summary));
+    let all: Vec<EventId> = narrated.map(|event| event.id).collect();
+    assert_eq!(covered, all, "{preset}");
+}
+
+fn captions_cover_only_past_events(narrator: Narrator<'_>, preset: &str) {
+    let story = Story::new(narrator, Level::Summary, &|_| true);
+    let events = narrator.events().len();
+    for count in (1..=events).step_by(events / 50 + 1) {
+        for line in story.newest(count, 8) {
+            check_line(&narrator, &line, preset);
+            assert!(ids(&line).all(|id| (id as usize) < count));
+        }
+    }
+}
+
+fn seeking_to_a_line_preserves_its_time_and_text(
+    narrator: Narrator<'_>,
+    lines: &[Line],
+    preset: &str,
+) {
+    let story = Story::new(narrator, Level::Summary, &|_| true).scale_scan_limit(1_000);
+    let every = lines.len() / 40 + 1;
+    for line in lines.iter().step_by(every) {
+        let at = format!("{preset}: {}", line.text);
+        assert_eq!(
+            (line.target, narrator.events()[line.target as usize].at),
+            line.last,
+            "{at}"
+        );
+        let then = story.newest(line.target as usize + 1, 30);
+        let there = then.iter().find(|other| other.id == line.id);
+        assert_eq!(there.map(|other| &other.text), Some(&line.text), "{at}");
+        for node in &line.nodes {
+            let membership = narrator.scenario.cast;
+            let found = Search::new(&membership.short(*node), membership).retarget(line.clone());
+            let event = &narrator.events()[found.target as usize];
+            assert_eq!((event.node, event.at), (*node, found.at), "{at}");
+        }
     }
 }
 

@@ -7,6 +7,7 @@ use super::*;
 use crate::run::session::Session;
 use quorumscope_core::engine::base::time::Span;
 use quorumscope_core::systems::{self, presets};
+use quorumscope_testkit::expected::expected;
 use std::collections::BTreeSet;
 
 const LEVELS: [Level; 3] = [Level::Summary, Level::Steps, Level::Paper];
@@ -71,7 +72,7 @@ fn has_identifier(text: &str) -> bool {
     })
 }
 
-/// The pBFT terms that must not appear in this system's texts.
+/// The terms of consensus that must not appear in this system's texts.
 fn foreign_terms(system: &str) -> Vec<&'static str> {
     let mut words = vec![
         "view",
@@ -81,15 +82,9 @@ fn foreign_terms(system: &str) -> Vec<&'static str> {
         "proposal",
         "proposals",
     ];
+    // Not a system: a word.
     words.extend(["vote", "votes", "primary", "replica", "replicas"]);
-    let own: &[&str] = match system {
-        "pbft" => return Vec::new(),
-        "raft" | "generals" | "mutex" => &["vote", "votes"],
-        "vote" => &["vote", "votes", "proposal", "proposals"],
-        "store" => &["primary", "replica", "replicas"],
-        "hadoop" => &["replica", "replicas"],
-        _ => &[],
-    };
+    let own = expected(system).consensus_terms;
     // A system may use the words of its own messages and stages.
     let spec = systems::find(system).expect("a system");
     let names = spec
@@ -99,54 +94,66 @@ fn foreign_terms(system: &str) -> Vec<&'static str> {
         .chain(spec.stages.iter().map(|it| it.name));
     let names: Vec<&str> = names.collect();
     words.retain(|word| {
-        !own.contains(word) && !names.iter().any(|name| name.starts_with(&word[..4]))
+        !own.iter().any(|it| it == word.trim_end_matches('s'))
+            && !names.iter().any(|name| name.starts_with(&word[..4]))
     });
     words
 }
 
-#[test]
-fn no_text_shows_an_operations_identifier_or_the_terms_of_another_system() {
-    assert!(has_identifier("executes c4#1b") && !has_identifier("slot #1"));
-    let mut wrong = BTreeSet::new();
-    each_run(|preset, narrator, session| {
-        let system = narrator.scenario.spec.name;
-        let foreign = foreign_terms(system);
-        for text in texts(narrator, session) {
-            assert!(!has_identifier(&text), "{preset}: {text}");
-            let text = text
-                .to_lowercase()
-                .replace(|c: char| c.is_ascii_digit(), "");
-            let mut words = text.split(|letter: char| !letter.is_alphabetic() && letter != '-');
-            if words.any(|word| foreign.contains(&word)) {
-                wrong.insert(format!("{system}: {text}"));
-            }
+/// The texts of a run that use the terms of another system. None may show an operation's identifier.
+fn foreign_texts(preset: &str, narrator: Narrator<'_>, session: &Session) -> Vec<String> {
+    let system = narrator.scenario.spec.name;
+    let (foreign, mut wrong) = (foreign_terms(system), Vec::new());
+    for text in texts(narrator, session) {
+        assert!(!has_identifier(&text), "{preset}: {text}");
+        let text = text
+            .to_lowercase()
+            .replace(|c: char| c.is_ascii_digit(), "");
+        let mut words = text.split(|letter: char| !letter.is_alphabetic() && letter != '-');
+        if words.any(|word| foreign.contains(&word)) {
+            wrong.push(format!("{system}: {text}"));
         }
-    });
-    assert!(wrong.is_empty(), "{wrong:#?}");
+    }
+    wrong
+}
+
+/// Asserts that no caption is much older than the newest event; returns whether a finer level was needed.
+fn check_captions(preset: &str, narrator: Narrator<'_>) -> bool {
+    let mut is_replaced = false;
+    let events = narrator.events();
+    for event in events.iter().step_by(events.len() / 25 + 1) {
+        let count = event.id as usize + 1;
+        for level in LEVELS {
+            let own = Story::new(narrator, level, &|_| true)
+                .newest(count, 8)
+                .pop();
+            let finer = fallback(narrator, level, &|_| true, count, own.as_ref());
+            is_replaced |= finer.is_some();
+            let at = finer.or(own).map_or(Time::ZERO, |line| line.last.1);
+            let age = event.at.since(at);
+            assert!(
+                age <= stale_after(&narrator),
+                "{preset} at {}: {age}",
+                event.at
+            );
+        }
+    }
+    is_replaced
 }
 
 #[test]
-fn a_caption_is_never_much_older_than_the_newest_event() {
-    let mut replaced = BTreeSet::new();
-    each_run(|preset, narrator, _| {
-        let events = narrator.events();
-        for event in events.iter().step_by(events.len() / 25 + 1) {
-            let count = event.id as usize + 1;
-            for level in LEVELS {
-                let own = Story::new(narrator, level, &|_| true)
-                    .newest(count, 8)
-                    .pop();
-                let finer = fallback(narrator, level, &|_| true, count, own.as_ref());
-                replaced.extend(finer.as_ref().map(|_| narrator.scenario.spec.name));
-                let at = finer.or(own).map_or(Time::ZERO, |line| line.last.1);
-                let age = event.at.since(at);
-                assert!(
-                    age <= stale_after(&narrator),
-                    "{preset} at {}: {age}",
-                    event.at
-                );
-            }
+fn every_preset_has_current_captions_and_only_the_terms_of_its_system() {
+    assert!(has_identifier("executes c4#1b") && !has_identifier("slot #1"));
+    let (mut wrong, mut replaced) = (BTreeSet::new(), BTreeSet::new());
+    each_run(|preset, narrator, session| {
+        wrong.extend(foreign_texts(preset, narrator, session));
+        if check_captions(preset, narrator) {
+            replaced.insert(narrator.scenario.spec.name);
         }
     });
-    assert!(replaced.contains("detector"), "{replaced:?}");
+    assert!(wrong.is_empty(), "{wrong:#?}");
+    for spec in systems::known() {
+        let is_needed = expected(spec.name).needs_finer_captions;
+        assert!(!is_needed || replaced.contains(spec.name), "{}", spec.name);
+    }
 }

@@ -15,6 +15,9 @@ use quorumscope_core::engine::base::time::{Span, Time};
 use quorumscope_core::engine::model::illustration::{Arrow, Disc, Placement, Route};
 use quorumscope_core::engine::model::stage::Tone;
 use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::systems;
+use quorumscope_testkit::expected::{configurations, expected};
+use quorumscope_testkit::read;
 use std::rc::Rc;
 
 fn open(fields: &str) -> Session {
@@ -38,20 +41,16 @@ fn has_text(scene: &Scene, wanted: &str) -> bool {
 
 #[test]
 fn nodes_and_texts_stay_apart_at_every_size() {
-    for system in [
-        r#""election""#,
-        r#""chord""#,
-        r#""gossip""#,
-        r#""nakamoto""#,
-        r#""mutex""#,
-        r#""mutex", "settings": { "algorithm": "maekawa" }"#,
-    ] {
+    let mut illustrated = systems::known();
+    illustrated.retain(|it| it.extensions().illustration.is_some());
+    for mut document in illustrated.iter().flat_map(|it| configurations(it.name)) {
         for nodes in [3, 4, 5, 9, 16, 25] {
-            let mut session = open(&format!(r#""protocol": {system}, "nodes": {nodes}"#));
+            document["nodes"] = nodes.into();
+            let mut session = Session::open(&read(&document));
             let present = seek(&mut session, Time(120_000));
             for size in STAGES.into_iter().chain([(320.0, 240.0)]) {
                 let (layout, scene) = render(&present, size);
-                let case = format!("{system}: {nodes} on {size:?}");
+                let case = format!("{document} on {size:?}");
                 assert!(layout.panel.is_some(), "{case}");
                 assert_eq!(problems(&layout, &scene), [""; 0], "{case}");
                 for (index, a) in layout.nodes.iter().enumerate() {
@@ -178,19 +177,14 @@ fn a_stay_ends_at_the_exit_or_at_a_crash() {
 
 #[test]
 fn each_illustrated_system_has_a_legend_of_distinct_shapes() {
-    for (system, word) in [
-        ("mutex", "critical section"),
-        ("election", "leader"),
-        ("chord", "lookup"),
-        ("gossip", "infection tree"),
-        ("nakamoto", "withholds"),
-    ] {
-        let present = open(&format!(r#""protocol": "{system}""#)).present(Span::ZERO);
+    for spec in systems::known() {
+        let present = Session::open(&Scenario::of(spec)).present(Span::ZERO);
         let entries = legend_entries(&present);
-        assert!(
-            entries.iter().any(|it| it.description.contains(word)),
-            "{system}"
-        );
+        let is_expected = match expected(spec.name).legend {
+            Some(phrase) => entries.iter().any(|it| it.description.contains(&phrase)),
+            None => entries.is_empty(),
+        };
+        assert!(is_expected, "{}: legend", spec.name);
         for (index, entry) in entries.iter().enumerate() {
             assert!(
                 entries[..index]
@@ -201,5 +195,4 @@ fn each_illustrated_system_has_a_legend_of_distinct_shapes() {
             );
         }
     }
-    assert!(legend_entries(&open("").present(Span::ZERO)).is_empty());
 }

@@ -279,11 +279,9 @@ fn count_votes(narrator: &Narrator<'_>, event: &Event) -> u32 {
         return 0;
     };
     let name = narrator.scenario.spec.stages[usize::from(stage)].name;
-    let kind = if name == "prepared" {
-        "prepare"
-    } else {
-        "commit"
-    };
+    // A stage is named after the message kind whose votes lead to it.
+    let mut kinds = narrator.scenario.spec.kinds.iter().map(|it| it.name);
+    let kind = kinds.find(|it| name.starts_with(it)).expect(name);
     let mut voters = BTreeSet::from([event.node]);
     if name == "prepared" {
         voters.insert(NodeId(
@@ -298,7 +296,7 @@ fn count_votes(narrator: &Narrator<'_>, event: &Event) -> u32 {
 
 /// The number that a stage reports, checked against the trace.
 fn expected_votes(narrator: &Narrator<'_>, event: &Event, votes: u32) -> Option<u64> {
-    if narrator.scenario.spec.name == "nakamoto" {
+    if narrator.scenario.spec.quorums.is_none() {
         return count_dropped_blocks(narrator, event);
     }
     // Early votes were buffered, and are counted one by one.

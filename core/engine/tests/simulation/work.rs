@@ -1,19 +1,17 @@
 //! Tests of machines, clocks, randomness, arrivals and random crashes, on minimal nodes.
 
-use super::super::Simulation;
-use super::super::nodes::typed::TypedNodes;
-use crate::base::time::Time;
-use crate::model::knob::Args;
-use crate::model::membership::Membership;
-use crate::model::protocol::{
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::knob::Args;
+use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::model::protocol::{
     About, Claim, DiskState, Input, Kind, Label, Message, Moment, NodeContext, NodeDetails, NodeId,
     NodeSummary, Out, Protocol, Resource, To,
 };
-use crate::model::spec::{Machine, Spec, Uses};
-use crate::model::workload::WORKING;
-use crate::scenario::Scenario;
-use crate::trace::{Event, EventKind};
-use crate::world::World;
+use quorumscope_engine::model::spec::{Machine, Spec, Uses};
+use quorumscope_engine::model::workload::WORKING;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::trace::{Event, EventKind};
+use quorumscope_engine::world::World;
 use serde_json::{Value, json};
 
 /// A node that runs each request locally and reports it answered; `event` actions send a message.
@@ -63,7 +61,7 @@ const WORKER: &Spec = &Spec {
         cores: 2,
         speed_per_mille: 500,
     },
-    start: crate::simulation::start::<Worker>(),
+    start: quorumscope_engine::simulation::start::<Worker>(),
     ..*super::TICKER
 };
 
@@ -90,7 +88,11 @@ impl Protocol for Worker {
                 out.work(op.number, op.work, Resource::Core);
             }
             Input::Done(number) => {
-                let op = crate::model::protocol::Op::plain(self.context.id(), number, false);
+                let op = quorumscope_engine::model::protocol::Op::plain(
+                    self.context.id(),
+                    number,
+                    false,
+                );
                 out.claim(Claim::Answered {
                     op,
                     result: 0,
@@ -133,31 +135,31 @@ impl Protocol for Worker {
     }
 }
 
-fn open(document: Value) -> Simulation {
-    crate::registry::add(crate::registry::System::bare(WORKER));
+fn open(document: Value) -> Box<dyn World> {
+    quorumscope_engine::registry::add(quorumscope_engine::registry::System::bare(WORKER));
     let mut document = document;
     document["protocol"] = "worker".into();
     let scenario = Scenario::from_value(&document).expect("a valid scenario");
-    let mut world = Simulation::new(&scenario, TypedNodes::<Worker>::open);
+    let mut world = quorumscope_engine::world::open(&scenario);
     world.record(true);
     world
 }
 
-fn run_to_end(document: Value) -> Simulation {
+fn run_to_end(document: Value) -> Box<dyn World> {
     let mut world = open(document);
     world.run_until(Time::NEVER, u64::MAX);
     world
 }
 
 /// When each request of the first client was answered, in milliseconds.
-fn response_times(world: &Simulation) -> Vec<f64> {
+fn response_times(world: &dyn World) -> Vec<f64> {
     let asked = world.event_log().asked[4].iter();
     asked
         .filter_map(|asked| asked.answered.map(|(at, _)| at.ms()))
         .collect()
 }
 
-fn events(world: &Simulation, is: impl Fn(&EventKind) -> bool) -> Vec<(f64, NodeId)> {
+fn events(world: &dyn World, is: impl Fn(&EventKind) -> bool) -> Vec<(f64, NodeId)> {
     let all = world
         .event_log()
         .events
@@ -174,7 +176,7 @@ fn five_at_once() -> Value {
 #[test]
 fn pieces_wait_for_a_core_first_come_first_served() {
     let world = run_to_end(five_at_once());
-    let answers = response_times(&world);
+    let answers = response_times(&*world);
     assert_eq!(answers.len(), 5);
     let rounded: Vec<f64> = answers.iter().map(|ms| ms.round()).collect();
     assert_eq!(rounded, [20.0, 20.0, 40.0, 40.0, 60.0]);
@@ -190,7 +192,7 @@ fn speed_change_rescales_remaining_work() {
     ]);
     // Of 10 ms of work, 5 are done in 10 ms at half speed, 2.5 in 50 ms at 1/20 speed, and the last
     // 2.5 in 5 ms.
-    assert_eq!(response_times(&run_to_end(document)), [65.0]);
+    assert_eq!(response_times(&*run_to_end(document)), [65.0]);
 }
 
 #[test]
@@ -198,7 +200,7 @@ fn crash_discards_pending_work() {
     let mut document = five_at_once();
     document["script"] = json!([{ "at_ms": 30, "do": "crash", "node": 4 }]);
     let world = run_to_end(document);
-    assert_eq!(response_times(&world).len(), 2);
+    assert_eq!(response_times(&*world).len(), 2);
     assert_eq!(world.node_status(NodeId(4)).load, (0, 0));
     assert!(world.ended(), "nothing is left to happen");
 }
@@ -250,7 +252,7 @@ fn a_message_reaches_a_role_or_a_list_and_never_its_sender() {
     let to = |action: Value| {
         let world =
             run_to_end(json!({ "workload": { "requests": 0 }, "clients": 3, "script": [action] }));
-        let landed = events(&world, |what| matches!(what, EventKind::Delivered(_)));
+        let landed = events(&*world, |what| matches!(what, EventKind::Delivered(_)));
         let mut nodes: Vec<u16> = landed.iter().map(|(_, node)| node.0).collect();
         nodes.sort_unstable();
         nodes
@@ -267,8 +269,8 @@ fn random_crashes_end_with_their_action() {
             { "do": "wear", "node": 1, "mttf_ms": 900, "mttr_ms": 100, "until_ms": 90_000 }
         ]}),
     );
-    let broke = events(&world, |what| *what == EventKind::WornOut);
-    let repaired = events(&world, |what| *what == EventKind::Repaired);
+    let broke = events(&*world, |what| *what == EventKind::WornOut);
+    let repaired = events(&*world, |what| *what == EventKind::Repaired);
     assert_eq!(broke.len(), repaired.len());
     assert!((60..130).contains(&broke.len()), "{} in 90 s", broke.len());
     assert!(

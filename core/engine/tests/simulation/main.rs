@@ -1,19 +1,23 @@
 //! Tests of timers, with a node that never reuses a timer name.
+//!
+//! A unit test that runs a scenario would compile most of the engine a second time.
 
 mod work;
 
-use super::Simulation;
-use super::nodes::typed::TypedNodes;
-use crate::base::time::{Span, Time};
-use crate::model::knob::Args;
-use crate::model::membership::{Membership, Role};
-use crate::model::protocol::{
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::model::knob::Args;
+use quorumscope_engine::model::membership::{Membership, Role};
+use quorumscope_engine::model::protocol::{
     DiskState, Input, Label, Message, Moment, NodeContext, NodeDetails, NodeId, NodeSummary, Out,
     Protocol,
 };
-use crate::model::spec::Spec;
-use crate::scenario::Scenario;
-use crate::world::World;
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::registry::System;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::simulation::peak_timer_slots;
+use quorumscope_engine::world::{World, open};
+
+quorumscope_engine::define_registry!(built_in: &[System::bare(TICKER)], listed: []);
 
 /// Sets a new timer whenever one expires, plus a second timer that it cancels.
 #[derive(Clone, Debug)]
@@ -46,7 +50,7 @@ impl Message for NoMessage {
 /// Timers numbered from this value on are cancelled before they expire.
 const STOPPED: u32 = 1_000_000;
 
-pub(crate) const TICKER: &Spec = &Spec {
+const TICKER: &Spec = &Spec {
     roles: &[
         Role {
             name: "replica",
@@ -101,10 +105,10 @@ impl Protocol for Ticker {
     }
 }
 
-fn tickers() -> Simulation {
+fn tickers() -> Box<dyn World> {
     let text = r#"{"nodes":4,"until_ms":10000,"workload":{"requests":0}}"#;
     let scenario = Scenario::parse(text).expect("a valid scenario");
-    Simulation::new(&scenario, TypedNodes::<Ticker>::open)
+    open(&scenario)
 }
 
 #[test]
@@ -115,9 +119,9 @@ fn timer_memory_is_bounded_by_pending_timers() {
         let ticks = world.sketch(NodeId(node)).done;
         assert_eq!(ticks, 25_000);
     }
-    let max = world.run.state.timers.peak_len();
+    let max = peak_timer_slots(world.scenario(), world.now());
     assert!(max <= 4 * 8, "{max} numbers for four nodes");
-    assert!(world.run.state.bytes() + world.nodes.bytes() < 1 << 17);
+    assert!(world.save().bytes < 1 << 17);
 }
 
 #[test]

@@ -2,6 +2,8 @@
 //!
 //! It prints Markdown tables. Run it on an idle machine.
 
+mod threads;
+
 use quorumscope_core::systems::{LISTED, removable_rules};
 use serde_json::{Value, json};
 use std::io::Write;
@@ -20,29 +22,6 @@ fn timed(arguments: &str, scenario: &Value) -> (f64, String) {
     let told = String::from_utf8_lossy(&output.stderr).into_owned();
     assert_ne!(output.status.code(), Some(2), "{told}");
     (began.elapsed().as_secs_f64(), told)
-}
-
-fn threads() {
-    const RUNS: u32 = 4000;
-    println!("| Command | System | Runs per second, one thread | Two threads, relative |");
-    println!("|---|---|--:|--:|");
-    let sweep = format!(
-        "sweep - --vary workload.gap_ms=20..400:20 --seeds {}",
-        RUNS / 20
-    );
-    for command in [format!("search - --runs {RUNS}"), sweep] {
-        for system in ["pbft", "raft"] {
-            let scenario = json!({ "protocol": system });
-            let time = |threads| timed(&format!("{command} --threads {threads}"), &scenario).0;
-            let pairs = [(); 3].map(|()| (time(1), time(2)));
-            let best =
-                |side: fn(&(f64, f64)) -> f64| pairs.iter().map(side).fold(f64::MAX, f64::min);
-            let (one, two) = (best(|pair| pair.0), best(|pair| pair.1));
-            let name = command.split(' ').next().unwrap_or_default();
-            let (rate, ratio) = (f64::from(RUNS) / one, one / two);
-            println!("| `{name}` | {system} | {rate:.0} | {ratio:.2} |");
-        }
-    }
 }
 
 fn rules() {
@@ -65,6 +44,6 @@ fn rules() {
 }
 
 fn main() {
-    threads();
+    threads::table();
     rules();
 }

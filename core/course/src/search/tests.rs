@@ -1,13 +1,19 @@
 //! The search, as a student would use it.
 
-use quorumscope_core::course::glossary::{Term, terms};
-use quorumscope_core::course::search::{Entry, Match, find};
-use quorumscope_core::engine::text::language::{catalogue, load_catalogue};
-use quorumscope_core::systems;
-use quorumscope_core::systems::presets;
+use super::*;
+use crate::glossary::terms;
+use quorumscope_engine::text::language::{catalogue, load_catalogue};
+use quorumscope_systems::presets;
+use std::sync::LazyLock;
+
+/// Like [`find`] in English, with one index for all queries.
+fn find_english(query: &str) -> Vec<(Entry, Match)> {
+    static INDEX: LazyLock<Vec<Indexed>> = LazyLock::new(|| entries().map(Indexed::new).collect());
+    find_in(INDEX.iter(), query)
+}
 
 fn best_term(query: &str) -> &'static Term {
-    match find(query).first() {
+    match find_english(query).first() {
         Some((Entry::Term(term), _)) => term,
         other => panic!("{query}: {:?}", other.map(|(entry, _)| entry.texts())),
     }
@@ -64,14 +70,14 @@ fn what_is_not_simulated_is_found_without_a_run_and_nonsense_is_not_found() {
         assert_eq!(best_term(query).preset, None, "{query}");
     }
     for query in ["", " ?! ", "xyzzy", "photosynthesis", &"é".repeat(100_000)] {
-        assert!(find(query).is_empty());
+        assert!(find_english(query).is_empty());
     }
 }
 
 #[test]
 fn systems_presets_chapters_and_settings_are_found_by_their_titles() {
     let finds = |title: &str, is: fn(&Entry) -> bool| {
-        let found = find(title);
+        let found = find_english(title);
         let mut exact = found.iter().filter(|(_, grade)| *grade == Match::Exact);
         assert!(
             exact.any(|(entry, _)| is(entry) && entry.texts().0 == title),
@@ -98,6 +104,6 @@ fn a_term_is_found_in_the_spoken_language_and_in_english() {
         catalogue(&[("Vector clock", "Vektoruhr")]).unwrap()
     ));
     for query in ["Vektoruhr", "vektoruhren", "vector clock"] {
-        assert_eq!(best_term(query).name, "Vector clock");
+        assert!(matches!(find(query)[0].0, Entry::Term(term) if term.name == "Vector clock"));
     }
 }

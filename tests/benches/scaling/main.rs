@@ -3,11 +3,14 @@
 //!
 //! An argument selects the rows whose name contains it.
 
+mod cases;
+
 use cap::Cap;
 use quorumscope_core::engine::check::assumptions::FaultAssumptions;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::engine::world::open;
 use quorumscope_tests::channels::with;
+use quorumscope_tests::expected::expected;
 use quorumscope_tests::{read, systems};
 use serde_json::{Value, json};
 use std::alloc::System;
@@ -21,6 +24,7 @@ static MEMORY: Cap<System> = Cap::new(System, usize::MAX);
 /// delay.
 fn busy(system: &str, seconds: u64) -> Value {
     let servers = u64::from(read(&json!({ "protocol": system })).servers());
+    let load = expected(system).scaling;
     let mut script = Vec::new();
     for second in 0..seconds {
         let at = second * 1000;
@@ -31,42 +35,19 @@ fn busy(system: &str, seconds: u64) -> Value {
             json!({ "at_ms": restart, "do": "restart", "node": second % servers }),
             json!({ "at_ms": at + 800, "do": "omit", "per_mille": 100, "until_ms": at + 850 }),
         ]);
-        if system == "paxos" {
-            script.push(json!({ "at_ms": at, "do": "propose", "node": 3, "value": "B" }));
+        for action in &load.each_second {
+            script.push(with(json!({ "at_ms": at }), action));
         }
     }
-    // Mutual exclusion resends nothing, so one lost message would end its work.
-    script.retain(|action| system != "mutex" || action["do"] == "slow");
-    let requests = json!({ "requests": seconds * 5, "gap_ms": 200 });
-    let work = match system {
-        "raft" => json!({ "workload": requests, "settings": { "snapshot_every": 20 } }),
-        "pbft" | "store" | "cache" => json!({ "workload": requests }),
-        "service" => {
-            json!({ "workload": { "requests": seconds * 10, "arrivals": "even", "rate_per_s": 10 } })
-        }
-        "hadoop" => json!({ "workload": { "requests": seconds / 10 } }),
-        "logical" => json!({ "settings": { "events": seconds, "gap_ms": 1000 } }),
-        "broadcast" => json!({ "settings": { "messages": seconds, "gap_ms": 1000 } }),
-        "snapshot" => json!({ "settings": { "transfers": seconds * 5, "gap_ms": 200 } }),
-        "mutex" => json!({ "settings": { "entries": seconds, "gap_ms": 500 } }),
-        "chord" => json!({ "settings": { "lookups": seconds } }),
-        "paxos" => json!({ "settings": { "multi": true } }),
-        _ => json!({}),
-    };
+    script.retain(|action| !load.needs_every_message || action["do"] == "slow");
+    let mut work = Value::Object(load.fields);
+    if let Some((object, name, count)) = load.grows {
+        work[object][name] = (count * seconds / 10).into();
+    }
     with(
         work,
         &json!({ "protocol": system, "until_ms": seconds * 1000, "script": script }),
     )
-}
-
-/// A Raft scenario that injects `fault` ten times a second, each time for `share` percent of the
-/// run.
-fn overlapping(fault: &Value, share: u64, seconds: u64) -> Value {
-    let times = |at: u64| json!({ "at_ms": at, "until_ms": at + seconds * 10 * share });
-    let script: Value = (0..seconds * 10)
-        .map(|step| with(times(step * 100), fault))
-        .collect();
-    json!({ "protocol": "raft", "until_ms": seconds * 1000, "script": script })
 }
 
 /// The events, seconds and peak bytes of a run. Memory is sampled every 100 steps.
@@ -111,32 +92,5 @@ fn main() {
     for spec in systems() {
         row(spec.name, |seconds| busy(spec.name, seconds));
     }
-    row("raft without snapshots", |seconds| {
-        let mut document = busy("raft", seconds);
-        document["settings"] = json!({});
-        document
-    });
-    row("paxos, stable proposer", |seconds| {
-        let mut document = busy("paxos", seconds);
-        let script = document["script"].as_array_mut().expect("a script");
-        script.retain(|it| it["do"] != "restart" || it["node"] != 3);
-        document
-    });
-    // 10,000 blocks against 100,000.
-    for behaviour in ["selfish", "double-spend"] {
-        row(&format!("nakamoto, {behaviour}"), |seconds| {
-            json!({ "protocol": "nakamoto", "until_ms": seconds * 100_000,
-                "settings": { "power": [3, 3, 3, 3, 8] },
-                "script": [{ "do": "corrupt", "node": 4, "behaviour": behaviour }] })
-        });
-    }
-    let slow = json!({ "do": "slow", "extra_ms": 0.001 });
-    let cut = json!({ "do": "cut", "from": 0, "to": 1 });
-    let isolate = json!({ "do": "isolate", "node": 0 });
-    row("overlapping delays", |it| overlapping(&slow, 100, it));
-    row("overlapping cuts", |it| overlapping(&cut, 100, it));
-    row("overlapping partitions", |it| {
-        overlapping(&isolate, 100, it)
-    });
-    row("overlapping, ending", |it| overlapping(&slow, 50, it));
+    cases::rows();
 }
