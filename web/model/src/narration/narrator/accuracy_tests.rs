@@ -52,7 +52,17 @@ fn with_run(scenario: &Scenario, read: impl FnOnce(Narrator<'_>)) {
 #[test]
 #[ignore = "slow tier"]
 fn the_narration_of_every_preset_is_accurate() {
-    for preset in presets::known() {
+    // No other slow test of this program would use the remaining cores.
+    const THREADS: usize = 4;
+    std::thread::scope(|scope| {
+        for first in 0..THREADS {
+            scope.spawn(move || check_presets(first, THREADS));
+        }
+    });
+}
+
+fn check_presets(first: usize, step: usize) {
+    for preset in presets::known().into_iter().skip(first).step_by(step) {
         with_run(&preset.scenario(), |narrator| {
             let story = Story::new(narrator, Level::Summary, &|_| true).scale_scan_limit(1_000);
             let lines = story.before(usize::MAX, usize::MAX);
