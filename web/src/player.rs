@@ -134,7 +134,7 @@ impl Component for App {
             scroll_to: None,
         };
         app.apply(ctx, External::FeaturesChanged.into());
-        if !app.state.is_framed() && !app.state.ui.mode.embed {
+        if !app.state.is_framed() && !app.state.ui.mode.embed && !window::saves_data() {
             app.loading.request_ahead(ctx.link());
         }
         app

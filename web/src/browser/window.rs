@@ -48,6 +48,15 @@ pub fn device_memory() -> Option<f64> {
     gigabytes.ok()?.as_f64()
 }
 
+/// Whether the visitor has asked the browser to use less data (Save-Data).
+#[must_use]
+pub fn saves_data() -> bool {
+    let get = |object: JsValue, name: &&str| Reflect::get(&object, &(*name).into());
+    let mut path = ["navigator", "connection", "saveData"].iter();
+    path.try_fold(js_sys::global().into(), get)
+        .is_ok_and(|it| it.is_truthy())
+}
+
 /// Reloads the page. An event warns `lms.js`, so that it keeps its session open.
 pub fn reload() {
     if let Some(window) = web_sys::window() {
