@@ -129,9 +129,14 @@ pub fn bind(
         .keep_debug(profile == Profile::Release)
         .typescript(false);
     bindgen.omit_default_module_path(false);
+    // Function names are half of a draft, and a single file inflates all of it at each start.
+    bindgen.remove_name_section(profile == Profile::Draft && matches!(glue, Glue::Global(_)));
     let mut output = bindgen.input_path(wasm).out_name(name).generate_output()?;
     if profile == Profile::Draft {
-        return output.emit(folder);
+        output.emit(folder)?;
+        // Freeing the module's millions of instructions takes a second.
+        std::thread::spawn(move || drop(output));
+        return Ok(());
     }
     let names = imports::shorten(output.wasm_mut());
     output.emit(folder)?;
