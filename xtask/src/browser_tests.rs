@@ -2,6 +2,7 @@
 
 use crate::draft;
 use anyhow::Result;
+use std::fmt::Display;
 use std::path::Path;
 use xshell::cmd;
 use xtask::browser::{self, CHROMIUM, node};
@@ -20,9 +21,14 @@ pub(crate) const TRUNK: &str = "trunk.test.mjs";
 
 /// Runs the browser tests of the quick tier, on the development build.
 pub(crate) fn quick_tests() -> Result<()> {
+    on_draft(&QUICK)
+}
+
+/// Runs these files of `tests/browser/` on the development build.
+pub(crate) fn on_draft(files: &[impl Display]) -> Result<()> {
     CHROMIUM.ensure_installed()?;
     draft::build_if_stale()?;
-    run(&QUICK, &draft::folder())
+    run(files, &draft::folder())
 }
 
 /// Runs every browser test file except Trunk's on the release build. The files are found by listing
@@ -30,7 +36,7 @@ pub(crate) fn quick_tests() -> Result<()> {
 pub(crate) fn slow_tests() -> Result<()> {
     CHROMIUM.ensure_installed()?;
     browser::install_for_slow_tier()?;
-    project::release_tools(["for-tests"])?;
+    project::release_tools_in_tests("for-tests")?;
     module::core_for_node(Profile::Draft)?;
     let files = project::shell()?.read_dir("tests/browser")?;
     let names = files.iter().filter_map(|file| file.file_name()?.to_str());
@@ -39,7 +45,7 @@ pub(crate) fn slow_tests() -> Result<()> {
 }
 
 /// Runs these files of `tests/browser/` on the page in the folder `page`.
-pub(crate) fn run(files: &[&str], page: &Path) -> Result<()> {
+pub(crate) fn run(files: &[impl Display], page: &Path) -> Result<()> {
     // Two files at a time: a browser mostly waits, and one alone would leave a core idle.
     node(&project::shell()?)
         .env("QUORUMSCOPE_PAGE", page)

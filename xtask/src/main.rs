@@ -5,6 +5,7 @@ mod compatibility;
 mod draft;
 mod serve;
 mod steps;
+mod subjects;
 mod trunk;
 mod watch;
 
@@ -63,12 +64,13 @@ enum Task {
         #[arg(long, value_parser = url)]
         url: Option<String>,
     },
-    /// Run the quick tier of checks, the slow tier, or one step
+    /// Run the quick tier of checks, the slow tier, or the named ones
     Test {
+        /// Steps, systems, or features of the page
         #[arg(value_parser = PossibleValuesParser::new(steps::names()))]
-        step: Option<String>,
+        names: Vec<String>,
         /// Run the slow tier instead of the quick one
-        #[arg(long, conflicts_with = "step")]
+        #[arg(long, conflicts_with = "names")]
         slow: bool,
     },
     /// Complete a page that Trunk has built; Trunk.toml runs this
@@ -144,7 +146,7 @@ fn run_task(task: Task) -> Result<()> {
         Task::Build { url: Some(url), .. } => release_tools(["previews", &url]),
         Task::Build { .. } => release_tools(["build"]),
         Task::Release { url } => release_tools(["downloads"].into_iter().chain(url.as_deref())),
-        Task::Test { step, slow } => steps::test(step.as_deref(), slow),
+        Task::Test { names, slow } => steps::test(&names, slow),
         Task::TrunkHook => trunk::post_build(),
         Task::Setup => {
             tools::install_for_quick_tier()?;
@@ -201,17 +203,13 @@ mod tests {
     }
 
     #[test]
-    fn test_accepts_only_known_steps() {
-        assert!(matches!(
-            parse("test"),
-            Some(Task::Test {
-                step: None,
-                slow: false
-            })
-        ));
-        assert!(
-            matches!(parse("test fmt"), Some(Task::Test { step: Some(step), .. }) if step == "fmt")
-        );
+    fn test_accepts_steps_systems_and_features() {
+        let all = steps::names();
+        let task = parse(&format!("test {}", all.join(" ")));
+        assert!(matches!(task, Some(Task::Test { names, slow: false }) if names == all));
+        let distinct: std::collections::BTreeSet<_> = all.iter().collect();
+        assert_eq!(distinct.len(), all.len(), "a name has two meanings");
+        assert!(parse("test").is_some() && parse("test fmt share").is_some());
         assert!(matches!(
             parse("test --slow"),
             Some(Task::Test { slow: true, .. })

@@ -28,25 +28,48 @@ pub fn release_tools<'a>(arguments: impl IntoIterator<Item = &'a str>) -> Result
     Ok(())
 }
 
+/// The variable that `cargo xtask test` sets for the release tools, which then use the tests' build
+/// of the core instead of making another.
+const TESTING: &str = "QUORUMSCOPE_TESTING";
+
+/// Like [`release_tools`], as a part of the tests.
+pub fn release_tools_in_tests(task: &str) -> Result<()> {
+    let shell = shell()?;
+    let tools = cmd!(
+        shell,
+        "cargo run --locked --package xtask-release -- {task}"
+    );
+    Ok(tools.env(TESTING, "1").run()?)
+}
+
 /// Writes the chapter files into a folder that has the catalogues; see `xtask/course/`.
 pub fn write_chapters(folder: &Path) -> Result<()> {
     let shell = shell()?;
-    cmd!(
-        shell,
-        "cargo run --locked --package xtask-course -- {folder}"
-    )
-    .run()?;
-    Ok(())
+    let program = match shell.var_os(TESTING) {
+        Some(_) => shell.cmd(test_build("xtask-course")?),
+        None => cmd!(shell, "cargo run --locked --package xtask-course --"),
+    };
+    Ok(program.arg(folder).run()?)
 }
 
 /// Builds the CLI with the test profile, runs it and returns its output.
 pub fn quorumscope(words: &[&str]) -> Result<String> {
+    Ok(shell()?
+        .cmd(test_build("quorumscope")?)
+        .args(words)
+        .read()?)
+}
+
+/// Builds a program as `cargo test` does, and returns its path.
+fn test_build(program: &str) -> Result<PathBuf> {
     let shell = shell()?;
     // An example among the targets enables the features of dev-dependencies, as a test does.
-    let targets = ["--bin=quorumscope", "--example=report"];
-    cmd!(shell, "cargo build --profile test {targets...}").run()?;
-    let program = target().join("debug/quorumscope");
-    Ok(cmd!(shell, "{program} {words...}").read()?)
+    cmd!(
+        shell,
+        "cargo build --locked --profile test --bin {program} --example report"
+    )
+    .run()?;
+    Ok(target().join("debug").join(program))
 }
 
 /// The folder of the built site.

@@ -1,6 +1,6 @@
 //! `cargo xtask test`: the steps of both tiers, their order, and the table at the end.
 
-use crate::{browser_tests, compatibility, draft, trunk};
+use crate::{browser_tests, compatibility, draft, subjects, trunk};
 use anyhow::{Result, ensure};
 use std::time::{Duration, Instant};
 use xshell::cmd;
@@ -32,7 +32,7 @@ const QUICK_STEPS: [Step; 6] = [
         name: "rust",
         description: "the Rust tests",
         run: rust,
-        help: "the failing test is named above; rerun it with `cargo test NAME`",
+        help: RUST_HELP,
     },
     Step {
         name: "tools",
@@ -77,7 +77,7 @@ const SLOW_STEPS: [Step; 8] = [
     Step {
         name: "weight",
         description: "the download size limits",
-        run: || project::release_tools(["weight"]),
+        run: || project::release_tools_in_tests("weight"),
         help: "see which crate is new in Cargo.lock, or move code into a part that loads later",
     },
     Step {
@@ -106,6 +106,10 @@ const SLOW_STEPS: [Step; 8] = [
     },
 ];
 
+/// Leaves out the longest tests, which only the weekly workflow runs.
+pub(crate) const SKIP_WEEKLY: &str = "--skip=weekly::";
+
+const RUST_HELP: &str = "the failing test is named above; rerun it with `cargo test NAME`";
 const BROWSER_HELP: &str =
     "run one file: `node --test tests/browser/NAME.test.mjs`; pictures are in tests/browser/shots";
 
@@ -113,23 +117,24 @@ fn all() -> impl Iterator<Item = &'static Step> {
     QUICK_STEPS.iter().chain(&SLOW_STEPS)
 }
 
-/// The names that `cargo xtask test NAME` knows.
-pub(crate) fn names() -> impl Iterator<Item = &'static str> {
-    all().map(|step| step.name)
+/// The names that `cargo xtask test NAME` knows: the steps, the systems and the features.
+pub(crate) fn names() -> Vec<String> {
+    let steps = all().map(|step| step.name.into()).collect();
+    [steps, subjects::systems(), subjects::features()].concat()
 }
 
-/// Runs the named step, or else one tier, and prints a summary.
-pub(crate) fn test(only: Option<&str>, slow: bool) -> Result<()> {
-    let chosen: Vec<&Step> = match only {
-        Some(name) => all().filter(|step| step.name == name).collect(),
-        None if slow => SLOW_STEPS.iter().collect(),
-        None => QUICK_STEPS.iter().collect(),
+/// Runs what is named, or else one tier, and prints a summary.
+pub(crate) fn test(only: &[String], slow: bool) -> Result<()> {
+    let tier: &[Step] = if slow { &SLOW_STEPS } else { &QUICK_STEPS };
+    let chosen: Vec<&str> = match only {
+        [] => tier.iter().map(|step| step.name).collect(),
+        names => names.iter().map(String::as_str).collect(),
     };
-    let results: Vec<_> = chosen.iter().map(|step| (step, timed(step))).collect();
+    let results: Vec<_> = chosen.iter().map(|name| (name, run(name))).collect();
     println!("\nstep          result  seconds");
-    for (step, (result, elapsed)) in &results {
+    for (name, (result, elapsed)) in &results {
         let status = if result.is_ok() { "passed" } else { "FAILED" };
-        println!("{:<13} {status}  {:>7.1}", step.name, elapsed.as_secs_f64());
+        println!("{name:<13} {status}  {:>7.1}", elapsed.as_secs_f64());
     }
     let failed = results
         .iter()
@@ -140,20 +145,34 @@ pub(crate) fn test(only: Option<&str>, slow: bool) -> Result<()> {
     Ok(())
 }
 
-fn timed(step: &Step) -> (Result<()>, Duration) {
-    println!("\n== {}: {}", step.name, step.description);
+fn run(name: &str) -> (Result<()>, Duration) {
+    if let Some(step) = all().find(|step| step.name == name) {
+        timed(name, step.description, step.help, step.run)
+    } else if subjects::systems().iter().any(|it| it == name) {
+        timed(name, "a system", RUST_HELP, || subjects::test_system(name))
+    } else {
+        timed(name, "a feature", BROWSER_HELP, || {
+            subjects::test_feature(name)
+        })
+    }
+}
+
+fn timed(
+    name: &str,
+    description: &str,
+    help: &str,
+    run: impl Fn() -> Result<()>,
+) -> (Result<()>, Duration) {
+    println!("\n== {name}: {description}");
     let start = Instant::now();
-    let result = (step.run)();
+    let result = run();
     let elapsed = start.elapsed();
+    let seconds = elapsed.as_secs_f64();
     match &result {
-        Ok(()) => println!("== {} passed in {:.1} s", step.name, elapsed.as_secs_f64()),
+        Ok(()) => println!("== {name} passed in {seconds:.1} s"),
         Err(reason) => {
-            println!(
-                "== {} FAILED after {:.1} s: {reason:#}",
-                step.name,
-                elapsed.as_secs_f64()
-            );
-            println!("   what to do: {}", step.help);
+            println!("== {name} FAILED after {seconds:.1} s: {reason:#}");
+            println!("   what to do: {help}");
         }
     }
     (result, elapsed)
@@ -203,11 +222,10 @@ fn rust() -> Result<()> {
 
 fn rust_slow() -> Result<()> {
     let shell = project::shell()?;
-    // The two longest tests run only in the weekly workflow.
-    let weekly = "--skip=calm_runs_change_no_view";
+
     cmd!(
         shell,
-        "cargo test --tests --locked --no-fail-fast -- --ignored {weekly}"
+        "cargo test --tests --locked --no-fail-fast -- --ignored {SKIP_WEEKLY}"
     )
     .run()?;
     cmd!(

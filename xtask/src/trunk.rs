@@ -19,12 +19,9 @@ const TOOLS: &str = ".tools/programs";
 pub(crate) fn test() -> Result<()> {
     tools::install_for_quick_tier()?;
     install()?;
-    let shell = shell()?;
-    cmd!(shell, "trunk build --locked --dist target/trunk").run()?;
-    browser_tests::run(
-        &[browser_tests::TRUNK],
-        &project::root().join("target/trunk"),
-    )
+    let (shell, page) = (shell()?, project::target().join("trunk"));
+    cmd!(shell, "trunk build --locked --dist {page}").run()?;
+    browser_tests::run(&[browser_tests::TRUNK], &page)
 }
 
 /// Trunk's `post_build` hook. Adds what Trunk does not build: the loader, the worker, the engine and

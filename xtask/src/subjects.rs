@@ -1,0 +1,110 @@
+//! `cargo xtask test NAME`: the tests of one system, or of one feature of the page.
+
+use crate::browser_tests;
+use crate::steps::SKIP_WEEKLY;
+use anyhow::{Context, Result};
+use std::collections::BTreeMap;
+use xshell::cmd;
+use xtask::project;
+
+/// Lists the browser tests of each feature.
+const FEATURE_TESTS: &str = "tests/browser/features.json";
+/// The modules of `tests/tests/it/` that hold every system to its contract.
+const CONTRACT: [&str; 3] = ["goldens", "removable", "systems"];
+
+/// The names of the systems.
+pub(crate) fn systems() -> Vec<String> {
+    folders_with("core/systems", "src/spec.rs")
+}
+
+/// The names of the page's features.
+pub(crate) fn features() -> Vec<String> {
+    folders_with("web/src/features", "mod.rs")
+}
+
+/// The sorted names of the folders in `parent` that contain `file`.
+fn folders_with(parent: &str, file: &str) -> Vec<String> {
+    let entries = project::root()
+        .join(parent)
+        .read_dir()
+        .into_iter()
+        .flatten()
+        .flatten();
+    let folders = entries.filter(|entry| entry.path().join(file).is_file());
+    let mut names: Vec<_> = folders
+        .flat_map(|entry| entry.file_name().into_string())
+        .collect();
+    names.sort();
+    names
+}
+
+/// Runs a system's own tests of both tiers, the contract tests, and its browser test if it has one.
+pub(crate) fn test_system(name: &str) -> Result<()> {
+    let shell = project::shell()?;
+    cmd!(
+        shell,
+        "cargo test --locked --test {name} -- --include-ignored {SKIP_WEEKLY}"
+    )
+    .run()?;
+    let manifest = shell.read_file(format!("core/systems/{name}/Cargo.toml"))?;
+    if !manifest.lines().any(|line| line == "test = false") {
+        cmd!(
+            shell,
+            "cargo test --locked --lib --package quorumscope-{name}"
+        )
+        .run()?;
+    }
+    let modules = CONTRACT.map(|module| format!("{module}::"));
+    cmd!(shell, "cargo test --locked --test it -- {modules...}").run()?;
+    let file = format!("{name}.test.mjs");
+    if shell.path_exists(format!("tests/browser/{file}")) {
+        browser_tests::on_draft(&[file])?;
+    }
+    Ok(())
+}
+
+/// Runs a feature's unit tests, those of the page's state, and the feature's browser tests.
+pub(crate) fn test_feature(name: &str) -> Result<()> {
+    let shell = project::shell()?;
+    cmd!(
+        shell,
+        "cargo test --locked --lib -- features::{name}:: state::tests::"
+    )
+    .run()?;
+    browser_tests::on_draft(&browser_files(name)?)
+}
+
+fn browser_files(feature: &str) -> Result<Vec<String>> {
+    let text = project::shell()?.read_file(FEATURE_TESTS)?;
+    let all: BTreeMap<String, Vec<String>> = serde_json::from_str(&text).context(FEATURE_TESTS)?;
+    let stems = all.get(feature).filter(|stems| !stems.is_empty());
+    let stems = stems.with_context(|| format!("{FEATURE_TESTS} lists no test of {feature}"))?;
+    Ok(stems
+        .iter()
+        .map(|stem| format!("{stem}.test.mjs"))
+        .collect())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_selected_test_exists() {
+        assert!(!systems().is_empty() && !features().is_empty());
+        let own = systems()
+            .into_iter()
+            .map(|it| format!("core/systems/{it}/tests/{it}/main.rs"));
+        let contract = CONTRACT.map(|it| format!("tests/tests/it/{it}.rs"));
+        let browser = features()
+            .into_iter()
+            .flat_map(|it| browser_files(&it).unwrap());
+        for file in browser
+            .map(|it| format!("tests/browser/{it}"))
+            .chain(own)
+            .chain(contract)
+        {
+            assert!(project::root().join(&file).is_file(), "{file}");
+        }
+    }
+}
