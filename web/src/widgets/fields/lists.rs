@@ -75,10 +75,11 @@ fn ListInput(props: &ListProps) -> Html {
 fn with_list(scenario: &Scenario, name: &'static str, value: Option<Value>) -> Scenario {
     let is_per_node = declared::per_node_lists(scenario.spec.name).contains(&name);
     let is_weights = declared::weight_lists(scenario.spec.name).contains(&name);
+    let is_quorums = declared::quorum_lists(scenario.spec.name).contains(&name);
     let nodes = match &value {
         Some(Value::Numbers(ids)) if is_per_node => ids.len(),
         Some(Value::Numbers(weights)) if is_weights && weights.len() > 1 => weights.len(),
-        Some(Value::Groups(sets)) => sets.len(),
+        Some(Value::Groups(sets)) if is_quorums => sets.len(),
         _ => scenario.servers().into(),
     };
     let mut changed = with_nodes(scenario, nodes.try_into().unwrap_or(u16::MAX));
@@ -122,6 +123,17 @@ fn numbers(text: &str) -> Option<Vec<i64>> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn voting_sets_set_the_number_of_nodes_and_channels_do_not() {
+        let nodes = |system, name| {
+            let spec = quorumscope_core::systems::find(system).unwrap();
+            let sets = parse(ParameterType::Paths, "0 1 | 1 2 | 2 0 | 1 0");
+            with_list(&with_nodes(&Scenario::of(spec), 3), name, sets).servers()
+        };
+        assert_eq!(nodes("mutex", "voting_sets"), 4);
+        assert_eq!(nodes("snapshot", "channels"), 3);
+    }
 
     #[test]
     fn lists_are_normalized_or_rejected() {
