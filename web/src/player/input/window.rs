@@ -217,11 +217,9 @@ impl Browser {
         });
         let guard = document.as_ref().map(click_guard::listen);
         let numbers = document.as_ref().map(number_fields::listen);
-        let address = window.as_ref().map(|window| {
-            EventListener::new(window, "hashchange", move |_| {
-                app::send(Action::External(External::Address));
-            })
-        });
+        let address = window
+            .as_ref()
+            .map(|window| EventListener::new(window, "hashchange", on_hash_change));
         Self {
             frame: None,
             _keys: keys,
@@ -333,4 +331,15 @@ fn replace_url(link: &str) {
     if let Some(history) = web_sys::window().and_then(|window| window.history().ok()) {
         let _: Result<(), JsValue> = history.replace_state_with_url(&JsValue::NULL, "", Some(link));
     }
+}
+
+/// The event comes after the change, so a pending write may have replaced the new address since.
+fn on_hash_change(event: &Event) {
+    let url = js_sys::Reflect::get(event, &"newURL".into()).ok();
+    if let Some(url) = url.and_then(|it| it.as_string())
+        && url != crate::browser::window::address()
+    {
+        replace_url(&url);
+    }
+    app::send(Action::External(External::Address));
 }
