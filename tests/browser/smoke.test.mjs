@@ -11,7 +11,7 @@ for (const [name, options] of Object.entries({
   'in the dark': { dark: true },
 })) {
   test(`the page opens ${name}`, async () => {
-    const page = await openPage({ path: '?autoplay=0', ...options });
+    const page = await openPage({ path: '?autoplay=0', fresh: true, ...options });
     assert.match(await page.title(), /Quorumscope/);
     await page.getByRole('heading', { level: 1 }).waitFor();
     await fitsSideways(page);

@@ -67,7 +67,7 @@ test('the counted files show a QR code', SHIPPED, async () => {
 });
 
 test('a frame requests each counted file once and no other, while a page fetches features ahead', SHIPPED, async () => {
-  const host = await openHost('<iframe title="A run" width="640" height="400"></iframe>');
+  const host = await openHost('<iframe title="A run" width="640" height="400"></iframe>', { fresh: true });
   const requested = [];
   host.on('request', (request) => requested.push(fileOf(request.url())));
   const [, frame] = host.frames();
@@ -76,7 +76,10 @@ test('a frame requests each counted file once and no other, while a page fetches
   await frame.getByRole('button').first().press('End');
   await frame.locator('.main[data-ended=true]').waitFor();
   // The frame is idle for as long as a page that starts later needs to fetch ahead.
-  const page = await openPage({ path: '?autoplay=0' });
-  await page.waitForFunction(() => performance.getEntriesByType('resource').some(({ name }) => name.endsWith('split_share.wasm')));
+  const saving = await openPage({ path: '?autoplay=0' });
+  const page = await openPage({ path: '?autoplay=0', fresh: true });
+  const hasShare = () => performance.getEntriesByType('resource').some(({ name }) => name.endsWith('split_share.wasm'));
+  await page.waitForFunction(hasShare);
+  assert.equal(await saving.evaluate(hasShare), false, 'Save-Data is ignored');
   assert.deepEqual(requested.sort(), VISITS['a frame with a preset, in all']);
 });

@@ -48,7 +48,7 @@ pub(super) enum Moment {
     Claimed(Vec<NodeId>, Claim, Time),
     /// A script action made a node reach the stage that the `Claim` names.
     Scripted(NodeId, Claim),
-    /// A node applied one of the `declared::notable_rules(world.scenario().spec.name)`.
+    /// A node applied a rule that its system declares notable.
     Applied(NodeId, &'static Rule, Label),
     /// A machine crashed at random (`false`), or was repaired.
     Machine(NodeId, bool),

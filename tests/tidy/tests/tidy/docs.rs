@@ -66,6 +66,12 @@ fn every_name_in_backticks_is_in_the_code() {
 fn every_named_xtask_exists() {
     let tasks = read("xtask/src/main.rs").to_lowercase();
     let steps = read("xtask/src/steps.rs");
+    let is_test = |name: &&str| {
+        let has = |folder| root().join(folder).join(name).is_dir();
+        steps.contains(&format!("name: \"{name}\""))
+            || has("core/systems")
+            || has("web/src/features")
+    };
     check(|text| {
         let calls = text.split("cargo xtask ").skip(1);
         let words = calls.map(|rest| {
@@ -74,7 +80,7 @@ fn every_named_xtask_exists() {
         });
         let known = |words: &Vec<&str>| match words.as_slice() {
             ["test", "--slow"] => tasks.contains("slow: bool"),
-            ["test", step] => steps.contains(&format!("name: \"{step}\"")),
+            ["test", names @ ..] => names.iter().all(is_test),
             [name, ..] => tasks.contains(&format!("task::{name}")),
             [] => true,
         };
