@@ -25,6 +25,7 @@ const source = (dialog) => field(dialog, 'Scenario as YAML or JSON');
 const tab = (dialog, name) => dialog.getByRole('tab', { name }).click();
 /** @type {(element: Locator) => Promise<void>} */
 const focused = (element) => becomes(() => element.evaluate((own) => own === document.activeElement), true);
+// The input of the closed dialog exists only in a fresh page, which fetches ahead.
 /** @type {(page: Page, name: string, buffer: Buffer) => Promise<void>} */
 const pick = (page, name, buffer) => page.setInputFiles('#file-in', { name, mimeType: 'text/plain', buffer });
 /** @param {Record<string, unknown>} scenario */
@@ -189,7 +190,7 @@ test('search opens the source, where keys are text and Tab moves on', async () =
 });
 
 test('files open in any usual encoding, and one with an error opens in the editor', async () => {
-  const page = await openPage(still);
+  const page = await openPage({ ...still, fresh: true });
   const text = (seed) => `title: Café\r\nseed: ${seed}\r\n`;
   const files = [
     ['a.yaml', Buffer.from(`\ufeff${text(2)}`, 'utf16le')],
@@ -260,7 +261,7 @@ for (const [name, options] of Object.entries({
 }
 
 test('errors are in the language of the page, and exports stay English', async () => {
-  const page = await openPage({ ...still, path: '?autoplay=0&lang=de' });
+  const page = await openPage({ ...still, path: '?autoplay=0&lang=de', fresh: true });
   const before = await written(page, '{}', 'svg');
   await pick(page, 'job.yaml', Buffer.from('protocol: raft\nnodez: 6\n'));
   await page.getByText(/ist unbekannt; meintest du "nodes"/).first().waitFor();

@@ -273,7 +273,7 @@ test('a run that is only to be watched takes no other in', async () => {
 });
 
 test('what cannot be opened is said with its place, and the run stays', async () => {
-  const page = await openPage({ path: '?autoplay=0&t=0.124' });
+  const page = await openPage({ path: '?autoplay=0&t=0.124', fresh: true });
   const before = [await attribute(page, 'data-trace-hash'), await attribute(page, 'data-events')];
   const bad = [
     ['{\n  "nodes": 4,,\n}', 'line 2 column 14'],
@@ -305,7 +305,7 @@ test('a recorded trace is held against its replay, and the first difference is n
   const page = await openPage({ path: '?autoplay=0&n=7&seed=5&requests=2' });
   const dialog = await files(page);
   const trace = (await saved(page, dialog, /^Recorded trace/)).bytes.toString();
-  const other = await openPage(still);
+  const other = await openPage({ ...still, fresh: true });
   await picked(other, 'run.jsonl', trace);
   await other.getByRole('status').getByText(/run\.jsonl is open: \d+ recorded events are the same in the replay, to the end/).waitFor();
   await opened(other);

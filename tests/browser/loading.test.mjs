@@ -143,7 +143,7 @@ test('a lesson preloads the course, its translations and its system, each once',
 
 for (const [answer, missing] of [['error 404', notFound], ['its home page', homePage]]) {
   test(`an old page offers to reload when the site answers for a part with ${answer}`, SPLIT_ONLY, async () => {
-    const page = await openPage({ path: '?autoplay=0&n=7' });
+    const page = await openPage({ path: '?autoplay=0&n=7', fresh: true });
     await deploy(missing);
     await page.keyboard.press('/');
     await page.locator('dialog.search[open] input').fill('vector clock');
@@ -154,7 +154,7 @@ for (const [answer, missing] of [['error 404', notFound], ['its home page', home
 }
 
 test('a missing part is a load error only while the site has the same build', SPLIT_ONLY, async () => {
-  const page = await openPage({ path: '?autoplay=0' });
+  const page = await openPage({ path: '?autoplay=0', fresh: true });
   for (const name of PARTS) pages.set(`${below}${FOLDER}/${name}`, notFound);
   await openRaft(page, 1);
   const error = page.getByText('The system raft could not be loaded');
