@@ -11,7 +11,7 @@ const fetched = (frame) => frame.evaluate(() => performance.getEntriesByType('re
 
 /** The whole page in a frame, where nothing is fetched ahead. */
 async function openFramed(query = '') {
-  const host = await openHost(`<iframe src="{page}?autoplay=0${query}" title="A run" width="1240" height="760"></iframe>`);
+  const host = await openHost(`<iframe src="{page}?autoplay=0${query}" title="A run" width="1240" height="760"></iframe>`, { fresh: true });
   const frame = host.frames()[1];
   await hasStarted(frame);
   return frame;

@@ -24,7 +24,7 @@ $$\text{<b>bold</b>} ${'+ x'.repeat(40)}$$
 const loadedTypesetter = (page) => page.evaluate(() => performance.getEntriesByType('resource').some(({ name }) => name.includes('split_formulas')));
 
 test('formulas are typeset, fit a phone, and create no markup', async () => {
-  const page = await openPage({ path: `?step=1${fragment(LESSON)}`, calm: true, width: 390, height: 844 });
+  const page = await openPage({ fresh: true, path: `?step=1${fragment(LESSON)}`, calm: true, width: 390, height: 844 });
   await becomes(() => page.locator('.lesson math').count(), 4);
   const [above, below] = await page.locator('mfrac > *').evaluateAll((all) => all.map((it) => it.getBoundingClientRect().top));
   assert.ok(above < below);
@@ -35,7 +35,7 @@ test('formulas are typeset, fit a phone, and create no markup', async () => {
 });
 
 test('formulas that were never on screen are typeset on paper', async () => {
-  const page = await openPage({ path: `?step=2${fragment(LESSON.replace('$3f + 1$', 'four'))}`, calm: true });
+  const page = await openPage({ fresh: true, path: `?step=2${fragment(LESSON.replace('$3f + 1$', 'four'))}`, calm: true });
   await page.getByText('For instructors', { exact: true }).click();
   await page.evaluate(() => {
     globalThis.print = () => {
@@ -48,13 +48,13 @@ test('formulas that were never on screen are typeset on paper', async () => {
 
 test('the deepest formula is typeset, and a deeper one is shown as typed', async () => {
   const nested = [24, 300].map((depth) => `$${'\\sqrt'.repeat(depth)} x$`);
-  const page = await openPage({ path: fragment(`# Roots\n## Nested\n${nested.join(' and ')}`), calm: true });
+  const page = await openPage({ fresh: true, path: fragment(`# Roots\n## Nested\n${nested.join(' and ')}`), calm: true });
   await becomes(() => page.locator('msqrt').count(), 24);
   await page.getByTitle(/too complex/).waitFor();
 });
 
 test('the editor previews formulas, and its check names the line of a bad one', async () => {
-  const page = await openPage({ path: '?lesson-editor', calm: true });
+  const page = await openPage({ fresh: true, path: '?lesson-editor', calm: true });
   const editor = page.getByRole('dialog', { name: 'Lesson editor' });
   const source = editor.getByRole('textbox', { name: 'Lesson as Markdown' });
   await source.waitFor();

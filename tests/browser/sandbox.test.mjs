@@ -136,7 +136,7 @@ const labFiles = (page) => page.evaluate(() => performance.getEntriesByType('res
   .flatMap(({ name }) => name.match(/quickjs\.wasm$|editor\.js$/) ?? []).join());
 
 test('the engine and the editor load only for own, even when its report is imported', async () => {
-  const page = await openPage({ path: '?autoplay=0' });
+  const page = await openPage({ fresh: true, path: '?autoplay=0' });
   await page.keyboard.press('/');
   await page.getByRole('searchbox').fill('broadcast');
   await idle(page);

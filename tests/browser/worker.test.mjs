@@ -6,7 +6,7 @@ import { command } from './controls.mjs';
 import { openPage } from './harness.mjs';
 
 test('a QR code, the editor and a picture need no worker module, and an export of the run does', async () => {
-  const page = await openPage({ path: '?autoplay=0' });
+  const page = await openPage({ fresh: true, path: '?autoplay=0' });
   let isRequested = false;
   page.on('request', (request) => { isRequested ||= request.url().endsWith('/worker_bg.wasm'); });
   /** @param {RegExp} name */
