@@ -31,8 +31,22 @@ pub struct Evaluation {
     /// The test runs of an attempted set-up that have not passed yet, the current one last.
     trials: Vec<Scenario>,
     trial: Option<Box<dyn World>>,
-    lab: Option<lab::Tests>,
+    /// Whether the runs that nothing shows or reads are left out.
+    skips_unread: bool,
+    lab: Option<Box<dyn ProgramTests>>,
     result: Option<Result<Outcome, SourceError>>,
+}
+
+/// The tests of a lab. Behind this trait, only callers of [`Evaluation::of_attempt`] link them.
+trait ProgramTests {
+    /// Does one slice of work; returns the outcome after the last.
+    fn advance(&mut self) -> Result<Option<Outcome>, SourceError>;
+
+    /// The fixed runs.
+    fn worlds(&self) -> Vec<&dyn World>;
+
+    /// How many runs have finished, those of the search included.
+    fn finished_runs(&self) -> usize;
 }
 
 /// What the runs of a step show.
@@ -107,6 +121,7 @@ impl Evaluation {
             attempted: false,
             trials: Vec::new(),
             trial: None,
+            skips_unread: false,
             lab: None,
             result: None,
         }
@@ -127,6 +142,21 @@ impl Evaluation {
     /// # Errors
     /// Fails as [`Step::scenarios`] does.
     pub fn of_attempt(step: &Rc<Step>, attempt: &Scenario) -> Result<Self, SourceError> {
+        if let Some(goal) = step.goal().filter(|goal| goal.is_lab())
+            && let Some(given) = step.runs.first()
+            && goal.objection(&given.scenario()?, attempt).is_none()
+        {
+            return Self::of_program(step, attempt);
+        }
+        Self::of_changed_run(step, attempt)
+    }
+
+    /// As [`Self::of_attempt`] for a step that is not a lab, without linking the tests of labs.
+    ///
+    /// # Errors
+    /// Fails as [`Step::scenarios`] does.
+    #[doc(hidden)]
+    pub fn of_changed_run(step: &Rc<Step>, attempt: &Scenario) -> Result<Self, SourceError> {
         let mut scenarios = step.scenarios()?;
         let (Some(goal), Some(given)) = (step.goal(), scenarios.first()) else {
             return Ok(Self::new(step, &scenarios));
@@ -138,9 +168,6 @@ impl Evaluation {
                 ..Outcome::default()
             }));
             return Ok(evaluation);
-        }
-        if goal.is_lab() {
-            return Self::of_program(step, &scenarios, attempt);
         }
         // For a fair comparison, the other runs use the learner's seed too.
         if given.seed != attempt.seed {
@@ -162,7 +189,16 @@ impl Evaluation {
         Ok(evaluation)
     }
 
-    /// Continues until the result is known or `more` returns `false`.
+    /// Leaves out the runs that nothing shows or reads, such as the hidden tests of a lab.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn without_unread_runs(mut self) -> Self {
+        self.skips_unread = true;
+        self
+    }
+
+    /// Continues until the result is known or `more` returns `false`. It asks `more` after every
+    /// few steps of a run.
     pub fn go_on(&mut self, more: &mut dyn FnMut() -> bool) {
         while self.result.is_none() {
             self.result = self.advance().transpose();
@@ -191,10 +227,20 @@ impl Evaluation {
         }
     }
 
-    /// The step's runs in their current state.
+    /// The step's runs in their current state. A lab's test that is hidden and has no name returns
+    /// to its start once it has passed.
     #[must_use]
     pub fn worlds(&self) -> Vec<&dyn World> {
-        self.worlds.iter().map(|world| &**world).collect()
+        match &self.lab {
+            Some(tests) => tests.worlds(),
+            None => self.worlds.iter().map(|world| &**world).collect(),
+        }
+    }
+
+    /// How many of the step's runs, and of those of a lab's search, have finished.
+    #[must_use]
+    pub fn finished_runs(&self) -> usize {
+        (self.lab.as_ref()).map_or(self.finished, |tests| tests.finished_runs())
     }
 
     /// The value of a query on the runs as they are, for an author: a line for each event or item.
@@ -208,6 +254,9 @@ impl Evaluation {
 
     /// Does one slice of work; returns the outcome after the last.
     fn advance(&mut self) -> Result<Option<Outcome>, SourceError> {
+        if let Some(tests) = &mut self.lab {
+            return tests.advance();
+        }
         if self
             .worlds
             .iter()
@@ -222,11 +271,9 @@ impl Evaluation {
             )));
         }
         if let Some(world) = self.worlds.get_mut(self.finished) {
-            self.finished += usize::from(run_slice(&mut **world));
+            let is_skipped = self.skips_unread && !is_read(&self.step, self.finished);
+            self.finished += usize::from(is_skipped || run_slice(&mut **world));
             return Ok(None);
-        }
-        if self.lab.is_some() {
-            return self.test_program();
         }
         let (Some(goal), Some(scenario)) = (self.step.goal(), self.trials.last()) else {
             return outcome(&self.step, &self.worlds(), self.attempted).map(Some);
@@ -246,6 +293,12 @@ impl Evaluation {
         self.trials.pop();
         Ok(None)
     }
+}
+
+/// Whether a step shows the run at `index`, or has a name by which queries can read it.
+fn is_read(step: &Step, index: usize) -> bool {
+    let run = step.runs.get(index);
+    index == 0 || run.is_some_and(|run| !run.hidden || !run.name.is_empty())
 }
 
 /// Continues a run briefly; true once it is over.

@@ -5,6 +5,7 @@
 mod events;
 mod functions;
 mod measures;
+mod needs;
 mod scope;
 mod syntax;
 mod value;

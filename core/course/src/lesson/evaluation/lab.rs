@@ -1,21 +1,32 @@
 //! Tests a learner's program: in the step's fixed runs, and then by a search for a counterexample.
 //!
 //! Seeds, faults and settings all come from the lesson, so the verdict depends on the program alone.
+//! The tests end at the first run that fails.
 
-use super::{Evaluation, Outcome, Verdict, outcome, recording, run_slice, scope};
-use crate::lesson::{Goal, Run, Step};
+mod judge;
+
+use super::{Evaluation, MAX_EVENTS, Outcome, ProgramTests, Verdict, is_read, outcome, run_slice};
+use crate::lesson::{Goal, Query, Run, Step};
+use judge::{Cause, first_violation, judge};
 use quorumscope_engine::analysis::search::{Coverage, RUNS_PER_TRIAL, Search, Trial};
-use quorumscope_engine::base::time::Time;
+use quorumscope_engine::check::property::Property;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
-use quorumscope_engine::world::World;
+use quorumscope_engine::world::{World, open};
 use quorumscope_export::source::SourceError;
 use std::rc::Rc;
 
 /// The state of a lab's tests.
-pub(super) struct Tests {
+struct Tests {
+    step: Rc<Step>,
     /// The step's runs with the learner's program.
     fixed: Vec<Scenario>,
+    worlds: Vec<Box<dyn World>>,
+    /// How many of them have ended, and how many have passed.
+    ended: usize,
+    passed: usize,
+    /// Whether the goal compares runs, so that all must end before one is judged.
+    compares_runs: bool,
     search: Search,
     trial: Trial,
     /// The number of runs that the search has made.
@@ -24,96 +35,152 @@ pub(super) struct Tests {
     found: Option<(Scenario, Box<dyn World>)>,
 }
 
+/// A run that a program fails.
+struct Failure {
+    scenario: Scenario,
+    /// The sentence that names the test.
+    heading: String,
+    cause: Cause,
+}
+
 impl Evaluation {
-    /// Prepares the tests of the program in `attempt`. `given` are the step's runs, at least one.
-    pub(super) fn of_program(
-        step: &Rc<Step>,
-        given: &[Scenario],
-        attempt: &Scenario,
-    ) -> Result<Self, SourceError> {
-        let code = attempt.code().ok_or_else(|| {
-            step.at
-                .refuse(t!("a lab needs runs with \"protocol: own\""))
-        })?;
-        let with_code =
-            |(run, given): (&Run, &Scenario)| given.with_code(&code).map_err(|it| run.at.with(it));
-        let fixed: Vec<_> = step
-            .runs
-            .iter()
-            .zip(given)
-            .map(with_code)
-            .collect::<Result<_, _>>()?;
-        let search = Search::new(&fixed[0]);
-        let mut evaluation = Self::new(step, &fixed);
-        evaluation.lab = Some(Tests {
-            fixed,
-            trial: Trial::new(&search, 0),
-            search,
-            searched: 0,
-            found: None,
-        });
+    /// Prepares the tests of the program in `attempt`.
+    pub(super) fn of_program(step: &Rc<Step>, attempt: &Scenario) -> Result<Self, SourceError> {
+        let mut evaluation = Self::new(step, &[]);
+        evaluation.lab = Some(Box::new(Tests::new(step, attempt)?));
         Ok(evaluation)
     }
+}
 
-    /// How many of the step's runs, and of those of a lab's search, have finished.
-    #[must_use]
-    pub fn finished_runs(&self) -> usize {
-        self.finished + self.lab.as_ref().map_or(0, |tests| tests.searched as usize)
+impl ProgramTests for Tests {
+    fn advance(&mut self) -> Result<Option<Outcome>, SourceError> {
+        if self.have_passed() {
+            return outcome(&self.step, &self.worlds(), true).map(Some);
+        }
+        Ok(self.find_failure()?.map(|it| it.outcome()))
     }
 
-    /// Does one slice of work after the fixed runs have finished; returns the outcome after the last.
-    pub(super) fn test_program(&mut self) -> Result<Option<Outcome>, SourceError> {
-        let worlds: Vec<&dyn World> = self.worlds.iter().map(|world| &**world).collect();
-        if let (Some(tests), Some(goal)) = (&mut self.lab, self.step.goal()) {
-            if tests.searched == 0
-                && let Some(failed) = tests.judge_fixed(&self.step, goal, &worlds)?
-            {
-                return Ok(Some(failed));
-            }
-            if tests.found.is_some() || tests.searched < goal.search_runs.into() {
-                return Ok(tests.continue_search());
-            }
-        }
-        outcome(&self.step, &worlds, true).map(Some)
+    fn worlds(&self) -> Vec<&dyn World> {
+        self.worlds.iter().map(|world| &**world).collect()
+    }
+
+    fn finished_runs(&self) -> usize {
+        self.ended + self.searched as usize
     }
 }
 
 impl Tests {
-    /// The outcome of the first fixed run that misses the goal, if one does.
-    fn judge_fixed(
-        &self,
-        step: &Step,
-        goal: &Goal,
-        worlds: &[&dyn World],
-    ) -> Result<Option<Outcome>, SourceError> {
-        for (index, &world) in worlds.iter().enumerate() {
-            let mut runs = worlds.to_vec();
-            runs[0] = world;
-            let Some(unmet) = goal.unmet(&scope(step, &runs)?)? else {
-                continue;
-            };
-            let heading = match step.runs[index].label.as_str() {
-                "" => t!("Test {number} fails.", number = index + 1),
-                label => t!("The test \"{label}\" fails.", label),
-            };
-            let cause =
-                first_violation(world).unwrap_or_else(|| (world.now(), unmet.problem.to_string()));
-            return Ok(Some(failed(&self.fixed[index], &heading, cause)));
+    fn new(step: &Rc<Step>, attempt: &Scenario) -> Result<Self, SourceError> {
+        let code = attempt.code().filter(|_| !step.runs.is_empty());
+        let code = code.ok_or_else(|| {
+            step.at
+                .refuse(t!("a lab needs runs with \"protocol: own\""))
+        })?;
+        let with_code = |run: &Run| {
+            run.scenario()?
+                .with_code(&code)
+                .map_err(|it| run.at.with(it))
+        };
+        let fixed: Vec<_> = step.runs.iter().map(with_code).collect::<Result<_, _>>()?;
+        let reads_events = goal_queries(step).any(Query::reads_events);
+        let start = |(index, scenario)| {
+            let mut world = open(scenario);
+            world.record(reads_events || is_read(step, index));
+            world
+        };
+        let is_compared = |run: &Run| goal_queries(step).any(|it| it.reads_run(&run.name));
+        let search = Search::new(&fixed[0]);
+        Ok(Self {
+            step: Rc::clone(step),
+            worlds: fixed.iter().enumerate().map(start).collect(),
+            fixed,
+            ended: 0,
+            passed: 0,
+            compares_runs: step.runs[1..].iter().any(is_compared),
+            trial: Trial::new(&search, 0),
+            search,
+            searched: 0,
+            found: None,
+        })
+    }
+
+    fn have_passed(&self) -> bool {
+        let search_runs = self.step.goal().map_or(0, Goal::search_runs);
+        self.passed == self.fixed.len()
+            && self.found.is_none()
+            && self.searched >= search_runs.into()
+    }
+
+    /// Does one slice of work, unless the tests [have passed](Self::have_passed).
+    fn find_failure(&mut self) -> Result<Option<Failure>, SourceError> {
+        let is_due = !self.compares_runs || self.ended == self.fixed.len();
+        if self.passed < self.ended && is_due {
+            self.judge_next()
+        } else if self.ended < self.fixed.len() {
+            Ok(self.continue_fixed())
+        } else {
+            Ok(self.continue_search())
         }
+    }
+
+    /// Continues the next fixed run, up to its end or to a violation that decides it.
+    fn continue_fixed(&mut self) -> Option<Failure> {
+        let world = &mut *self.worlds[self.ended];
+        if run_slice(world) || !self.compares_runs && fatal_violation(&self.step, world).is_some() {
+            self.ended += 1;
+        } else if world.events() > MAX_EVENTS {
+            let cause = Cause {
+                at: world.now(),
+                description: t!("The run has more than {most} events.", most = MAX_EVENTS),
+            };
+            return Some(self.failure_of(self.ended, cause));
+        }
+        None
+    }
+
+    fn judge_next(&mut self) -> Result<Option<Failure>, SourceError> {
+        let index = self.passed;
+        if let Some(goal) = self.step.goal()
+            && let Some(cause) = judge(&self.step, goal, &self.worlds(), index)?
+        {
+            return Ok(Some(self.failure_of(index, cause)));
+        }
+        if !is_read(&self.step, index) {
+            // A finished run holds an instance of the JavaScript engine for each server.
+            self.worlds[index] = open(&self.fixed[index]);
+        }
+        self.passed += 1;
         Ok(None)
     }
 
+    fn failure_of(&self, index: usize, cause: Cause) -> Failure {
+        Failure {
+            scenario: self.fixed[index].clone(),
+            heading: match self.step.runs[index].label.as_str() {
+                "" => t!("Test {number} fails.", number = index + 1),
+                label => t!("The test \"{label}\" fails.", label),
+            },
+            cause,
+        }
+    }
+
     /// Makes one run of the search, or continues the replay of its counterexample.
-    fn continue_search(&mut self) -> Option<Outcome> {
+    fn continue_search(&mut self) -> Option<Failure> {
         if let Some((scenario, world)) = &mut self.found {
             let is_over = run_slice(&mut **world);
-            let cause = first_violation(&**world)
-                .or_else(|| is_over.then(|| (world.now(), String::new())))?;
-            let heading = t!("The fixed tests pass, but the search has found a counterexample.");
-            return Some(failed(scenario, heading, cause));
+            let at_end = || Cause {
+                at: world.now(),
+                description: String::new(),
+            };
+            return Some(Failure {
+                cause: first_violation(&**world).or_else(|| is_over.then(at_end))?,
+                scenario: scenario.clone(),
+                heading: t!("The fixed tests pass, but the search has found a counterexample.")
+                    .into(),
+            });
         }
         self.found = self.trial.step(&mut Coverage::default()).map(|finding| {
-            let replay = recording(&finding.scenario);
+            let replay = open(&finding.scenario);
             (finding.scenario, replay)
         });
         self.searched += 1;
@@ -124,28 +191,29 @@ impl Tests {
     }
 }
 
-/// The time and description of a run's first violation.
-fn first_violation(world: &dyn World) -> Option<(Time, String)> {
-    let properties = world.properties();
-    let violated = properties
-        .iter()
-        .filter_map(|it| Some((it.promise, it.witnesses.first()?)));
-    let (property, witness) = violated.min_by_key(|(_, witness)| witness.at)?;
-    Some((
-        witness.at,
-        format!(
-            "{}: {}",
-            world.scenario().spec.property_title(property.name),
-            witness.says
-        ),
-    ))
+impl Failure {
+    fn outcome(&self) -> Outcome {
+        let cause = self.cause.description.trim_end_matches('.');
+        Outcome {
+            verdict: Some(Verdict::FailedTest(Box::new(self.scenario.clone()))),
+            failure: Some(format!("{} {cause}.", self.heading)),
+            stop: self.cause.at,
+            ..Outcome::default()
+        }
+    }
 }
 
-fn failed(scenario: &Scenario, heading: &str, (at, cause): (Time, String)) -> Outcome {
-    Outcome {
-        verdict: Some(Verdict::FailedTest(Box::new(scenario.clone()))),
-        failure: Some(format!("{heading} {}.", cause.trim_end_matches('.'))),
-        stop: at,
-        ..Outcome::default()
-    }
+/// The queries that are evaluated to judge a run.
+fn goal_queries(step: &Step) -> impl Iterator<Item = &Query> {
+    let conditions = step.goal().into_iter().flat_map(|goal| &goal.conditions);
+    conditions.chain(step.figures.iter().map(|(_, query)| query))
+}
+
+/// The first property to be violated among those that the goal requires.
+fn fatal_violation(step: &Step, world: &dyn World) -> Option<&'static Property> {
+    let is_redefined = step.figures.iter().any(|(name, _)| name == "holds");
+    let conditions = &step.goal().filter(|_| !is_redefined)?.conditions;
+    let violated = world.properties().iter().filter(|it| !it.holds());
+    let fatal = violated.filter(|it| conditions.iter().any(|one| one.requires(it.promise.name)));
+    Some(fatal.min_by_key(|it| it.witnesses[0].at)?.promise)
 }

@@ -1,0 +1,56 @@
+//! What a query needs of its runs, as far as its syntax tells.
+
+use super::syntax::{Expression, Operator};
+use super::{Query, events};
+
+/// The measures that go through a run's events.
+const EVENT_MEASURES: [&str; 3] = ["violated", "uptime", "report"];
+
+impl Query {
+    /// Whether it may read recorded events.
+    pub(in crate::lesson) fn reads_events(&self) -> bool {
+        let is_selector = |name| events::TYPES.contains(&name) || EVENT_MEASURES.contains(&name);
+        self.expression.contains(&|it| match it {
+            Expression::Call(call) | Expression::Member(_, call) => is_selector(call.name.as_str()),
+            _ => false,
+        })
+    }
+
+    /// Whether it reads the run with this name.
+    pub(in crate::lesson) fn reads_run(&self, name: &str) -> bool {
+        self.expression.contains(
+            &|it| matches!(it, Expression::Member(owner, _) if owner.word() == Some(name)),
+        )
+    }
+
+    /// Whether a violation of this property makes it false, whatever else happens.
+    pub(in crate::lesson) fn requires(&self, property: &str) -> bool {
+        self.expression.requires(property)
+    }
+}
+
+impl Expression {
+    /// Whether it, or any part of it, passes a test.
+    fn contains<'a>(&'a self, test: &dyn Fn(&'a Self) -> bool) -> bool {
+        let any = |parts: &'a [Self]| parts.iter().any(|it| it.contains(test));
+        test(self)
+            || match self {
+                Self::Number(_) | Self::Text(_) => false,
+                Self::Call(call) => any(&call.arguments),
+                Self::Member(owner, call) => owner.contains(test) || any(&call.arguments),
+                Self::Not(inner) => inner.contains(test),
+                Self::Binary(_, operands) => any(&operands[..]),
+            }
+    }
+
+    fn requires(&self, property: &str) -> bool {
+        match self {
+            Self::Binary(Operator::And, both) => both.iter().any(|it| it.requires(property)),
+            Self::Call(call) if call.name == "holds" => {
+                let mut names = call.arguments.iter().filter_map(Self::word);
+                call.arguments.is_empty() || names.any(|it| it.eq_ignore_ascii_case(property))
+            }
+            _ => false,
+        }
+    }
+}
