@@ -17,6 +17,10 @@ pub trait Instance {
     fn read(&self, address: u32, into: &mut [u8]) -> Result<(), Trap>;
     /// Copies bytes into its memory.
     fn write(&mut self, address: u32, bytes: &[u8]) -> Result<(), Trap>;
+    /// Whether it may serve another program; `false` if its host now makes faster instances.
+    fn is_reusable(&self) -> bool {
+        true
+    }
 }
 
 /// Why a call did not return.
@@ -32,7 +36,7 @@ thread_local! {
     static HOST: RefCell<Option<Rc<dyn Host>>> = const { RefCell::new(None) };
 }
 
-/// Sets this thread's host. Native builds default to wasmi.
+/// Sets this thread's host, before it runs a program. Native builds have a default.
 pub fn install(host: Rc<dyn Host>) {
     HOST.set(Some(host));
 }

@@ -4,13 +4,15 @@
 //! Process    a position in a shared record of inputs and outputs
 //! Sandbox    one running program: steps, limits and errors; `runtime.js` is its other half
 //! Engine     the C interface of QuickJS
-//! Instance   a WebAssembly instance, from the browser or from wasmi
+//! Instance   a WebAssembly instance, from the browser, wasmi or wasmtime
 //! ```
 //!
 //! The module counts its own ticks and has no imports, so every host gives the same results.
 
 mod engine;
 mod host;
+#[cfg(all(feature = "jit", not(target_arch = "wasm32")))]
+mod jit;
 mod loops;
 #[cfg(not(target_arch = "wasm32"))]
 mod native;
@@ -22,6 +24,10 @@ mod sandbox;
 mod step;
 
 pub use host::{Host, Instance, Trap, available, install};
+#[cfg(all(feature = "jit", not(target_arch = "wasm32")))]
+pub use jit::compiler;
+#[cfg(not(target_arch = "wasm32"))]
+pub use native::interpreter;
 pub use process::Process;
 pub use program::{Limits, Program};
 pub use sandbox::ticks_spent;

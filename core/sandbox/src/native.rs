@@ -8,7 +8,7 @@ use wasmi::{Config, Engine, Func, Memory, Module, Store, TrapCode, Val};
 
 use crate::{Host, Instance, Trap};
 
-static WASM: &[u8] = include_bytes!(concat!(env!("OUT_DIR"), "/quickjs.wasm"));
+pub(crate) static WASM: &[u8] = include_bytes!(concat!(env!("OUT_DIR"), "/quickjs.wasm"));
 
 static MODULE: LazyLock<Option<Module>> = LazyLock::new(|| {
     let mut config = Config::default();
@@ -24,10 +24,20 @@ pub(crate) fn host() -> Result<Rc<dyn Host>, &'static str> {
             "This build has no JavaScript engine. Install Node.js with npm, run `cargo clean`, and build again.",
         );
     }
-    Ok(Rc::new(Wasmi))
+    #[cfg(feature = "jit")]
+    let host = Rc::new(crate::jit::Tiered);
+    #[cfg(not(feature = "jit"))]
+    let host = interpreter();
+    Ok(host)
 }
 
-struct Wasmi;
+/// The host that always interprets the module.
+#[must_use]
+pub fn interpreter() -> Rc<dyn Host> {
+    Rc::new(Wasmi)
+}
+
+pub(crate) struct Wasmi;
 
 impl Host for Wasmi {
     fn instantiate(&self) -> Option<Box<dyn Instance>> {

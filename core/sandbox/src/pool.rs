@@ -48,7 +48,10 @@ impl Drop for Slot {
 pub(crate) fn acquire() -> Option<Box<dyn Instance>> {
     loop {
         if let Some(instance) = IDLE.with_borrow_mut(Vec::pop) {
-            return Some(instance);
+            if instance.is_reusable() {
+                return Some(instance);
+            }
+            continue;
         }
         if WAITING.with_borrow(BTreeMap::len) < MAX_INSTANCES
             && let Some(instance) = host::current().ok()?.instantiate()

@@ -1,4 +1,6 @@
 //! Programs in the real engine: the library, the limits and the shared record.
+//!
+//! With the feature `jit` they run under wasmtime, and each start is compared with one under wasmi.
 
 use std::rc::Rc;
 
@@ -15,7 +17,24 @@ const SMALL: Limits = Limits {
 };
 const COUNTER: &str = "let sum = 0; node.on('add', (msg) => console.log(sum += msg.body.n));";
 
+#[cfg(feature = "jit")]
 fn start_files(files: &[(&str, &str)], limits: Limits) -> (Process, Rc<Step>) {
+    use quorumscope_sandbox::{compiler, install, interpreter};
+    install(compiler());
+    let (process, step) = launch(files, limits);
+    let interpret = || {
+        install(interpreter());
+        format!("{:?}", launch(files, limits).1)
+    };
+    let interpreted = std::thread::scope(|scope| scope.spawn(interpret).join());
+    assert_eq!(interpreted.ok(), Some(format!("{step:?}")), "{files:?}");
+    (process, step)
+}
+
+#[cfg(not(feature = "jit"))]
+use launch as start_files;
+
+fn launch(files: &[(&str, &str)], limits: Limits) -> (Process, Rc<Step>) {
     let files: Vec<_> = files
         .iter()
         .map(|&(name, text)| (name.into(), text.into()))
@@ -230,6 +249,17 @@ fn clocks_and_randomness_come_from_the_step() {
 }
 
 #[test]
+fn a_nan_has_the_same_bits_on_every_host() {
+    let (_, step) = start(
+        "const floats = new Float64Array([0, -1, Infinity]);
+         const [zero, negative, infinite] = floats;
+         floats.set([zero / zero, Math.sqrt(negative), infinite - infinite]);
+         console.log(...new BigUint64Array(floats.buffer).map((bits) => bits >> 48n));",
+    );
+    assert_eq!(log(&step), ["32760 32760 32760"]);
+}
+
+#[test]
 fn errors_have_their_line() {
     assert_stops(
         SMALL,
@@ -342,6 +372,11 @@ fn recursion_is_limited() {
         "function f() { f(); } f();",
         "JSON.parse('['.repeat(1e4));",
         "eval('('.repeat(1e4));",
+        "eval('!'.repeat(1e4));",
+        "eval('['.repeat(1e4));",
+        "let a = []; for (let i = 0; i < 1e4; i++) a = [a]; JSON.stringify(a);",
+        "let a = []; for (let i = 0; i < 1e4; i++) a = [a]; a.flat(Infinity);",
+        "let p = {}; for (let i = 0; i < 1e4; i++) p = new Proxy(p, {}); p.x;",
     ];
     assert_stops(
         Limits::default(),
