@@ -6,13 +6,15 @@
 
 use crate::base::json::{self, Field};
 use crate::base::problem::Problem;
-use crate::base::time::Span;
+use crate::base::time::{Span, Time};
+use crate::check::property::Property;
 use crate::model::knob::{self, Args, interned};
 use crate::model::protocol::{About, Kind};
 use crate::model::spec::Spec;
 use crate::scenario::Scenario;
 use crate::scenario::code::{Code, FIELD};
 use crate::t;
+use crate::world::World;
 use serde_json::{Map, Value};
 use std::collections::BTreeMap;
 use std::sync::{Mutex, PoisonError};
@@ -38,6 +40,8 @@ pub struct Programmable {
     pub(crate) add_kind: fn(&mut &'static Spec, &str) -> u8,
     pub(crate) tolerates_crashes: fn(&Args) -> bool,
     pub(crate) settling_time: fn(&Args) -> Span,
+    applies: fn(&Scenario, &Property) -> bool,
+    first_unanswered: fn(&dyn World) -> Option<(Time, String)>,
 }
 
 impl Programmable {
@@ -58,6 +62,8 @@ impl Programmable {
             add_kind,
             tolerates_crashes: |_| false,
             settling_time: |_| Span::ZERO,
+            applies: |_, _| true,
+            first_unanswered: |_| None,
         }
     }
 
@@ -75,6 +81,42 @@ impl Programmable {
             ..self
         }
     }
+
+    /// Tells a lab which properties apply to a scenario, and which request of a run was the first to
+    /// go unanswered.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn tested(
+        self,
+        applies: fn(&Scenario, &Property) -> bool,
+        first_unanswered: fn(&dyn World) -> Option<(Time, String)>,
+    ) -> Self {
+        Self {
+            applies,
+            first_unanswered,
+            ..self
+        }
+    }
+}
+
+/// Whether a program's run in this scenario can check a property.
+#[doc(hidden)]
+#[must_use]
+pub fn applies(scenario: &Scenario, property: &Property) -> bool {
+    let system = scenario.spec.extensions().programmable;
+    system.is_some_and(|it| (it.applies)(scenario, property))
+}
+
+/// The end and the description of the first request that a program has not answered.
+#[doc(hidden)]
+#[must_use]
+pub fn first_unanswered(world: &dyn World) -> Option<(Time, String)> {
+    (world
+        .scenario()
+        .spec
+        .extensions()
+        .programmable?
+        .first_unanswered)(world)
 }
 
 impl Spec {

@@ -17,6 +17,8 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 const PROBE_INTERVAL: Span = Span::from_ms(1000);
+/// How long after a probe that reads the one that updates follows.
+const UPDATE_OFFSET: Span = Span::from_ms(500);
 /// How long a client holds the lock, and waits before it repeats an `acquire` or a `release`.
 const LOCK_PAUSE: Span = Span::from_ms(100);
 
@@ -26,6 +28,8 @@ pub(crate) enum Timer {
     /// The timeout of the operation with this index.
     Timeout(usize),
     Probe,
+    /// A probe that updates this key is due.
+    Update(u32),
     /// The next `acquire` or `release` is due.
     Lock,
 }
@@ -34,7 +38,7 @@ impl Timer {
     pub(crate) const fn name(self) -> &'static str {
         match self {
             Self::Timeout(_) => text!("request"),
-            Self::Probe => text!("probe"),
+            Self::Probe | Self::Update(_) => text!("probe"),
             Self::Lock => text!("lock"),
         }
     }
@@ -63,6 +67,10 @@ pub(crate) struct Client {
     just_ended: Option<usize>,
     answered: u64,
     is_probing: bool,
+    /// How many probes have updated.
+    updates: u32,
+    /// The last successful read.
+    last_read: Option<usize>,
     /// The critical sections to perform. The first is in progress.
     sections: VecDeque<Origin>,
     holds_lock: bool,
@@ -77,6 +85,8 @@ impl Client {
             just_ended: None,
             answered: 0,
             is_probing: context.settings.requests == 0,
+            updates: 0,
+            last_read: None,
             sections: VecDeque::new(),
             holds_lock: false,
         }
@@ -110,6 +120,7 @@ impl Client {
             Input::Timer(node::Timer::Client(timer)) => match timer {
                 Timer::Timeout(index) => self.end(context, index, None, out),
                 Timer::Probe => self.probe(context, moment, out),
+                Timer::Update(key) => self.probe_with_update(context, key, moment, out),
                 Timer::Lock => self.send_lock_request(context, out),
             },
             _ => {}
@@ -191,7 +202,40 @@ impl Client {
                 Origin::Probe,
                 out,
             );
+            if context.settings.probes_update && self.workload.has_reads() {
+                Timer::Update(key).set(UPDATE_OFFSET, out);
+            }
         }
+    }
+
+    /// In `lin-kv`, every second update is a compare-and-set of the value that was read last.
+    fn probe_with_update(
+        &mut self,
+        context: &Context,
+        key: u32,
+        moment: &Moment,
+        out: &mut Out<Node>,
+    ) {
+        self.updates += 1;
+        let read = self.last_read.and_then(|index| self.history.get(index));
+        let expected = read
+            .filter(|read| self.updates.is_multiple_of(2) && read.request["key"] == key)
+            .and_then(|read| read.result(self.workload))
+            .filter(|value| !value.is_null());
+        let choices = Choices {
+            read: false,
+            key,
+            bits: moment.bits(0),
+        };
+        let unique = self.unique_number(context);
+        let body = self.workload.probing_update(choices, unique, expected);
+        self.send(context, body, Origin::Probe, out);
+    }
+
+    /// A number that only the next request of this client has.
+    fn unique_number(&self, context: &Context) -> u64 {
+        let earlier = self.history.len() as u64 * u64::from(context.cast.clients());
+        earlier + u64::from(client_index(context)) + 1
     }
 
     fn issue(&mut self, context: &Context, choices: Choices, origin: Origin, out: &mut Out<Node>) {
@@ -201,9 +245,8 @@ impl Client {
                 return;
             }
         }
-        let earlier = self.history.len() as u64 * u64::from(context.cast.clients());
-        let unique = earlier + u64::from(client_index(context)) + 1;
-        self.send(context, self.workload.request(choices, unique), origin, out);
+        let body = self.workload.request(choices, self.unique_number(context));
+        self.send(context, body, origin, out);
     }
 
     fn send_lock_request(&mut self, context: &Context, out: &mut Out<Node>) {
@@ -252,6 +295,9 @@ impl Client {
         self.just_ended = Some(index);
         out.inform(&Event::Ended(operation.clone()));
         let (outcome, is_answered) = (operation.outcome(), operation.is_answered());
+        if outcome == Outcome::Ok && operation.request_type() == "read" {
+            self.last_read = Some(index);
+        }
         let is_in_section = self.workload == Workload::Mutex && origin != Origin::Call;
         let is_complete = !is_in_section || self.advance_section(outcome, out);
         match origin {
@@ -269,7 +315,7 @@ impl Client {
                         degraded: false,
                     },
                 });
-                if op.number >= context.settings.requests {
+                if op.number >= context.settings.requests && !self.is_probing {
                     self.is_probing = true;
                     Timer::Probe.set(PROBE_INTERVAL, out);
                 }

@@ -13,6 +13,8 @@ use std::rc::Rc;
 pub(crate) const NO_SUCH_KEY: u64 = 20;
 /// Maelstrom's error code for a failed precondition, as of a compare-and-set.
 pub(crate) const PRECONDITION_FAILED: u64 = 22;
+/// Maelstrom's error codes that say that a request has had no effect.
+const DEFINITE_FAILURES: [u64; 9] = [1, 10, 11, 12, 14, 20, 21, 22, 30];
 /// The most characters of a value or a body in a witness.
 const MAX_QUOTED: usize = 120;
 
@@ -74,15 +76,18 @@ impl Operation {
     pub(crate) fn outcome(&self) -> Outcome {
         match (&self.reply, self.error_code()) {
             (Some(reply), _) if reply["type"] != "error" => Outcome::Ok,
-            (_, None | Some(0 | 13 | 1000..)) => Outcome::Unknown,
-            _ => Outcome::Fail,
+            (_, Some(code)) if DEFINITE_FAILURES.contains(&code) => Outcome::Fail,
+            _ => Outcome::Unknown,
         }
     }
 
-    /// Whether it succeeded, or got an error that is a regular answer.
+    /// Whether it succeeded, or got an error that is a regular answer to this request.
     pub(crate) fn is_answered(&self) -> bool {
-        self.outcome() == Outcome::Ok
-            || matches!(self.error_code(), Some(NO_SUCH_KEY | PRECONDITION_FAILED))
+        match (self.request_type(), self.error_code()) {
+            ("read" | "cas", Some(NO_SUCH_KEY)) => self.request.get("key").is_some(),
+            ("cas" | "acquire", Some(PRECONDITION_FAILED)) => true,
+            _ => self.outcome() == Outcome::Ok,
+        }
     }
 
     /// The value that it returned, if it succeeded and has one.

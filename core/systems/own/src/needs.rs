@@ -10,7 +10,7 @@ pub(crate) const ALL: &[Need] = &[
         &[Is("type", &["lin-kv"])],
     ),
     need(
-        &["reads_per_mille", "request.read"],
+        &["reads_per_mille", "request.read", "probes"],
         &[Is(
             "type",
             &["broadcast", "g-set", "g-counter", "pn-counter", "lin-kv"],

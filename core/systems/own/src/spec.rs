@@ -7,6 +7,7 @@ pub(crate) mod settings;
 pub(crate) mod workload;
 
 use crate::node::Node;
+use quorumscope_engine::base::time::Time;
 use quorumscope_engine::fault::Fault;
 use quorumscope_engine::model::extensions::{ACTION, Extensions};
 use quorumscope_engine::model::knob::{NodeFilter, Parameter, ParameterType};
@@ -16,6 +17,7 @@ use quorumscope_engine::model::protocol::{About, Kind};
 use quorumscope_engine::model::spec::{Sentences, Spec, Stage, Uses};
 use quorumscope_engine::shared::stages::stage;
 use quorumscope_engine::text;
+use quorumscope_engine::world::World;
 
 /// Servers that run the user's JavaScript.
 pub const SPEC: &Spec = &Spec {
@@ -48,8 +50,17 @@ pub(crate) const EXTENSIONS: &Extensions = &Extensions::NONE
     .summary_rows(|card| card.rows.len())
     .programmable(Some(
         &Programmable::new(settings::ECHO, quorumscope_sandbox::available)
-            .searched(settings::tolerates_crashes, settings::settling_time),
+            .searched(settings::tolerates_crashes, settings::settling_time)
+            .tested(properties::applies, first_unanswered),
     ));
+
+/// The end and the description of the first request that was not answered, probes aside.
+fn first_unanswered(world: &dyn World) -> Option<(Time, String)> {
+    let all = metrics::operations(world.node_states::<Node>()?);
+    let unanswered = all.filter(|it| !it.is_probe && !it.is_answered());
+    let first = unanswered.min_by_key(|it| it.at)?;
+    Some((first.ended.min(world.now()), first.describe()))
+}
 
 const ROLES: &[Role] = &[
     Role {

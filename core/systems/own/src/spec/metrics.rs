@@ -3,6 +3,7 @@
 use crate::client::Client;
 use crate::history::Operation;
 use crate::node::Node;
+use crate::spec::workload::Workload;
 use quorumscope_engine::analysis::metric::{LATENCY_MEAN, Metric, Unit};
 use quorumscope_engine::world::World;
 
@@ -10,7 +11,7 @@ pub(crate) const ALL: &[&Metric] = &[
     &Metric {
         name: "messages_per_op",
         title: "Messages per operation",
-        says: "Messages between servers, divided by the requests of clients. Probes are not counted.",
+        says: "Messages between servers, divided by the requests of clients. Of the probes, only updates are counted.",
         unit: Unit::Count,
         measure: messages_per_operation,
     },
@@ -20,13 +21,10 @@ pub(crate) const ALL: &[&Metric] = &[
     },
 ];
 
-/// All operations except probes.
-fn operations(nodes: &[Node]) -> impl Iterator<Item = &Operation> {
-    let all = nodes
-        .iter()
-        .filter_map(Node::client)
-        .flat_map(Client::history);
-    all.filter(|operation| !operation.is_probe)
+/// The operations of all clients.
+pub(crate) fn operations(nodes: &[Node]) -> impl Iterator<Item = &Operation> {
+    let clients = nodes.iter().filter_map(Node::client);
+    clients.flat_map(Client::history)
 }
 
 fn messages_per_operation(world: &dyn World) -> Option<f64> {
@@ -36,13 +34,16 @@ fn messages_per_operation(world: &dyn World) -> Option<f64> {
         .filter_map(Node::server)
         .map(|server| server.sent_to_servers)
         .sum();
-    let count = operations(nodes).count();
+    let workload = Workload::of(world.scenario());
+    let is_update = |it: &Operation| workload.has_reads() && it.request_type() != "read";
+    let counted = operations(nodes).filter(|it| !it.is_probe || is_update(it));
+    let count = counted.count();
     (count > 0).then(|| sent as f64 / count as f64)
 }
 
 fn mean_latency(world: &dyn World) -> Option<f64> {
     let nodes = world.node_states::<Node>()?;
-    let answered = || operations(nodes).filter(|operation| operation.is_answered());
+    let answered = || operations(nodes).filter(|it| !it.is_probe && it.is_answered());
     let microseconds: u64 = answered()
         .map(|operation| operation.ended.since(operation.at).0)
         .sum();

@@ -11,8 +11,28 @@ mod sums;
 mod validity;
 
 use crate::spec::no_errors::NO_ERRORS;
-use history_checker::{CLAIMS, checker};
+use crate::spec::workload::Workload;
+use history_checker::{CLAIMS, HistoryCheck, checker};
 use quorumscope_engine::check::property::Property;
+use quorumscope_engine::scenario::Scenario;
+use settling::Settling;
+
+/// Whether a property applies to a scenario's workload and latency.
+pub(crate) fn applies(scenario: &Scenario, property: &Property) -> bool {
+    fn of<C: HistoryCheck>(scenario: &Scenario) -> bool {
+        C::applies_to(Workload::of(scenario))
+            && (!C::IS_LIVENESS || Settling::new(scenario).is_latency_low)
+    }
+    match property.name {
+        "progress" => of::<progress::Progress>(scenario),
+        "unique" => of::<pairs::Unique>(scenario),
+        "convergence" => of::<convergence::Convergence>(scenario),
+        "linearizable" => of::<linearizable::Linearizable>(scenario),
+        "agreement" => of::<pairs::Agreement>(scenario),
+        "exclusion" => of::<pairs::Exclusion>(scenario),
+        _ => true,
+    }
+}
 
 pub(crate) const ALL: &[&Property] = &[
     &NO_ERRORS,

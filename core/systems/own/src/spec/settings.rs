@@ -24,6 +24,8 @@ pub(crate) struct Settings {
     pub(crate) workload: &'static str,
     pub(crate) requests: u32,
     pub(crate) keys: u32,
+    /// Whether probes also update, in a workload that has reads.
+    pub(crate) probes_update: bool,
 }
 
 pub(crate) const WORKLOAD: &[Parameter] = &[
@@ -48,6 +50,13 @@ pub(crate) const WORKLOAD: &[Parameter] = &[
     GAP.default_value(DefaultValue::Ms(200)),
     READS.default_value(DefaultValue::Number(500)),
     KEYS,
+    Parameter::setting(
+        "probes",
+        "Probes",
+        "What clients go on sending after their requests: reads and updates, or only reads.",
+        ParameterType::Choice(&["all", "reads"]),
+        DefaultValue::Name("all"),
+    ),
 ];
 
 pub(crate) const PARAMETERS: &[Parameter] = &[
@@ -110,6 +119,7 @@ impl Settings {
             workload: "",
             requests: 0,
             keys: 1,
+            probes_update: false,
         }
     }
 
@@ -117,6 +127,7 @@ impl Settings {
         self.workload = args.name("type").unwrap_or_default();
         self.requests = number(args, REQUESTS.name);
         self.keys = number(args, KEYS.name);
+        self.probes_update = args.name("probes") == Some("all");
     }
 }
 

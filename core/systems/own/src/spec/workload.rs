@@ -71,6 +71,29 @@ impl Workload {
         matches!(self, Self::GCounter | Self::PnCounter)
     }
 
+    /// Whether its clients both read and update.
+    pub(crate) const fn has_reads(self) -> bool {
+        self.is_set() || self.is_counter() || matches!(self, Self::LinKv)
+    }
+
+    /// The body of a probe that updates. In `lin-kv` it stores a value that no other request has, so
+    /// that no request of unknown outcome explains a stale read, and it swaps if a value is `expected`.
+    pub(crate) fn probing_update(
+        self,
+        choices: Choices,
+        unique: u64,
+        expected: Option<&Value>,
+    ) -> Value {
+        let (key, fresh) = (choices.key, REGISTER_VALUES + unique);
+        match (self, expected) {
+            (Self::LinKv, None) => json!({ "type": "write", "key": key, "value": fresh }),
+            (Self::LinKv, Some(from)) => {
+                json!({ "type": "cas", "key": key, "from": from, "to": fresh })
+            }
+            _ => self.request(choices, unique),
+        }
+    }
+
     /// The body of a request. No other request of the run has the number `unique`.
     pub(crate) fn request(self, Choices { read, key, bits }: Choices, unique: u64) -> Value {
         let draw = |index, bound| below(mix(bits.wrapping_add(index)), bound).cast_signed();

@@ -16,17 +16,20 @@ fn column(report: &Value, client: usize, pointer: &str) -> Value {
 }
 
 #[test]
-fn probes_follow_the_requests_and_stay_out_of_the_metrics() {
+fn probes_follow_the_requests_and_only_their_updates_count_as_operations() {
     let workload = json!({ "type": "broadcast", "requests": 2, "reads_per_mille": 0 });
     let report = report_on(&with(
         document("broadcast", SET, 2500, &[]),
         "workload",
         workload,
     ));
-    assert_eq!(column(&report, 1, "/at_ms"), json!([0, 220, 1240, 2240]));
+    assert_eq!(
+        column(&report, 1, "/at_ms"),
+        json!([0, 220, 1240, 1740, 2240])
+    );
     assert_eq!(
         column(&report, 1, "/request/message"),
-        json!([2, 5, null, null])
+        json!([2, 5, null, 11, null])
     );
     assert_eq!(
         metrics(&report, &["messages_per_op", "latency_mean_ms"]),
@@ -35,11 +38,27 @@ fn probes_follow_the_requests_and_stay_out_of_the_metrics() {
 }
 
 #[test]
+fn probes_of_a_store_write_new_values_and_swap_the_one_read_last() {
+    let mut document = document("lin-kv", PRIMARY, 2900, &[]);
+    document["clients"] = 1.into();
+    let report = report_on(&document);
+    let types = json!(["read", "write", "read", "cas"]);
+    assert_eq!(column(&report, 0, "/request/type"), types);
+    let requests = column(&report, 0, "/request");
+    assert_eq!(requests[3]["from"], requests[1]["value"]);
+    assert_ne!(requests[3]["to"], requests[1]["value"]);
+    document["workload"]["probes"] = "reads".into();
+    let types = column(&report_on(&document), 0, "/request/type");
+    assert_eq!(types, json!(["read", "read"]));
+}
+
+#[test]
 fn the_error_code_decides_the_outcome() {
     let replies = [
         json!({}),
         error(11),
-        error(999),
+        error(30),
+        error(500),
         error(0),
         error(13),
         error(1000),
@@ -50,7 +69,7 @@ fn the_error_code_decides_the_outcome() {
     assert_eq!(
         column(&report, 0, "/outcome"),
         json!([
-            "ok", "fail", "fail", "unknown", "unknown", "unknown", "unknown"
+            "ok", "fail", "fail", "unknown", "unknown", "unknown", "unknown", "unknown"
         ])
     );
 }

@@ -1,5 +1,6 @@
 //! Each checker on scripted histories, on both sides of its boundaries.
 
+use crate::search::CORRECT;
 use crate::{SCRIPTED, call, document, error};
 use quorumscope_testkit::short_runs::{act, verdict, with};
 use quorumscope_testkit::{broken, read, report_on, run};
@@ -103,12 +104,55 @@ fn progress_applies_only_to_settled_requests() {
 fn progress_accepts_regular_errors_and_needs_low_latency() {
     for (code, timeout_ms, expected) in [
         (20, 100, "holds"),
+        (22, 100, "violated"),
         (11, 100, "violated"),
         (11, 99, "not-checked"),
     ] {
         let mut document = scripted("lin-kv", &[get(300, error(code))]);
         document["settings"]["timeout_ms"] = timeout_ms.into();
         assert_eq!(verdict(&report_on(&document), "progress").0, expected);
+    }
+}
+
+#[test]
+fn a_program_that_refuses_everything_satisfies_no_property_of_its_history() {
+    for (workload, ..) in CORRECT {
+        for code in [20, 22] {
+            let program = SCRIPTED.replace(
+                "JSON.parse(line);",
+                &format!("JSON.parse(line); body.reply = {};", error(code)),
+            );
+            let world = run(&read(&document(workload, &program, 8000, &[])));
+            assert!(broken(&*world).contains(&"progress"), "{workload}, {code}");
+            let satisfied = world.properties().iter().filter(|it| it.is_satisfied());
+            let mut names = satisfied.map(|it| it.promise.name);
+            assert!(
+                names.all(|it| it == "no-errors" || it == "validity"),
+                "{workload}, {code}"
+            );
+        }
+    }
+}
+
+#[test]
+fn a_read_checks_nothing_before_an_update() {
+    let add = json!({ "type": "add", "element": 1 });
+    let write = json!({ "type": "write", "key": 0, "value": 1 });
+    for (workload, property, update, before, after) in [
+        ("g-set", "convergence", add, json!([]), json!([1])),
+        ("lin-kv", "linearizable", write, Value::Null, json!(1)),
+    ] {
+        let result = |reply, value| {
+            let script = [
+                call(10, 0, update.clone(), reply),
+                get(500, json!({ "value": value })),
+            ];
+            verdict(&report_on(&scripted(workload, &script)), property)
+                .0
+                .to_owned()
+        };
+        assert_eq!(result(error(11), before), "not-checked");
+        assert_eq!(result(json!({}), after), "holds");
     }
 }
 

@@ -12,7 +12,7 @@ const COUNTER: &str = include_str!("programs/counter.cjs");
 const PAXOS: &str = include_str!("programs/paxos.cjs");
 
 /// Each workload with a correct program, the faults that this tolerates, and its main property.
-const CORRECT: [(&str, &str, &str, &str); 9] = [
+pub(crate) const CORRECT: [(&str, &str, &str, &str); 9] = [
     ("echo", ECHO, "crashes", "validity"),
     ("unique-ids", IDS, "crashes", "unique"),
     ("broadcast", SET, "network", "convergence"),
@@ -100,6 +100,13 @@ fn assert_no_alarm(runs: u64) {
 #[test]
 fn correct_programs_satisfy_the_properties_of_their_workloads() {
     assert_no_alarm(1);
+}
+
+#[test]
+fn a_search_refuses_a_byzantine_node_that_it_cannot_inject() {
+    let document = json!({ "scenario": { "protocol": "own" }, "faults": { "byzantine": 1 } });
+    let refusal = Search::from_value(&document).unwrap_err().to_string();
+    assert!(refusal.contains("does not apply"), "{refusal}");
 }
 
 /// For a long search: `RUNS=2000 cargo test --test own -- --ignored --nocapture false_alarm`.

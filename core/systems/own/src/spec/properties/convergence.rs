@@ -24,6 +24,11 @@ impl HistoryCheck for Convergence {
         workload.is_set() || workload.is_counter()
     }
 
+    fn lacks(&self) -> Option<String> {
+        let lack = || t!("No update has been acknowledged.").into();
+        self.acknowledged.is_empty().then(lack)
+    }
+
     fn began(&mut self, operation: &Operation, _: Workload) {
         self.sums.allow(operation);
     }
@@ -41,8 +46,9 @@ impl HistoryCheck for Convergence {
             return Finding::Nothing;
         };
         let is_due = |update: &&Operation| update.ended + settling.period <= operation.at;
-        let due = self.acknowledged.iter().take_while(is_due).collect();
-        match (result.as_array(), result.as_i64()) {
+        let due: Vec<_> = self.acknowledged.iter().take_while(is_due).collect();
+        let finding = match (result.as_array(), result.as_i64()) {
+            _ if due.is_empty() => Finding::Nothing,
             (Some(elements), _) if workload.is_set() => {
                 check_set(operation, elements, due, workload)
             }
@@ -51,8 +57,21 @@ impl HistoryCheck for Convergence {
                 check_sum(operation, sum, due, self.sums)
             }
             _ => Finding::Nothing,
-        }
+        };
+        with_deadline(finding, settling)
     }
+}
+
+/// Names the deadline in a violation: the program may only be slower than the scenario assumes.
+fn with_deadline(mut finding: Finding, settling: &Settling) -> Finding {
+    if let Finding::Violated(witness) = &mut finding {
+        witness.says = t!(
+            "{violation}; an update must spread within {period} (the setting settle_ms)",
+            violation = witness.says,
+            period = settling.period
+        );
+    }
+    finding
 }
 
 fn check_set(

@@ -62,6 +62,11 @@ pub(super) trait HistoryCheck: Clone + Default + 'static {
         true
     }
 
+    /// What the run lacks for the property to be checked, apart from settled requests.
+    fn lacks(&self) -> Option<String> {
+        None
+    }
+
     fn began(&mut self, _operation: &Operation, _workload: Workload) {}
 
     fn ended(&mut self, operation: &Operation, workload: Workload, settling: &Settling) -> Finding;
@@ -134,7 +139,9 @@ impl<C: HistoryCheck> Checker for HistoryChecker<C> {
 
     fn settle(&mut self, _context: &EvaluationContext<'_>) -> Option<Evaluation> {
         Some(Evaluation {
-            judged: self.has_checked && self.why_undecided.is_none(),
+            judged: self.has_checked
+                && self.why_undecided.is_none()
+                && self.check.lacks().is_none(),
             breaks: Vec::new(),
         })
     }
@@ -142,6 +149,8 @@ impl<C: HistoryCheck> Checker for HistoryChecker<C> {
     fn why_unchecked(&self) -> Option<String> {
         let why = if !C::applies_to(self.workload) {
             t!("It does not apply to this workload.")
+        } else if let Some(lack) = self.check.lacks() {
+            return Some(lack);
         } else if C::IS_LIVENESS {
             self.settling.why_none_settled()
         } else {

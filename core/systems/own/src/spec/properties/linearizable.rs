@@ -23,6 +23,10 @@ struct Key {
     /// The last updates and the last other operations, for a witness.
     updates: Vec<Operation>,
     reads: Vec<Operation>,
+    /// The time at which the first update was acknowledged.
+    first_update: Option<Time>,
+    /// Whether a later request has observed the key; a history without one contradicts nothing.
+    is_observed: bool,
 }
 
 impl Key {
@@ -115,6 +119,11 @@ impl HistoryCheck for Linearizable {
         workload == Workload::LinKv
     }
 
+    fn lacks(&self) -> Option<String> {
+        let lack = || t!("No read has followed an acknowledged update.").into();
+        (!self.0.values().any(|key| key.is_observed || key.is_closed)).then(lack)
+    }
+
     fn began(&mut self, operation: &Operation, _: Workload) {
         if let Some(key) = self.key(operation) {
             let update = key.update(operation);
@@ -145,9 +154,14 @@ impl HistoryCheck for Linearizable {
         } else if operation.is_answered() {
             remember(&mut key.reads, operation);
         }
-        match completion {
-            Completion::Done(_) => Finding::Holds,
-            Completion::NoEffect | Completion::Unknown => Finding::Nothing,
+        let Completion::Done(access) = completion else {
+            return Finding::Nothing;
+        };
+        let follows_update = key.first_update.is_some_and(|it| it <= operation.at);
+        key.is_observed |= follows_update && !matches!(access, Access::Write(_));
+        if matches!(access, Access::Write(_) | Access::Swap(..)) {
+            key.first_update.get_or_insert(operation.ended);
         }
+        Finding::Holds
     }
 }

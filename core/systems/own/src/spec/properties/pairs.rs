@@ -7,6 +7,11 @@ use crate::spec::workload::Workload;
 use quorumscope_engine::t;
 use std::collections::BTreeMap;
 
+/// Why so few successful requests cannot violate a property of pairs.
+fn too_few(successes: usize) -> Option<String> {
+    (successes < 2).then(|| t!("Fewer than two requests have succeeded.").into())
+}
+
 /// For each ID, the last operation that returned it.
 #[derive(Clone, Default)]
 pub(super) struct Unique(BTreeMap<String, Operation>);
@@ -14,6 +19,10 @@ pub(super) struct Unique(BTreeMap<String, Operation>);
 impl HistoryCheck for Unique {
     fn applies_to(workload: Workload) -> bool {
         workload == Workload::UniqueIds
+    }
+
+    fn lacks(&self) -> Option<String> {
+        too_few(self.0.len())
     }
 
     fn ended(&mut self, operation: &Operation, workload: Workload, _: &Settling) -> Finding {
@@ -33,20 +42,28 @@ impl HistoryCheck for Unique {
     }
 }
 
-/// The first proposal that returned a value.
 #[derive(Clone, Default)]
-pub(super) struct Agreement(Option<Operation>);
+pub(super) struct Agreement {
+    /// The first proposal that returned a value.
+    first: Option<Operation>,
+    decisions: usize,
+}
 
 impl HistoryCheck for Agreement {
     fn applies_to(workload: Workload) -> bool {
         workload == Workload::Consensus
     }
 
+    fn lacks(&self) -> Option<String> {
+        too_few(self.decisions)
+    }
+
     fn ended(&mut self, operation: &Operation, workload: Workload, _: &Settling) -> Finding {
         let Some(value) = operation.result(workload) else {
             return Finding::Nothing;
         };
-        let first = &*self.0.get_or_insert_with(|| operation.clone());
+        self.decisions += 1;
+        let first = &*self.first.get_or_insert_with(|| operation.clone());
         let Some(decided) = first.result(workload).filter(|decided| *decided != value) else {
             return Finding::Holds;
         };
@@ -61,18 +78,25 @@ impl HistoryCheck for Agreement {
     }
 }
 
-/// The grants that their clients have not released.
 #[derive(Clone, Default)]
-pub(super) struct Exclusion(Vec<Operation>);
+pub(super) struct Exclusion {
+    /// The grants that their clients have not released.
+    held: Vec<Operation>,
+    grants: usize,
+}
 
 impl HistoryCheck for Exclusion {
     fn applies_to(workload: Workload) -> bool {
         workload == Workload::Mutex
     }
 
+    fn lacks(&self) -> Option<String> {
+        too_few(self.grants)
+    }
+
     fn began(&mut self, operation: &Operation, _: Workload) {
         if operation.request_type() == "release" {
-            self.0.retain(|grant| grant.node != operation.node);
+            self.held.retain(|grant| grant.node != operation.node);
         }
     }
 
@@ -80,8 +104,9 @@ impl HistoryCheck for Exclusion {
         if operation.request_type() != "acquire" || operation.outcome() != Outcome::Ok {
             return Finding::Nothing;
         }
-        self.0.push(operation.clone());
-        let Some(held) = self.0.iter().find(|grant| grant.node != operation.node) else {
+        self.grants += 1;
+        self.held.push(operation.clone());
+        let Some(held) = self.held.iter().find(|grant| grant.node != operation.node) else {
             return Finding::Holds;
         };
         let description = t!(

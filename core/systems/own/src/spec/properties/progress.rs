@@ -1,42 +1,93 @@
-//! Checks that settled requests are answered.
+//! Checks that settled requests are answered, and that a lock is granted.
 
 use super::history_checker::{Finding, HistoryCheck};
 use super::settling::Settling;
-use crate::history::{Operation, summary};
+use crate::history::{Operation, Outcome, summary};
 use crate::spec::workload::Workload;
 use quorumscope_engine::t;
 
 #[derive(Clone, Default)]
-pub(super) struct Progress;
+pub(super) struct Progress {
+    /// The types of request that have ended, each with whether one has been answered.
+    types: Vec<(&'static str, bool)>,
+    /// The first settled refusal of the lock since its last grant.
+    first_refusal: Option<Operation>,
+}
 
 impl HistoryCheck for Progress {
     const IS_LIVENESS: bool = true;
 
-    fn ended(&mut self, operation: &Operation, _: Workload, settling: &Settling) -> Finding {
+    fn lacks(&self) -> Option<String> {
+        let (request, _) = self.types.iter().find(|(_, is_answered)| !is_answered)?;
+        Some(t!("No request “{request}” has succeeded.", request))
+    }
+
+    fn ended(&mut self, operation: &Operation, workload: Workload, settling: &Settling) -> Finding {
+        self.note_type(operation, workload);
+        let is_acquire = operation.request_type() == "acquire";
+        if is_acquire && operation.outcome() == Outcome::Ok {
+            self.first_refusal = None;
+        }
         if !settling.covers(operation) {
+            Finding::Nothing
+        } else if !operation.is_answered() {
+            Finding::violation(failure(operation, settling), operation, [])
+        } else if is_acquire && operation.outcome() == Outcome::Fail {
+            self.refused(operation, settling)
+        } else {
+            Finding::Holds
+        }
+    }
+}
+
+impl Progress {
+    fn note_type(&mut self, operation: &Operation, workload: Workload) {
+        let mut specified = workload.request_types().iter();
+        let Some(&name) = specified.find(|it| **it == operation.request_type()) else {
+            return;
+        };
+        match self.types.iter_mut().find(|(known, _)| *known == name) {
+            Some((_, is_answered)) => *is_answered |= operation.is_answered(),
+            None => self.types.push((name, operation.is_answered())),
+        }
+    }
+
+    /// A client holds the lock only briefly, so refusals are answers only while others get it.
+    fn refused(&mut self, operation: &Operation, settling: &Settling) -> Finding {
+        let first = self.first_refusal.take();
+        let first = first.filter(|first| settling.last_fault <= first.at);
+        let first = first.unwrap_or_else(|| operation.clone());
+        let duration = operation.ended.since(first.ended);
+        if duration < settling.timeout {
+            self.first_refusal = Some(first);
             return Finding::Nothing;
         }
-        if operation.is_answered() {
-            return Finding::Holds;
-        }
-        let (server, request) = (operation.server_address(), summary(&operation.request));
-        let (timeout, since) = (operation.ended.since(operation.at), settling.last_fault);
-        let description = match operation.reply.as_deref().map(summary) {
-            Some(reply) => t!(
-                "{server} answered “{request}” with “{reply}”, with no fault since {since}",
-                server,
-                request,
-                reply,
-                since
-            ),
-            None => t!(
-                "{server} did not answer “{request}” within {timeout}, with no fault since {since}",
-                server,
-                request,
-                timeout,
-                since
-            ),
-        };
-        Finding::violation(description, operation, [])
+        let description = t!(
+            "the lock was refused for {duration} and granted to no client, with no fault since {since}",
+            duration,
+            since = settling.last_fault
+        );
+        Finding::violation(description, operation, [&first])
+    }
+}
+
+fn failure(operation: &Operation, settling: &Settling) -> String {
+    let (server, request) = (operation.server_address(), summary(&operation.request));
+    let (timeout, since) = (operation.ended.since(operation.at), settling.last_fault);
+    match operation.reply.as_deref().map(summary) {
+        Some(reply) => t!(
+            "{server} answered “{request}” with “{reply}”, with no fault since {since}",
+            server,
+            request,
+            reply,
+            since
+        ),
+        None => t!(
+            "{server} did not answer “{request}” within {timeout}, with no fault since {since}",
+            server,
+            request,
+            timeout,
+            since
+        ),
     }
 }

@@ -16,7 +16,9 @@ const DELAYS_PER_TIMEOUT: u64 = 10;
 pub(super) struct Settling {
     /// The setting `settle_ms`.
     pub(super) period: Span,
-    is_latency_low: bool,
+    /// The setting `timeout_ms`.
+    pub(super) timeout: Span,
+    pub(super) is_latency_low: bool,
     max_down: usize,
     down: Vec<NodeId>,
     /// The end of the last fault; `Time::NEVER` during one. Even a tolerated crash is a fault at its
@@ -36,6 +38,7 @@ impl Settling {
         let latency = scenario.latency.upper_bound();
         Self {
             period: setting("settle_ms"),
+            timeout: setting("timeout_ms"),
             is_latency_low: latency
                 .is_some_and(|max| max.times(DELAYS_PER_TIMEOUT) <= setting("timeout_ms")),
             max_down: if uses_majority { minority } else { 0 },

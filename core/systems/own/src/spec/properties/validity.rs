@@ -142,7 +142,8 @@ impl HistoryCheck for Validity {
         };
         match self.check_reply(operation, workload, reply) {
             Some(description) => Finding::violation(description, operation, []),
-            None => Finding::Holds,
+            None if operation.is_answered() => Finding::Holds,
+            None => Finding::Nothing,
         }
     }
 }
