@@ -6,6 +6,7 @@
 //! trials in any way; the result is the [`Finding`] with the lowest run number. Nothing is kept from
 //! one trial to the next, so memory does not grow.
 
+mod aimed;
 mod classify;
 mod coverage;
 mod decisive;

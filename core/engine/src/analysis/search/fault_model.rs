@@ -109,6 +109,7 @@ impl FaultClass {
     #[must_use]
     pub fn max_limit(self, scenario: &Scenario) -> u16 {
         match self {
+            Self::Byzantine if scenario.spec.is_programmable() => 0,
             Self::Byzantine => scenario.cast.matching(NodeFilter::Serving).count() as u16,
             Self::Crashes | Self::StateLoss => scenario.servers(),
             Self::Clocks => (!scenario.spec.uses.untimed).into(),
@@ -333,7 +334,7 @@ impl FaultModel {
             let most = class.max_limit(scenario);
             let limit = match field.value.as_bool() {
                 Some(allowed) => u16::from(allowed),
-                None if class.is_counted() => field.whole(0, most.into())? as u16,
+                None if class.is_counted() => field.whole(0, most.max(1).into())? as u16,
                 None => field.whole(0, 1)? as u16,
             };
             if limit > most {

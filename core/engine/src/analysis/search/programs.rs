@@ -2,6 +2,8 @@
 
 use super::{FaultClass, FaultModel};
 use crate::base::time::{Span, Time};
+use crate::check::ignored;
+use crate::model::knob::{self, Value};
 use crate::model::workload::{GAP, REQUESTS};
 use crate::scenario::Scenario;
 
@@ -9,7 +11,7 @@ use crate::scenario::Scenario;
 pub(super) const EVENT_COST: u64 = 500;
 
 /// The time between a client's probes.
-const PROBE_INTERVAL: Span = Span::from_ms(1000);
+pub(super) const PROBE_INTERVAL: Span = Span::from_ms(1000);
 
 /// The faults that the program claims to tolerate.
 pub(super) fn tolerated(scenario: &Scenario) -> FaultModel {
@@ -43,4 +45,21 @@ pub(super) fn busy_period(scenario: &Scenario) -> Span {
 pub(super) fn settling_time(scenario: &Scenario) -> Span {
     let system = scenario.spec.extensions().programmable;
     system.map_or(Span::ZERO, |it| (it.settling_time)(&scenario.settings)) + PROBE_INTERVAL
+}
+
+/// Sets a parameter of the workload.
+pub(super) fn set_workload(scenario: &mut Scenario, name: &'static str, value: Option<Value>) {
+    scenario.workload = knob::with(scenario.spec.workload, &scenario.workload, name, value);
+}
+
+/// Decides whether updates go on to the end. If they do, a later one can repair the loss of an
+/// earlier one; if not, nothing shows that the program still accepts them. So a search tries both.
+pub(super) fn keep_updating(scenario: &mut Scenario, keeps_updating: bool) {
+    let mut changed = scenario.clone();
+    let probes = (!keeps_updating).then_some(Value::Name("reads"));
+    set_workload(&mut changed, "probes", probes);
+    let ignored = ignored::inputs(&changed);
+    if ignored.iter().all(|it| it.path != "workload.probes") {
+        *scenario = changed;
+    }
 }

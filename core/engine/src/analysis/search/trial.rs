@@ -1,6 +1,7 @@
 //! A trial of a search: draws a seed, a workload and latencies, then adds faults ("moves") run by
 //! run, each placed at an event of the previous run.
 
+use super::aimed::Aimed;
 use super::moves::{self, Move, Placement};
 use super::rng::TrialRng;
 use super::triggers::{Trigger, Triggers};
@@ -43,6 +44,8 @@ pub struct Trial {
     /// The fault model for election schedules, if the trial draws those instead of using one base
     /// scenario.
     elections: Option<FaultModel>,
+    /// The aimed runs of a program, which precede those with random moves.
+    aimed: Option<Aimed>,
     /// Whether each run draws its moves afresh, all within the first message delays.
     races: bool,
     /// The kinds of move in this trial. A few at a time reach deeper than all at once (Groce et
@@ -79,6 +82,12 @@ impl Trial {
             vary(&mut base, search, &mut rng);
         }
         let faults = faults_of(search, number);
+        let given = Scenario {
+            seed: base.seed,
+            script: base.script.clone(),
+            ..search.scenario.clone()
+        };
+        let aimed = Aimed::of(given, faults, number);
         let allowed = |(class, _): &Move| class.is_none_or(|it| faults.limit(it) > 0);
         let mut repertoire: Vec<Move> = moves::ALL.iter().copied().filter(allowed).collect();
         if faults.limit(FaultClass::Partitions) == 0 {
@@ -116,6 +125,7 @@ impl Trial {
             && !rng.one_in(8);
         Self {
             elections: elects.then_some(faults),
+            aimed,
             races,
             search: search.clone(),
             run: number * RUNS_PER_TRIAL,
@@ -138,6 +148,18 @@ impl Trial {
         let (run, mut moves) = (self.run, self.moves.clone());
         self.run += 1;
         let is_first = run % RUNS_PER_TRIAL == 0;
+        let aimed = self.aimed.as_mut().filter(|_| !is_first);
+        if let Some((scenario, aimed)) = aimed.and_then(|it| Some((it.next()?, it))) {
+            let world = execute(&scenario, true);
+            aimed.observe(&*world);
+            coverage.record(&*world, &Triggers::of(&*world));
+            let (property, _) = classify::violation(&self.search, &*world)?;
+            return Some(Finding {
+                run,
+                scenario,
+                property,
+            });
+        }
         let faults = self.elections.filter(|_| is_first || self.rng.one_in(2));
         let schedule =
             faults.and_then(|it| elections::draw(&self.search.scenario, &it, &mut self.rng));
@@ -399,6 +421,9 @@ fn vary(scenario: &mut Scenario, search: &Search, rng: &mut TrialRng) {
         if is_known && !rng.one_in(4) && workload::check(&changed).is_ok() {
             scenario.workload = changed;
         }
+    }
+    if scenario.spec.is_programmable() {
+        programs::keep_updating(scenario, rng.one_in(2));
     }
     if search.faults.limit(FaultClass::Delays) > 0 && rng.one_in(3) {
         scenario.latency = Latency::Uniform {

@@ -1,0 +1,89 @@
+//! A trial that aims its faults at what a program's runs show, such as its busiest sender.
+//!
+//! The bugs of consensus protocols need several faults at the right nodes and moments, which random
+//! moves rarely hit. A run is deterministic, so a script that extends an earlier one meets the same
+//! leader at the same time.
+
+mod tactics;
+mod traffic;
+
+use super::{FaultClass, FaultModel, programs};
+use crate::base::time::{Span, Time};
+use crate::model::knob::Value;
+use crate::model::workload::REQUESTS;
+use crate::scenario::{Scenario, action_from_value};
+use crate::world::World;
+use tactics::{Plan, Scale, Seen};
+use traffic::Traffic;
+
+/// The aimed runs of one trial.
+#[derive(Debug)]
+pub(super) struct Aimed {
+    base: Scenario,
+    faults: FaultModel,
+    scale: Scale,
+    /// The run of each tactic so far; `None` if it did not apply.
+    seen: Vec<Option<Seen>>,
+}
+
+impl Aimed {
+    /// The aimed runs of the trial with this number, if it has any: the first, the third, and then
+    /// every fourth.
+    pub(super) fn of(base: Scenario, faults: FaultModel, trial: u64) -> Option<Self> {
+        let is_due = trial == 0 || trial % 4 == 2;
+        let ms = |span: Span| span.0.div_ceil(1000);
+        (is_due && base.spec.is_programmable() && base.script.is_empty()).then(|| Self {
+            faults,
+            scale: Scale {
+                servers: base.servers(),
+                hop_ms: ms(base.latency.p999()).max(1),
+                fault_ms: ms(programs::settling_time(&base)) / 2 + ms(programs::PROBE_INTERVAL),
+                busy_ms: ms(programs::busy_period(&base)),
+                may_restart: faults.limit(FaultClass::Crashes) > 0,
+                choice: (trial.div_ceil(4) % u64::from(base.servers())) as u16,
+            },
+            base,
+            seen: Vec::new(),
+        })
+    }
+
+    /// The scenario of the next tactic that applies, whose run [`Self::observe`] must then see.
+    pub(super) fn next(&mut self) -> Option<Scenario> {
+        while let Some((earlier, build)) = tactics::ALL.get(self.seen.len()) {
+            let none = Seen::default();
+            let earlier = earlier.map_or(Some(&none), |index| self.seen[index].as_ref());
+            let plan = earlier.and_then(|seen| build(seen, self.scale));
+            let scenario = plan.as_ref().and_then(|plan| self.scenario(plan));
+            let seen = plan.filter(|_| scenario.is_some());
+            self.seen.push(seen.map(|plan| Seen { plan, ..none }));
+            if scenario.is_some() {
+                return scenario;
+            }
+        }
+        None
+    }
+
+    /// Notes the recorded run of the last scenario.
+    pub(super) fn observe(&mut self, world: &dyn World) {
+        if let Some(Some(seen)) = self.seen.last_mut() {
+            seen.traffic = Traffic::of(world);
+        }
+    }
+
+    /// The scenario of a plan, unless the system or the fault model rejects it.
+    fn scenario(&self, plan: &Plan) -> Option<Scenario> {
+        let mut scenario = self.base.clone();
+        programs::keep_updating(&mut scenario, !plan.updates_stop);
+        if !plan.updates_stop {
+            // A client that waits for a reply would wait out the fault. Probes go on regardless.
+            programs::set_workload(&mut scenario, REQUESTS.name, Some(Value::Number(0)));
+        }
+        let script = plan.script(self.scale);
+        let actions = script.iter().map(|it| action_from_value(it, &scenario, ""));
+        scenario.script = actions.collect::<Result<_, _>>().ok()?;
+        let ends = scenario.script.iter().map(|it| it.until.unwrap_or(it.at));
+        let quiet = ends.max().unwrap_or(Time::ZERO);
+        scenario.until = quiet + programs::settling_time(&scenario);
+        self.faults.admits(&scenario).then_some(scenario)
+    }
+}

@@ -1,0 +1,239 @@
+//! The scripts of an aimed trial. Each is built from an earlier run, whose beginning it repeats.
+
+use super::traffic::Traffic;
+use serde_json::{Value, json};
+
+/// How many updates a server gets when it is cut off, so that its log outgrows the others'.
+const BURST: u64 = 12;
+/// How late a duplicate may be, in milliseconds: later than a client's next probe.
+const LATE_MS: u64 = 800;
+/// How long after a fault an acknowledgement may still belong to a request from before it.
+const IN_FLIGHT_MS: u64 = 500;
+
+/// What all scripts of a trial are measured by.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Scale {
+    pub(super) servers: u16,
+    /// The longest message delay.
+    pub(super) hop_ms: u64,
+    /// How long a fault lasts: long enough for a correct majority to recover.
+    pub(super) fault_ms: u64,
+    /// How long the scenario's own workload lasts.
+    pub(super) busy_ms: u64,
+    pub(super) may_restart: bool,
+    /// Decides between servers that are equally good targets.
+    pub(super) choice: u16,
+}
+
+/// The faults of one run.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Plan {
+    /// The actions, without the isolation below.
+    actions: Vec<Value>,
+    /// The server that is cut off last, and from when.
+    isolated: Option<(u16, u64)>,
+    /// Whether the clients send the scenario's own requests, and after those only reads.
+    pub(super) updates_stop: bool,
+}
+
+/// An earlier run of the trial.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Seen {
+    pub(super) plan: Plan,
+    pub(super) traffic: Traffic,
+}
+
+/// The index of the tactic whose run it builds on, if any, and the function that builds its plan.
+pub(super) type Tactic = (Option<usize>, fn(&Seen, Scale) -> Option<Plan>);
+
+/// The tactics, in the order of their runs.
+pub(super) const ALL: [Tactic; 15] = [
+    (None, |_, _| Some(Plan::default())),
+    (Some(0), cut_off_busiest),
+    (Some(1), cut_off_successor),
+    (None, cut_all_links),
+    (Some(3), race_for_a_third),
+    (Some(3), race_for_each_other),
+    (Some(0), cut_off_another_and_duplicate),
+    (Some(6), cut_off_successor),
+    (Some(6), restart_last_sender),
+    (Some(0), restart_all),
+    (None, lose_last_updates),
+    (None, duplicate_last_updates),
+    (Some(2), cut_off_successor),
+    (Some(1), heal_all_but_one_link),
+    (Some(0), cut_one_link),
+];
+
+impl Plan {
+    fn of(actions: Vec<Value>) -> Self {
+        Self {
+            actions,
+            ..Self::default()
+        }
+    }
+
+    /// All its actions.
+    pub(super) fn script(&self, scale: Scale) -> Vec<Value> {
+        let isolation = self.isolated;
+        let isolation = isolation.map(|(node, at)| isolate(node, at, at + scale.fault_ms));
+        self.actions.iter().cloned().chain(isolation).collect()
+    }
+}
+
+impl Seen {
+    /// Ends the isolation just after the other servers have acknowledged an update. Returns the
+    /// plan so far, that time, the server that was cut off, and the busiest of the others.
+    fn reconnected(&self, scale: Scale) -> Option<(Plan, u64, u16, u16)> {
+        let (node, start) = self.plan.isolated?;
+        let end = self.traffic.after_update(start + IN_FLIGHT_MS, &[node]);
+        let end = end.filter(|end| *end < start + scale.fault_ms)?;
+        let mut plan = Plan::of(self.plan.actions.clone());
+        for action in &mut plan.actions {
+            if action["until_ms"].as_u64().is_some_and(|until| until > end) {
+                action["until_ms"] = end.into();
+            }
+        }
+        plan.actions.push(isolate(node, start, end));
+        Some((plan, end, node, self.traffic.busiest(end, &[node])?))
+    }
+
+    /// The time just after the first update of a run without faults, and the busiest sender.
+    fn steady(&self) -> Option<(u64, u16)> {
+        let at = self.traffic.after_update(0, &[])?;
+        Some((at, self.traffic.busiest(at, &[])?))
+    }
+}
+
+impl Scale {
+    /// A server that is not in `except`.
+    fn other(self, except: &[u16]) -> Option<u16> {
+        let all = (0..self.servers).map(|it| (it + self.choice) % self.servers);
+        all.into_iter().find(|it| !except.contains(it))
+    }
+}
+
+fn isolate(node: u16, start: u64, end: u64) -> Value {
+    json!({ "at_ms": start, "do": "isolate", "node": node, "until_ms": end })
+}
+
+fn cut(one: u16, other: u16, start: u64, end: u64) -> Value {
+    json!({ "at_ms": start, "do": "cut", "from": one, "to": other, "both": true, "until_ms": end })
+}
+
+/// Holds back the messages on a link from the start until `end`.
+fn hold(from: Option<u16>, to: Option<u16>, end: u64) -> Value {
+    json!({ "do": "cut", "from": from, "to": to, "hold": true, "until_ms": end })
+}
+
+fn restart(node: u16, at: u64) -> Value {
+    json!({ "at_ms": at, "do": "restart", "node": node, "old_messages": true })
+}
+
+fn duplicate(start: u64, end: u64) -> Value {
+    json!({ "at_ms": start, "do": "duplicate", "within_ms": LATE_MS, "until_ms": end })
+}
+
+/// A leader that is cut off must neither acknowledge an update nor serve a read.
+fn cut_off_busiest(seen: &Seen, _: Scale) -> Option<Plan> {
+    let (at, node) = seen.steady()?;
+    let client = seen.traffic.client_of(node);
+    let update = |index| Some(json!({ "at_ms": at + index, "do": "write", "client": client? }));
+    Some(Plan {
+        isolated: Some((node, at)),
+        ..Plan::of((1..=BURST).filter_map(update).collect())
+    })
+}
+
+/// The server that has missed an update returns at the moment when the one that led it leaves.
+fn cut_off_successor(seen: &Seen, scale: Scale) -> Option<Plan> {
+    let (mut plan, at, _, successor) = seen.reconnected(scale)?;
+    plan.isolated = Some((successor, at));
+    Some(plan)
+}
+
+/// As [`cut_off_successor`], and the only other server that has the update restarts.
+fn restart_last_sender(seen: &Seen, scale: Scale) -> Option<Plan> {
+    let (mut plan, at, absent, successor) = seen.reconnected(scale)?;
+    let sender = seen.traffic.last_sender(at, &[absent, successor])?;
+    plan.actions.push(restart(sender, at));
+    plan.isolated = Some((successor, at));
+    Some(plan)
+}
+
+/// An old and a new leader both reach the other servers, but not each other.
+fn heal_all_but_one_link(seen: &Seen, scale: Scale) -> Option<Plan> {
+    let (mut plan, at, old, new) = seen.reconnected(scale)?;
+    plan.actions.push(cut(old, new, at, at + scale.fault_ms));
+    Some(plan)
+}
+
+fn cut_one_link(seen: &Seen, scale: Scale) -> Option<Plan> {
+    let (at, node) = seen.steady()?;
+    let link = cut(node, scale.other(&[node])?, at, at + scale.fault_ms);
+    Some(Plan::of(vec![link]))
+}
+
+/// Every update depends on a bare majority, in which old messages arrive again.
+fn cut_off_another_and_duplicate(seen: &Seen, scale: Scale) -> Option<Plan> {
+    let (at, busiest) = seen.steady()?;
+    Some(Plan {
+        isolated: Some((scale.other(&[busiest])?, at)),
+        ..Plan::of(vec![duplicate(at, at + scale.fault_ms)])
+    })
+}
+
+fn restart_all(seen: &Seen, scale: Scale) -> Option<Plan> {
+    let (at, _) = seen.steady()?;
+    let all = (0..scale.servers).map(|node| restart(node, at));
+    Some(Plan::of(all.collect()))
+}
+
+/// Shows which servers act first on their own, as candidates do.
+fn cut_all_links(_: &Seen, scale: Scale) -> Option<Plan> {
+    let action = json!({ "do": "cut", "until_ms": scale.fault_ms });
+    (scale.servers > 1).then(|| Plan::of(vec![action]))
+}
+
+/// The first two servers to act never hear each other, and ask a third one after the other. That
+/// one restarts between its replies, and its first reply arrives no sooner than its second.
+fn race_for_a_third(seen: &Seen, scale: Scale) -> Option<Plan> {
+    let [(first, first_at), (second, second_at)] = seen.traffic.first_senders()?;
+    let third = scale.other(&[first, second])?;
+    let replied = first_at + scale.hop_ms;
+    let end = second_at.max(replied + 1) + scale.hop_ms;
+    let mut actions = vec![
+        cut(first, second, 0, end + scale.fault_ms),
+        hold(Some(second), Some(third), replied + 1),
+        hold(Some(third), Some(first), end),
+    ];
+    actions.extend(scale.may_restart.then(|| restart(third, replied)));
+    Some(Plan::of(actions))
+}
+
+/// The first two servers to act get each other's request at once, and lose their link after replying.
+fn race_for_each_other(seen: &Seen, scale: Scale) -> Option<Plan> {
+    let [(first, _), (second, second_at)] = seen.traffic.first_senders()?;
+    let at = second_at + scale.hop_ms;
+    Some(Plan::of(vec![
+        hold(None, None, at),
+        cut(first, second, at + 1, at + scale.fault_ms),
+    ]))
+}
+
+/// No later update makes up for those that are lost.
+fn lose_last_updates(_: &Seen, scale: Scale) -> Option<Plan> {
+    let node = scale.other(&[]).filter(|_| scale.servers > 1)?;
+    Some(Plan {
+        updates_stop: true,
+        ..Plan::of(vec![isolate(node, 0, scale.busy_ms + scale.fault_ms)])
+    })
+}
+
+/// The last message to arrive is an old one.
+fn duplicate_last_updates(_: &Seen, scale: Scale) -> Option<Plan> {
+    Some(Plan {
+        updates_stop: true,
+        ..Plan::of(vec![duplicate(0, scale.busy_ms)])
+    })
+}
