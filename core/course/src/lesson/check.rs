@@ -1,5 +1,7 @@
 //! Checks a lesson against its runs: claims, figures, answers and solutions, over many seeds.
 
+mod idle;
+
 use super::goal::Allowed;
 use super::{Accusation, Evaluation, Goal, Lesson, Outcome, Step, Task, Tolerance, Verdict};
 use quorumscope_engine::base::json::unknown;
@@ -422,6 +424,9 @@ impl<R: AsyncFnMut(&mut Evaluation)> Checker<'_, R> {
         let plays = !goal.is_lab() && !goal.allows_faults() && !goal.allows_settings();
         if matches!(unchanged.verdict, Some(Verdict::Reached(_))) && !plays {
             self.fail(at.refuse(t!("the run reaches this goal without any change")));
+        }
+        if goal.is_lab() && self.seed.is_none() {
+            self.check_idle_programs(at, given).await?;
         }
         let (at, solved) = match (&goal.solution, step.solution()?) {
             (Some(run), Some(solution)) => (run.at, self.attempt(&self.reseeded(solution)).await?),

@@ -7,8 +7,8 @@ mod judge;
 
 use super::{Evaluation, MAX_EVENTS, Outcome, ProgramTests, Verdict, is_read, outcome, run_slice};
 use crate::lesson::{Goal, Query, Run, Step};
-use judge::{Cause, first_violation, judge};
-use quorumscope_engine::analysis::search::{Coverage, RUNS_PER_TRIAL, Search, Trial};
+use judge::{Cause, Exercised, first_violation, judge};
+use quorumscope_engine::analysis::search::{RUNS_PER_TRIAL, Search, Trial};
 use quorumscope_engine::check::property::Property;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
@@ -31,6 +31,7 @@ struct Tests {
     trial: Trial,
     /// The number of runs that the search has made.
     searched: u64,
+    exercised: Exercised,
     /// The counterexample, and the replay that finds its witness.
     found: Option<(Scenario, Box<dyn World>)>,
 }
@@ -55,7 +56,10 @@ impl Evaluation {
 impl ProgramTests for Tests {
     fn advance(&mut self) -> Result<Option<Outcome>, SourceError> {
         if self.have_passed() {
-            return outcome(&self.step, &self.worlds(), true).map(Some);
+            return match self.vacuous_outcome() {
+                Some(failed) => Ok(Some(failed)),
+                None => outcome(&self.step, &self.worlds(), true).map(Some),
+            };
         }
         Ok(self.find_failure()?.map(|it| it.outcome()))
     }
@@ -100,6 +104,7 @@ impl Tests {
             trial: Trial::new(&search, 0),
             search,
             searched: 0,
+            exercised: Exercised::default(),
             found: None,
         })
     }
@@ -109,6 +114,23 @@ impl Tests {
         self.passed == self.fixed.len()
             && self.found.is_none()
             && self.searched >= search_runs.into()
+    }
+
+    /// The outcome of a program that has violated nothing only because a property was never checked.
+    fn vacuous_outcome(&self) -> Option<Outcome> {
+        let (_, description) = self.exercised.unchecked().next()?;
+        let failure = Failure {
+            scenario: self.fixed[0].clone(),
+            heading: t!("The tests prove nothing.").into(),
+            cause: Cause {
+                at: self.fixed[0].until,
+                description: description.into(),
+            },
+        };
+        Some(Outcome {
+            unchecked: self.exercised.unchecked().map(|(name, _)| name).collect(),
+            ..failure.outcome()
+        })
     }
 
     /// Does one slice of work, unless the tests [have passed](Self::have_passed).
@@ -145,6 +167,7 @@ impl Tests {
         {
             return Ok(Some(self.failure_of(index, cause)));
         }
+        self.exercised.note(&*self.worlds[index]);
         if !is_read(&self.step, index) {
             // A finished run holds an instance of the JavaScript engine for each server.
             self.worlds[index] = open(&self.fixed[index]);
@@ -179,10 +202,13 @@ impl Tests {
                     .into(),
             });
         }
-        self.found = self.trial.step(&mut Coverage::default()).map(|finding| {
-            let replay = open(&finding.scenario);
-            (finding.scenario, replay)
-        });
+        self.found = self
+            .trial
+            .step(&mut self.exercised.searched)
+            .map(|finding| {
+                let replay = open(&finding.scenario);
+                (finding.scenario, replay)
+            });
         self.searched += 1;
         if self.searched.is_multiple_of(RUNS_PER_TRIAL) {
             self.trial = Trial::new(&self.search, self.searched / RUNS_PER_TRIAL);

@@ -1,8 +1,11 @@
-//! Decides whether a program passes one of a lab's fixed runs.
+//! Decides whether a program passes one of a lab's fixed runs, and whether the runs prove anything.
 
 use crate::lesson::evaluation::scope;
 use crate::lesson::{Goal, Step};
+use quorumscope_engine::analysis::search::Coverage;
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::programmable;
+use quorumscope_engine::t;
 use quorumscope_engine::world::World;
 use quorumscope_export::source::SourceError;
 
@@ -29,12 +32,60 @@ pub(super) fn judge(
     let Some(unmet) = goal.unmet(&scope(step, &runs)?)? else {
         return Ok(None);
     };
-    Ok(first_violation(world).or_else(|| {
-        Some(Cause {
-            at: world.now(),
-            description: unmet.problem.to_string(),
-        })
-    }))
+    let condition = unmet.problem.to_string();
+    let unanswered =
+        programmable::first_unanswered(world).filter(|_| condition.contains("all_answered"));
+    let unanswered = unanswered.map(|(at, request)| Cause {
+        at,
+        description: t!(
+            "Every request must succeed, but one did not: {request}",
+            request
+        ),
+    });
+    Ok(first_violation(world).or(unanswered).or(Some(Cause {
+        at: world.now(),
+        description: condition,
+    })))
+}
+
+/// The properties that a lab's runs could check, and whether any run has.
+#[derive(Default)]
+pub(super) struct Exercised {
+    /// What the search has covered.
+    pub(super) searched: Coverage,
+    checked: Vec<&'static str>,
+    /// The properties that a fixed run has left unchecked, each with its index and the reason.
+    unchecked: Vec<(usize, &'static str, String)>,
+}
+
+impl Exercised {
+    /// Notes a fixed run that has passed.
+    pub(super) fn note(&mut self, world: &dyn World) {
+        let scenario = world.scenario();
+        for (index, status) in world.properties().iter().enumerate() {
+            let name = status.promise.name;
+            if status.judged {
+                self.checked.push(name);
+            } else if programmable::applies(scenario, status.promise)
+                && self.unchecked.iter().all(|(_, known, _)| *known != name)
+            {
+                let description = t!(
+                    "“{property}” was not checked in any run. {reason}",
+                    property = scenario.spec.property_title(name),
+                    reason = world.why_unchecked(index).unwrap_or_default()
+                );
+                self.unchecked.push((index, name, description));
+            }
+        }
+    }
+
+    /// The name of each property that no run has checked, and sentences that say so.
+    pub(super) fn unchecked(&self) -> impl Iterator<Item = (&'static str, &str)> {
+        let is_searched = |index| self.searched.checked.get(index).is_some_and(|it| *it > 0);
+        let all = self.unchecked.iter();
+        all.filter(move |(index, name, _)| !self.checked.contains(name) && !is_searched(*index))
+            .map(|(_, name, description)| (*name, description.trim_end()))
+    }
 }
 
 /// A run's first violation.

@@ -1,0 +1,64 @@
+//! Tries a lab with programs that do no work, all of which it must reject.
+
+use super::Checker;
+use crate::lesson::{Evaluation, Verdict};
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::scenario::code::Code;
+use quorumscope_engine::{t, text};
+use quorumscope_export::source::{Position, SourceError};
+
+/// Each program's reply to `body` as a JavaScript expression, and the error if that passes. `EMPTY`
+/// stands for what a read returns before any update.
+const IDLE: [(&str, &str); 3] = [
+    (
+        "undefined",
+        text!("a program that stays silent passes this lab"),
+    ),
+    (
+        "{ type: 'error', code: body.type === 'read' ? 20 : 22 }",
+        text!("a program that refuses every request passes this lab"),
+    ),
+    (
+        "{ type: body.type + '_ok', echo: null, id: dest, messages: [], value: body.value ?? EMPTY }",
+        text!("a program that acknowledges every request and forgets it passes this lab"),
+    ),
+];
+
+fn program(reply: &str, given: &Scenario) -> Code {
+    let empty = match given.workload.name("type") {
+        Some("g-set") => "[]",
+        Some("g-counter" | "pn-counter") => "0",
+        _ => "null",
+    };
+    let reply = reply.replace("EMPTY", empty);
+    Code::single(&format!(
+        "require('readline').createInterface({{ input: process.stdin }}).on('line', (line) => {{
+  const {{ src, dest, body }} = JSON.parse(line);
+  const reply = {reply};
+  if (reply) console.log(JSON.stringify({{ dest: src, body: {{ ...reply, in_reply_to: body.msg_id }} }}));
+}});"
+    ))
+}
+
+impl<R: AsyncFnMut(&mut Evaluation)> Checker<'_, R> {
+    pub(super) async fn check_idle_programs(
+        &mut self,
+        at: Position,
+        given: &Scenario,
+    ) -> Result<(), SourceError> {
+        for (index, (reply, error)) in IDLE.into_iter().enumerate() {
+            let attempt = given.with_code(&program(reply, given));
+            let outcome = self.attempt(&attempt.map_err(|it| at.with(it))?).await?;
+            if matches!(outcome.verdict, Some(Verdict::Reached(_))) {
+                self.fail(at.refuse(t(error)));
+            }
+            // Silence violates liveness wherever that can be checked.
+            if index == 0 && outcome.unchecked.contains(&"progress") {
+                self.fail(at.refuse(t!(
+                    "no program can pass this lab, because no run lasts long enough after its faults to check liveness: raise until_ms"
+                )));
+            }
+        }
+        Ok(())
+    }
+}
