@@ -1,5 +1,7 @@
 //! Programming labs: starters fail, solutions pass, and marking tests a submitted program again.
 
+mod mutation;
+
 use quorumscope_core::course::code::{self, Finding};
 use quorumscope_core::course::curriculum::Bundle;
 use quorumscope_core::course::lesson::{Evaluation, Lesson, Step, Verdict, check};
@@ -12,11 +14,7 @@ use quorumscope_core::export::link::{self, LinkExtras};
 use std::rc::Rc;
 
 const ECHO: &str = include_str!("labs/echo.js");
-const IDS: &str = include_str!("labs/ids.js");
 const BROADCAST: &str = include_str!("labs/broadcast.js");
-const GOSSIP: &str = include_str!("labs/gossip.js");
-const COUNTER: &str = include_str!("labs/counter.js");
-const REGISTER: &str = include_str!("labs/register.js");
 
 fn lab(name: &str) -> Rc<Step> {
     library::step(&format!("lab-{name}.program")).expect(name)
@@ -38,17 +36,6 @@ fn failure(step: &Rc<Step>, attempt: &Scenario) -> String {
     };
     assert_eq!(run.code(), attempt.code());
     outcome.failure.expect("a reason")
-}
-
-fn assert_passes(name: &str, program: &str) {
-    let step = lab(name);
-    let mut evaluation =
-        Evaluation::of_attempt(&step, &attempt(&step, program)).expect("a valid attempt");
-    let outcome = evaluation.finish().expect("the tests run");
-    assert_eq!(outcome.failure, None, "{name}");
-    assert_eq!(outcome.verdict, Some(Verdict::Reached(None)));
-    assert_eq!(outcome.missing, []);
-    assert_eq!(evaluation.finished_runs(), step.runs.len() + 64);
 }
 
 fn own_lab(task: &str) -> String {
@@ -88,47 +75,80 @@ fn each_starter_runs_but_fails_for_the_reason_that_its_lab_teaches() {
     }
 }
 
-#[test]
-#[ignore = "slow tier"]
-fn the_short_labs_can_be_solved() {
-    assert_passes("ids", IDS);
-    assert_passes("broadcast", BROADCAST);
-    assert_passes("counter", COUNTER);
+/// A lab with one run, which has these further fields, and no search.
+fn short_lab(fields: &str, goal: &str) -> Lesson {
+    let task = format!("goal: {goal}\nallow: code\nsearch: 0");
+    let text =
+        format!("# Lab\n## Step\n```run\nprotocol: own\n{fields}\n```\n```task\n{task}\n```\n");
+    Lesson::parse(&text).expect("a valid lesson")
+}
+
+fn errors(lesson: &Lesson) -> String {
+    let found = check::lesson(lesson, 0);
+    let errors = found.iter().filter(|it| it.is_error);
+    errors.map(check::Diagnostic::message).collect()
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn the_gossip_lab_can_be_solved() {
-    assert_passes("gossip", GOSSIP);
-}
-
-#[test]
-#[ignore = "slow tier"]
-fn the_register_lab_can_be_solved() {
-    assert_passes("register", REGISTER);
-}
-
-#[test]
-#[ignore = "slow tier"]
-fn a_typical_mistake_fails_the_test_that_is_meant_for_it() {
-    let in_memory = |program: &str| {
-        format!(
-            "const memory = new Map();{}",
-            program.replace("node.disk", "memory")
-        )
-    };
-    for (name, program, test) in [
-        ("ids", in_memory(IDS), "A restart"),
-        ("register", in_memory(REGISTER), "All servers restart"),
-        (
-            "gossip",
-            GOSSIP.replace("? node.peers", "? node.peers.slice(0, 4)"),
-            "A client at every server",
-        ),
-    ] {
-        let why = failure(&lab(name), &attempt(&lab(name), &program));
-        assert!(why.contains(test), "{name}: {why}");
+fn no_lab_passes_a_program_that_refuses_every_request() {
+    let program = "const node = require('quorumscope');
+        for (const type of ['echo', 'generate', 'broadcast', 'add', 'read', 'write', 'cas'])
+          node.on(type, (msg) => node.reply(msg, { type: 'error', code: 22 }));";
+    for name in labs::names() {
+        let why = failure(&lab(name), &attempt(&lab(name), program));
+        assert!(why.contains("code=22"), "{name}: {why}");
     }
+}
+
+#[test]
+fn a_property_that_no_run_checks_fails_the_lab() {
+    let lesson = short_lab(
+        "workload: { type: broadcast, probes: reads }\nuntil_ms: 6000",
+        "holds",
+    );
+    let step = &lesson.steps[0];
+    let only_reads = "const node = require('quorumscope'); node.on('read', (msg) => node.reply(msg, { messages: [] }));";
+    let why = failure(step, &attempt(step, only_reads));
+    assert!(
+        why.contains("not checked") && why.contains("“broadcast”"),
+        "{why}"
+    );
+}
+
+#[test]
+fn a_request_that_must_succeed_is_named() {
+    let lesson = short_lab(
+        "workload: { type: g-counter }\nuntil_ms: 2000",
+        "all_answered",
+    );
+    let step = &lesson.steps[0];
+    let why = failure(step, &attempt(step, ECHO));
+    assert!(
+        why.contains("c0 to n0 at 0 ms") && why.contains("code=10"),
+        "{why}"
+    );
+}
+
+#[test]
+fn checking_a_lesson_tries_programs_that_do_no_work() {
+    for workload in [
+        "unique-ids",
+        "broadcast",
+        "g-set",
+        "g-counter",
+        "pn-counter",
+        "lin-kv",
+        "consensus",
+        "mutex",
+    ] {
+        let fields = format!("workload: {{ type: {workload} }}\nuntil_ms: 7000");
+        assert_eq!(errors(&short_lab(&fields, "holds")), "", "{workload}");
+    }
+    let set = "workload: { type: g-set }\nuntil_ms";
+    let lenient = errors(&short_lab(&format!("{set}: 7000"), "all_answered"));
+    assert!(lenient.contains("forgets it passes"), "{lenient}");
+    let short = errors(&short_lab(&format!("{set}: 2000"), "holds"));
+    assert!(short.contains("raise until_ms"), "{short}");
 }
 
 #[test]

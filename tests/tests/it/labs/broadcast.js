@@ -1,8 +1,9 @@
 const node = require('quorumscope');
+const TIMEOUT = 200;
 const seen = new Set();
 
 /** @type {(peer: string, body: object) => Promise<unknown>} */
-const tell = (peer, body) => node.rpc(peer, body, 500).catch(() => tell(peer, body));
+const tell = (peer, body) => node.rpc(peer, body, TIMEOUT).catch(() => tell(peer, body));
 
 node.on('broadcast', (msg) => {
   seen.add(msg.body.message);

@@ -1,4 +1,5 @@
 const node = require('quorumscope');
+const TIMEOUT = 400;
 const seen = new Set();
 const neighbours = node.id === 'n0' ? node.peers : ['n0'];
 const unacknowledged = new Map(neighbours.map((peer) => [peer, new Set()]));
@@ -11,7 +12,7 @@ function learn(messages, source) {
     for (const [peer, pending] of unacknowledged) {
       if (peer === source) continue;
       pending.add(message);
-      timer ??= setTimeout(flush, 1000);
+      timer ??= setTimeout(flush, TIMEOUT);
     }
   }
 }
@@ -21,8 +22,8 @@ function flush() {
   for (const [peer, pending] of unacknowledged) {
     if (pending.size === 0) continue;
     const messages = [...pending];
-    node.rpc(peer, { type: 'gossip', messages }, 900).then(() => messages.forEach((it) => pending.delete(it)), () => null);
-    timer ??= setTimeout(flush, 1000);
+    node.rpc(peer, { type: 'gossip', messages }, TIMEOUT - 100).then(() => messages.forEach((it) => pending.delete(it)), () => null);
+    timer ??= setTimeout(flush, TIMEOUT);
   }
 }
 

@@ -1,4 +1,5 @@
 const node = require('quorumscope');
+const TIMEOUT = 100;
 
 // CASPaxos on the whole store. The state keeps the last batch of each server, so a retry applies it once.
 const EMPTY = { ballot: 0, state: { values: {}, last: {} } };
@@ -24,7 +25,7 @@ const majority = (request) => new Promise((resolve, reject) => {
     else if (votes.push(reply) > node.ids.length / 2) resolve(votes);
   };
   count(vote(request));
-  for (const peer of node.peers) node.rpc(peer, request, 300).then(count, reject);
+  for (const peer of node.peers) node.rpc(peer, request, TIMEOUT).then(count, reject);
 });
 
 /** @type {(values: Record<number, number>, request: Record<string, any>) => object} */

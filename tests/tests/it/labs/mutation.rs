@@ -1,0 +1,148 @@
+//! Mutation tests: each lab accepts differently built solutions, and rejects the classic bugs.
+//!
+//! `solutions.json` lists the solutions. Each has a short and a long value for its constant `TIMEOUT`,
+//! and bugs as single edits: a name, a text that occurs once, and its replacement. `ONLY=TEXT` selects
+//! the programs whose description has that text, and `--nocapture` prints why each fails.
+
+use super::{attempt, lab};
+use quorumscope_core::course::labs;
+use quorumscope_core::course::lesson::{Evaluation, Verdict};
+use rayon::prelude::*;
+use serde::Deserialize;
+use std::fs;
+
+type Edit = (String, String, String);
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Solution {
+    lab: String,
+    file: String,
+    timeouts: Vec<u32>,
+    bugs: Vec<Edit>,
+    /// The bugs that pass, which the lab's notes must name.
+    #[serde(default)]
+    missed: Vec<Edit>,
+}
+
+struct Program {
+    lab: String,
+    description: String,
+    text: String,
+}
+
+fn read(file: &str) -> String {
+    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/it/labs");
+    fs::read_to_string(format!("{folder}/{file}")).expect(file)
+}
+
+fn solutions() -> Vec<Solution> {
+    serde_json::from_str(&read("solutions.json")).expect("a list of solutions")
+}
+
+impl Solution {
+    /// The program with each of its timeouts, and with this edit.
+    fn programs(&self, edit: Option<&Edit>) -> Vec<Program> {
+        let (mut text, mut description) = (read(&self.file), self.file.clone());
+        if let Some((name, old, new)) = edit {
+            assert_eq!(text.matches(old).count(), 1, "{description}: {name}");
+            (text, description) = (text.replace(old, new), format!("{description}: {name}"));
+        }
+        let program = |description, text| Program {
+            lab: self.lab.clone(),
+            description,
+            text,
+        };
+        let Some(written) = self.timeouts.first() else {
+            return vec![program(description, text)];
+        };
+        let line = |ms| format!("const TIMEOUT = {ms};");
+        assert!(text.contains(&line(written)), "{description}");
+        let timed = |ms| {
+            let text = text.replace(&line(written), &line(ms));
+            program(format!("{description} ({ms} ms)"), text)
+        };
+        self.timeouts.iter().map(timed).collect()
+    }
+
+    fn mutants(&self, edits: &[Edit]) -> Vec<Program> {
+        let programs = edits.iter().flat_map(|edit| self.programs(Some(edit)));
+        programs.collect()
+    }
+}
+
+impl Program {
+    /// Why it fails its lab, if it does.
+    fn failure(&self) -> Option<String> {
+        let step = lab(&self.lab);
+        let attempt = attempt(&step, &self.text);
+        let mut evaluation = Evaluation::of_attempt(&step, &attempt).expect("a valid attempt");
+        let outcome = evaluation.finish().expect("the tests run");
+        let is_reached = outcome.verdict == Some(Verdict::Reached(None));
+        assert_eq!(is_reached, outcome.failure.is_none());
+        assert!(!is_reached || outcome.missing.is_empty());
+        let (runs, verdict) = (evaluation.finished_runs(), outcome.failure.as_deref());
+        let verdict = verdict.unwrap_or("passes");
+        println!("{}, {runs} runs: {verdict}", self.description);
+        outcome.failure
+    }
+}
+
+/// The descriptions of the programs whose result is not as `expected`.
+fn surprises(mut programs: Vec<Program>, expected: fn(Option<&str>) -> bool) -> Vec<String> {
+    let only = std::env::var("ONLY").unwrap_or_default();
+    programs.retain(|it| it.description.contains(&only));
+    let all = programs.into_par_iter().with_max_len(1);
+    let surprising = all.filter(|it| !expected(it.failure().as_deref()));
+    surprising.map(|it| it.description).collect()
+}
+
+#[test]
+fn each_lab_has_two_solutions_and_its_notes_name_the_bugs_that_pass() {
+    let all = solutions();
+    for name in labs::names() {
+        let own: Vec<_> = all.iter().filter(|it| it.lab == name).collect();
+        assert!(own.len() >= 2, "{name}");
+        assert!(own.iter().any(|it| it.timeouts.len() >= 2), "{name}");
+        let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../course");
+        let notes = fs::read_to_string(format!("{folder}/lab-{name}.md")).unwrap();
+        for solution in own {
+            assert!(!solution.mutants(&solution.bugs).is_empty());
+            for (bug, ..) in &solution.missed {
+                assert!(notes.contains(bug), "{name}: {bug}");
+            }
+        }
+    }
+}
+
+#[test]
+#[ignore = "slow tier"]
+fn each_lab_accepts_its_solutions() {
+    let all = solutions();
+    let programs = all.iter().flat_map(|it| it.programs(None)).collect();
+    assert_eq!(surprises(programs, |why| why.is_none()), [""; 0]);
+}
+
+#[test]
+#[ignore = "slow tier"]
+fn each_lab_rejects_the_bugs() {
+    let all = solutions();
+    let programs = all.iter().flat_map(|it| it.mutants(&it.bugs)).collect();
+    // An edit that merely breaks the syntax or a name would prove nothing.
+    let is_caught = |why: Option<&str>| {
+        why.is_some_and(|why| !why.contains("SyntaxError") && !why.contains("ReferenceError"))
+    };
+    assert_eq!(surprises(programs, is_caught), [""; 0]);
+}
+
+#[test]
+#[ignore = "slow tier"]
+fn the_bugs_that_the_notes_name_still_pass() {
+    let all = solutions();
+    // With the long timeout, which makes the fewest events.
+    let longest = |it: &Solution, edit| it.programs(Some(edit)).pop();
+    let programs = all
+        .iter()
+        .flat_map(|it| it.missed.iter().filter_map(move |edit| longest(it, edit)));
+    assert_eq!(surprises(programs.collect(), |why| why.is_none()), [""; 0]);
+}
