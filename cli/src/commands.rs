@@ -44,7 +44,7 @@ const STATUS: &str = "Exit status:
   1  a property was violated (`run`, `search`, `soak` and `fuzz` only), a submitted run misses its goal or has somebody else's seed (`check`), or a lesson has an error (`lesson check`)
   2  the input was rejected; the reason is on standard error. `check` still marks all that it can read
   3  the run exceeds `--max-events` or `--max-memory`: it was refused or stopped
-  130  Ctrl-C interrupted `search` or `sweep`, which printed its result so far";
+  130  Ctrl-C interrupted `search`, `sweep` or `check`, which printed its result so far";
 
 /// The default layout of the help, with the first steps after the summary.
 const HELP: &str = "{about}

@@ -78,7 +78,11 @@ pub(crate) fn bench(rest: &[String]) -> Result<()> {
     let shell = project::shell()?;
     cmd!(shell, "cargo bench --package quorumscope-benches {rest...}").run()?;
     if rest.is_empty() {
-        cmd!(shell, "cargo bench --package quorumscope --bench search").run()?;
+        cmd!(
+            shell,
+            "cargo bench --package quorumscope --bench search --bench marking"
+        )
+        .run()?;
         cmd!(shell, "cargo test --bench scaling").run()?;
     }
     module::core_for_node(Profile::Release)?;

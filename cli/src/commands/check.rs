@@ -1,13 +1,16 @@
 //! `quorumscope check`: grades result codes, the exported course progress that students submit.
 
 pub(super) mod inputs;
+mod programs;
+mod replays;
 mod table;
 
-use super::progress::Progress;
-use super::{Outcome, lesson, print, style};
+use super::workers::Threads;
+use super::{Outcome, interrupt, lesson, print, style};
 use quorumscope_core::course::code::Finding;
-use quorumscope_core::course::gradebook::{Gradebook, Lms, Mark, Marking};
-use quorumscope_core::course::intake::Submission;
+use quorumscope_core::course::curriculum::Bundle;
+use quorumscope_core::course::gradebook::{Flag, Gradebook, Lms, Mark, Marking};
+use std::path::PathBuf;
 use std::process::ExitCode;
 
 #[derive(clap::Args)]
@@ -18,6 +21,9 @@ pub(crate) struct Args {
     /// A lesson or course file of your own that the codes are for; may be repeated
     #[arg(long, value_name = "FILE")]
     lesson: Vec<String>,
+    /// What to mark, such as 4,raft,lab-echo or labs; by default your lessons, or else everything
+    #[arg(long, value_name = "NAMES")]
+    only: Vec<String>,
     /// Your course keyword: flag codes with another or none, and check all seeds against it
     #[arg(long, alias = "keyword", value_name = "WORD")]
     word: Option<String>,
@@ -34,60 +40,111 @@ pub(crate) struct Args {
     /// The column that identifies the students, by its heading or its number from 1
     #[arg(long, value_name = "COLUMN")]
     id_column: Option<String>,
+    /// Give no point for a step that fails but was made by another version, instead of leaving its student out
+    #[arg(long, requires = "gradebook", conflicts_with = "csv")]
+    import_other_versions: bool,
+    /// Write the students' programs to this new or empty folder
+    #[arg(long, value_name = "FOLDER")]
+    programs: Option<PathBuf>,
+    #[command(flatten)]
+    threads: Threads,
 }
 
 impl Args {
     pub(super) fn perform(self) -> Outcome {
-        if self.word.as_ref().is_some_and(|it| it.trim().is_empty()) {
-            return Err("--word is empty: give your course keyword, or leave it out".into());
-        }
-        let lessons = self.lesson.iter().map(|file| lesson::files::open(file));
-        let lessons = lessons.collect::<Result<Vec<_>, _>>()?;
+        let (marking, bundles) = self.marking()?;
         let mut found = inputs::read(&self.files);
         if found.submissions.is_empty() {
             return Ok(ExitCode::from(2));
         }
         found.identify(self.id_column.as_deref())?;
-        let marking = Marking::new(&lessons, self.word.as_deref());
-        let book = mark(marking, found.submissions);
+        interrupt::watch();
+        let folder = self.programs.as_deref();
+        folder.map_or(Ok(()), programs::prepare)?;
+        let mut book = replays::mark(marking, bundles, found.submissions, self.threads.count());
+        if self.import_other_versions {
+            book.import_other_versions();
+        }
+        let is_written = folder.is_none_or(|folder| programs::write(&book, folder));
+        self.report(&book)?;
+        let students = book.students.iter();
+        let unmarked = students.filter(|it| it.flags.contains(&Flag::NotMarked));
+        if let unmarked @ 1.. = unmarked.count() {
+            let all = book.students.len();
+            style::warn(&format!(
+                "interrupted; students not marked: {unmarked} of {all}"
+            ));
+            return Ok(ExitCode::from(interrupt::EXIT));
+        }
+        Ok(ExitCode::from(match found.has_errors || !is_written {
+            true => 2,
+            false => u8::from(marks(&book).any(Mark::is_refuted)),
+        }))
+    }
+
+    /// An empty marking with the options applied, and the files of the instructor's lessons.
+    fn marking(&self) -> Result<(Marking, Vec<Bundle>), String> {
+        if self.word.as_ref().is_some_and(|it| it.trim().is_empty()) {
+            return Err("--word is empty: give your course keyword, or leave it out".into());
+        }
+        if self
+            .only
+            .iter()
+            .any(|it| !it.contains(char::is_alphanumeric))
+        {
+            return Err("--only is empty: name a chapter or a lab, or leave it out".into());
+        }
+        let (mut bundles, mut lessons) = (Vec::new(), Vec::new());
+        for file in &self.lesson {
+            let bundle = lesson::files::bundle(file)?;
+            lessons.push(lesson::files::parse(file, &bundle)?);
+            bundles.push(bundle);
+        }
+        let mut marking = Marking::new(&lessons, self.word.as_deref());
+        let selected = marking.select(&self.only.join(","));
+        selected.map_err(|error| format!("--only: {error}"))?;
+        Ok((marking, bundles))
+    }
+
+    /// Prints the marks, and warns of what they leave out.
+    fn report(&self, book: &Gradebook) -> Result<(), String> {
         let lms = self.lms.as_deref().and_then(Lms::named);
         let lms = lms.unwrap_or_else(|| book.lms());
         if lms == Lms::MoodleWorksheet && !book.has_worksheet() {
             return Err("no input is a grading worksheet: download it from the Moodle assignment, with the online text".into());
         }
         if self.gradebook {
-            book.import_notes(lms).iter().for_each(|it| style::warn(it));
-            if self.lms.is_none() && book.has_worksheet() {
-                style::warn(
-                    "to upload the marks as a grading worksheet, add --lms moodle-worksheet",
-                );
-            }
+            self.warn_of_import(book, lms);
         }
         print(|out| match (self.gradebook, self.csv) {
             (true, _) => out.write_all(book.students_csv(lms).as_bytes()),
             (_, true) => out.write_all(book.steps_csv().as_bytes()),
-            _ => table::write(&book, out),
+            _ => table::write(book, out),
         })?;
-        let marks = || book.students.iter().flat_map(|student| &student.marks);
-        if marks().any(|mark| mark.finding == Finding::Unknown) {
+        if marks(book).any(|mark| mark.finding == Finding::Unknown) {
             style::warn(
                 "some steps are unknown: name the lesson that they belong to with --lesson FILE",
             );
         }
-        Ok(ExitCode::from(match found.has_errors {
-            true => 2,
-            false => u8::from(marks().any(Mark::is_refuted)),
-        }))
+        Ok(())
+    }
+
+    fn warn_of_import(&self, book: &Gradebook, lms: Lms) {
+        book.import_notes(lms).iter().for_each(|it| style::warn(it));
+        if book.has_other_versions() && !self.import_other_versions {
+            style::warn(
+                "to import them without a point for that step, add --import-other-versions",
+            );
+        }
+        if self.only.is_empty() && self.lesson.is_empty() && book.chapters.len() > 1 {
+            style::warn("the total adds up all work in the codes: name what you set with --only");
+        }
+        if self.lms.is_none() && book.has_worksheet() {
+            style::warn("to upload the marks as a grading worksheet, add --lms moodle-worksheet");
+        }
     }
 }
 
-fn mark(mut marking: Marking, submissions: Vec<Submission>) -> Gradebook {
-    let mut progress = Progress::new(true);
-    let all = submissions.len();
-    for (done, submission) in submissions.into_iter().enumerate() {
-        let fraction = done as f64 / all as f64;
-        progress.show(|| (fraction, format!("{done} of {all} submissions marked")));
-        marking.add(submission);
-    }
-    marking.finish()
+fn marks(book: &Gradebook) -> impl Iterator<Item = &Mark> {
+    book.students.iter().flat_map(|student| &student.marks)
 }

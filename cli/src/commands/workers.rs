@@ -1,4 +1,4 @@
-//! The flags that divide a search or a sweep among threads and machines.
+//! The flags that divide a command's work among threads and machines.
 
 use std::ops::Range;
 use std::thread::available_parallelism;
@@ -6,10 +6,23 @@ use std::thread::available_parallelism;
 const MAX_SHARDS: u64 = 1_000_000;
 
 #[derive(clap::Args)]
-pub(crate) struct Workers {
+pub(crate) struct Threads {
     /// Number of threads; by default, one for each core
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u16).range(1..=1024))]
     threads: Option<u16>,
+}
+
+impl Threads {
+    pub(super) fn count(&self) -> usize {
+        let cores = || available_parallelism().map_or(1, usize::from);
+        self.threads.map_or_else(cores, usize::from)
+    }
+}
+
+#[derive(clap::Args)]
+pub(crate) struct Workers {
+    #[command(flatten)]
+    threads: Threads,
     /// Do only the K-th of N consecutive parts of the work, K from 1 to N
     #[arg(long, value_name = "K/N", value_parser = shard)]
     pub(super) shard: Option<Shard>,
@@ -38,8 +51,7 @@ fn shard(text: &str) -> Result<Shard, String> {
 
 impl Workers {
     pub(super) fn threads(&self) -> usize {
-        let cores = || available_parallelism().map_or(1, usize::from);
-        self.threads.map_or_else(cores, usize::from)
+        self.threads.count()
     }
 
     /// The range of `0..jobs` that belongs to this process's shard.

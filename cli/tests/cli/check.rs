@@ -1,6 +1,8 @@
 //! An instructor marks a class on the command line.
 
+mod identity;
 mod imports;
+mod programs;
 
 use quorumscope_core::course::code;
 use quorumscope_core::course::lesson::{Lesson, TEMPLATE};
@@ -8,7 +10,7 @@ use quorumscope_core::course::progress::Progress;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::export::link::{self, LinkExtras};
 use std::fs;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 
 /// Three students' result codes from version 0.3.0, with the course keyword `ds27`. The exercise
@@ -22,9 +24,13 @@ struct Checked {
     errors: String,
 }
 
+fn folder(test: &str) -> PathBuf {
+    Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("check-{test}"))
+}
+
 /// Runs `check` in a new folder with these files.
 fn check(test: &str, files: &[(&str, &str)], args: &[&str]) -> Checked {
-    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("check-{test}"));
+    let folder = folder(test);
     let _ = fs::remove_dir_all(&folder);
     for (name, text) in files {
         let path = folder.join(name);

@@ -287,7 +287,7 @@ fn an_answer_to_the_variant_of_version_0_6_0_still_counts() {
 }
 
 #[test]
-fn a_code_of_somebody_outside_the_file_is_flagged_and_earns_no_personal_point() {
+fn a_code_of_somebody_outside_the_file_is_flagged_and_keeps_its_points() {
     let key = run("foreign", LESSON, "Name,ID\nZoë Müller,s101", VARIANTS);
     let code = line(&answered(&key, 0, 0, true));
     for (row, is_own) in [
@@ -304,16 +304,12 @@ fn a_code_of_somebody_outside_the_file_is_flagged_and_earns_no_personal_point() 
             &format!("Name,ID,Code\n{row},{code}"),
             &format!("{CHECK} --gradebook"),
         );
+        assert_eq!(book.column("Total"), ["2"], "{row}");
         assert_eq!(
-            book.column("Total"),
-            [if is_own { "2" } else { "0" }],
-            "{row}"
-        );
-        assert_eq!(
-            book.column("Flags")[0].contains("made by Zoë Müller [s101]"),
+            book.column("Flags")[0].contains("another name or id: Zoë Müller [s101]"),
             !is_own
         );
-        assert_eq!(book.status, i32::from(!is_own));
+        assert_eq!(book.status, 0);
     }
 }
 

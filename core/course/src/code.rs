@@ -95,14 +95,26 @@ pub fn check(progress: &Progress, name: &str, record: &Record, engine: &str) -> 
     Marker::default().check(progress, name, record, engine)
 }
 
+/// What the result of a replay depends on: the step's name, and the run or a lab's program.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct ReplayKey(String, String);
+
+impl ReplayKey {
+    pub(crate) fn of(step: &Step, run: &Scenario) -> Self {
+        let program = run.code().filter(|_| step.is_lab());
+        let document = program.map_or_else(|| run.canonical(), |it| it.to_json());
+        Self(step.name.clone(), document.to_string())
+    }
+}
+
 /// Verifies students' submitted progress. Steps are looked up in the instructor's lessons first,
 /// then in the built-in course.
 #[derive(Clone, Debug, Default)]
 pub struct Marker {
     /// Steps by name: all of the instructor's, plus cached lookups in the built-in course.
     steps: BTreeMap<String, Option<Rc<Step>>>,
-    /// The results of replays by step and run, so that equal runs are replayed once.
-    replays: BTreeMap<(String, String), Finding>,
+    /// The results of replays so far, so that equal runs and programs are replayed once.
+    replays: BTreeMap<ReplayKey, Finding>,
     /// The outcomes of questions by step and personal seed.
     keys: BTreeMap<(String, Option<u64>), Option<Outcome>>,
 }
@@ -165,14 +177,16 @@ impl Marker {
         let Some(run) = record.run.as_ref().filter(|_| step.goal().is_some()) else {
             return Finding::Claimed;
         };
-        let scenario = link::decode(run).ok().map(|(scenario, _)| scenario);
+        let (scenario, extras) = link::decode(run).ok().unzip();
+        // A new code may hold a run that an earlier version saved.
+        let is_older = extras.is_some_and(|it| it.engine.is_some_and(|it| it != ENGINE));
         let replayed = scenario.as_ref().and_then(|it| self.replay(step, it));
         let seed = progress.seed(name).filter(|_| step.has_personal_seed());
         let theirs = seed.is_none() || scenario.is_some_and(|it| progress.owns_seed(name, it.seed));
         match replayed {
             Some(Finding::Reproduced(_)) if !theirs => Finding::OtherSeed,
             Some(Finding::Reproduced(stars)) => Finding::Reproduced(stars),
-            _ if engine != ENGINE => Finding::OtherVersion,
+            _ if is_older || engine != ENGINE => Finding::OtherVersion,
             _ => Finding::NotReproduced,
         }
     }
@@ -206,13 +220,18 @@ impl Marker {
 
     /// Whether a run reaches a step's goal; `None` if that cannot be judged.
     fn replay(&mut self, step: &Rc<Step>, run: &Scenario) -> Option<Finding> {
-        let key = (step.name.clone(), run.canonical().to_string());
+        let key = ReplayKey::of(step, run);
         if let Some(finding) = self.replays.get(&key) {
             return Some(*finding);
         }
         let finding = finding_of(&Evaluation::of_attempt(step, run).ok()?.finish());
         self.replays.insert(key, finding);
         Some(finding)
+    }
+
+    /// Keeps the result of a replay that was made elsewhere for [`Self::check`].
+    pub(crate) fn record(&mut self, key: ReplayKey, finding: Finding) {
+        self.replays.insert(key, finding);
     }
 
     /// Has `drive` evaluate the program in a lab's record, and keeps the result for [`Self::check`].
@@ -224,10 +243,7 @@ impl Marker {
     ) -> Option<()> {
         let step = self.step(name).filter(|step| step.is_lab())?;
         let (run, _) = link::decode(record.run.as_ref()?).ok()?;
-        if let Entry::Vacant(entry) = self
-            .replays
-            .entry((step.name.clone(), run.canonical().to_string()))
-        {
+        if let Entry::Vacant(entry) = self.replays.entry(ReplayKey::of(&step, &run)) {
             let mut evaluation = Evaluation::of_attempt(&step, &run).ok()?;
             drive(&mut evaluation).await;
             entry.insert(finding_of(evaluation.result()?));
@@ -236,7 +252,7 @@ impl Marker {
     }
 }
 
-const fn finding_of(result: &Result<Outcome, SourceError>) -> Finding {
+pub(crate) const fn finding_of(result: &Result<Outcome, SourceError>) -> Finding {
     match result {
         Ok(Outcome {
             verdict: Some(Verdict::Reached(stars)),

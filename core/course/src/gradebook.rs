@@ -7,35 +7,45 @@ mod copies;
 mod flag;
 mod identity;
 mod imports;
+mod names;
+mod programs;
+mod replays;
+mod selection;
 pub(super) mod sheets;
 #[cfg(test)]
 mod tests;
+mod tokens;
 
 pub use copies::SharedRun;
 pub use flag::Flag;
+#[doc(hidden)]
+pub use replays::Replay;
+pub use selection::UnknownLesson;
 pub use sheets::Lms;
 
 use super::assignment::Learner;
-use super::code::{Finding, Marker};
+use super::code::{Finding, Marker, ReplayKey};
 use super::curriculum::Curriculum;
 use super::intake::{Content, Submission};
 use super::lesson::{Evaluation, Lesson, Task};
 use super::library;
 use super::progress::{Progress, Record};
 use quorumscope_engine::t;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 /// The marks of a class.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Gradebook {
-    /// The instructor's lessons, then the built-in chapters in which some student has a step.
+    /// The lessons that were set; if none is named, the built-in ones in which some student has a step.
     pub chapters: Vec<Chapter>,
     /// The students, in the order in which they first appear.
     pub students: Vec<Student>,
     /// Identical runs from several students that suggest copying; obvious solutions are left out.
     pub shared_runs: Vec<SharedRun>,
+    /// Whether a student with a step that was made by another version is imported.
+    imports_other_versions: bool,
 }
 
 /// A lesson as a column of a gradebook.
@@ -95,7 +105,12 @@ enum Identity {
 pub struct Marking {
     marker: Marker,
     keyword: Option<String>,
-    lessons: Vec<Rc<Lesson>>,
+    /// The instructor's own courses and lessons.
+    curricula: Vec<Curriculum>,
+    /// The lessons that are marked; if there are none, all are.
+    selected: Vec<Rc<Lesson>>,
+    /// The replays that were handed out to other threads.
+    handed_out: BTreeSet<ReplayKey>,
     /// The marked submissions of each student.
     students: Vec<Vec<Student>>,
     known: BTreeMap<Identity, usize>,
@@ -103,17 +118,20 @@ pub struct Marking {
 
 impl Marking {
     /// Starts with the instructor's own lessons, if any, and the keyword that codes must have.
+    ///
+    /// If there are such lessons, only they are marked, unless [`Self::select`] names others.
     #[must_use]
     pub fn new(curricula: &[Curriculum], keyword: Option<&str>) -> Self {
         let mut marking = Self {
             keyword: keyword.map(|keyword| keyword.trim().into()),
+            curricula: curricula.into(),
             ..Self::default()
         };
         for curriculum in curricula {
             marking.marker.add(curriculum);
             for entry in &curriculum.lessons {
-                marking.lessons.retain(|it| it.id != entry.lesson.id);
-                marking.lessons.push(Rc::clone(&entry.lesson));
+                marking.selected.retain(|it| it.id != entry.lesson.id);
+                marking.selected.push(Rc::clone(&entry.lesson));
             }
         }
         marking
@@ -127,14 +145,36 @@ impl Marking {
         mut drive: impl AsyncFnMut(&mut Evaluation),
     ) {
         for (name, record) in progress_of(submission).into_iter().flat_map(|it| &it.steps) {
-            self.marker.test_program(name, record, &mut drive).await;
+            if self.is_selected(name) {
+                self.marker.test_program(name, record, &mut drive).await;
+            }
         }
     }
 
     /// Marks one submission, and replays its runs.
-    pub fn add(&mut self, mut submission: Submission) {
+    pub fn add(&mut self, submission: Submission) {
+        let (marks, flags) = match &submission.content {
+            Content::Code(progress, engine) => self.mark(progress, engine),
+            Content::Missing => (Vec::new(), vec![Flag::NoCode]),
+            Content::Unreadable(cause) => {
+                let flag = Flag::Unreadable(place(&submission), cause.clone());
+                (Vec::new(), vec![flag])
+            }
+        };
+        self.enter(submission, marks, flags);
+    }
+
+    /// Lists a submission without marking it, after an interruption. Its student gets no total.
+    pub fn skip(&mut self, submission: Submission) {
+        match progress_of(&submission) {
+            Some(_) => self.enter(submission, Vec::new(), vec![Flag::NotMarked]),
+            None => self.add(submission),
+        }
+    }
+
+    /// Adds a submission to those of its student.
+    fn enter(&mut self, mut submission: Submission, marks: Vec<Mark>, mut flags: Vec<Flag>) {
         let next = self.students.len();
-        let author = identity::other_author(&submission);
         let owner = self.adopt_id(&mut submission);
         let id = submission.id.as_deref().map_or("", str::trim);
         let identity = match (id, progress_of(&submission)) {
@@ -145,15 +185,6 @@ impl Marking {
             (_, Some(code)) if owner.is_some() => Identity::Id(code.who.to_lowercase()),
             _ => Identity::Id(id.to_lowercase()),
         };
-        let (marks, mut flags) = match &submission.content {
-            Content::Code(progress, engine) => self.mark(progress, engine, author.is_some()),
-            Content::Missing => (Vec::new(), vec![Flag::NoCode]),
-            Content::Unreadable(cause) => {
-                let flag = Flag::Unreadable(place(&submission), cause.clone());
-                (Vec::new(), vec![flag])
-            }
-        };
-        flags.extend(author.map(Flag::OtherAuthor));
         flags.extend(owner.map(Flag::OtherId));
         let index = *self.known.entry(identity).or_insert(next);
         if index == next {
@@ -173,38 +204,31 @@ impl Marking {
         let known = self.known.get(&Identity::Id(learner.id.to_lowercase()));
         submission.id = Some(learner.id);
         let owner = self.students[*known?].first()?;
-        identity::names_differ(owner.name(), &learner.name).then(|| owner.label())
+        names::differ(owner.name(), &learner.name).then(|| owner.label())
     }
 
     /// Selects each student's best submission, and flags copied work and conflicting ids.
     #[must_use]
     pub fn finish(mut self) -> Gradebook {
+        identity::review(&mut self.students, &mut self.marker);
         let students = std::mem::take(&mut self.students).into_iter();
         let mut students: Vec<Student> = students.filter_map(counted).collect();
         copies::flag_codes(&mut students);
-        identity::flag_ids(&mut students);
+        identity::flag_shared_ids(&mut students);
         let shared_runs = copies::flag_runs(&mut students, &mut self.marker);
-        let mut lessons = self.lessons;
-        for lesson in library::lessons() {
-            let mut marks = students.iter().flat_map(|student| &student.marks);
-            let is_used = marks.any(|mark| mark.is_in(&lesson.id));
-            if is_used && lessons.iter().all(|own| own.id != lesson.id) {
-                lessons.push(lesson);
-            }
+        let mut lessons = self.selected;
+        if lessons.is_empty() {
+            lessons = selection::worked_on(&students);
         }
         Gradebook {
             chapters: lessons.iter().map(|lesson| Chapter::of(lesson)).collect(),
             students,
             shared_runs,
+            imports_other_versions: false,
         }
     }
 
-    fn mark(
-        &mut self,
-        progress: &Progress,
-        engine: &str,
-        is_foreign: bool,
-    ) -> (Vec<Mark>, Vec<Flag>) {
+    fn mark(&mut self, progress: &Progress, engine: &str) -> (Vec<Mark>, Vec<Flag>) {
         let mut flags = Vec::new();
         let mut held = progress.clone();
         let typed = progress.course.trim();
@@ -217,26 +241,29 @@ impl Marking {
                 _ => Flag::OtherKeyword(typed.into()),
             });
         }
+        let mut steps = progress.steps.iter();
+        if !progress.steps.is_empty() && !steps.any(|(name, _)| self.is_selected(name)) {
+            flags.push(Flag::OtherWork);
+        }
         let mut marks = Vec::new();
         for (name, record) in progress.steps.iter() {
-            let mut finding = self.marker.check(&held, name, record, engine);
+            if !self.is_listed(name) {
+                continue;
+            }
+            let finding = self.marker.check(&held, name, record, engine);
             let step = self.marker.step(name);
             let task = step.as_ref().map(|step| &step.task);
             let lacks_number = step.as_ref().is_some_and(|step| step.varies)
                 && matches!((task, finding), (Some(Task::Number(_)), Finding::Claimed))
                 && record.right;
-            let is_given = self.lessons.iter().any(|it| it.step(name).is_some());
+            let is_given = self.curricula.iter().any(|it| it.step(name).is_some());
             let has_key = is_given || matches!(task, Some(Task::Accusation(_)));
             let by_key = has_key.then(|| self.marker.regrade(&held, name)).flatten();
             flags.extend(
                 (record.right && by_key == Some(false)).then(|| Flag::Regraded(name.clone())),
             );
-            let mut right = by_key.or(grade(task, record, finding).filter(|_| !lacks_number));
+            let right = by_key.or(grade(task, record, finding).filter(|_| !lacks_number));
             let is_goal = matches!(task, Some(Task::Goal(_)));
-            let is_personal = is_goal || step.as_ref().is_some_and(|step| step.varies);
-            if is_foreign && is_personal && right == Some(true) {
-                (finding, right) = (Finding::OtherSeed, Some(false));
-            }
             flags.extend(match finding {
                 Finding::Reproduced(_) => None,
                 Finding::Claimed if lacks_number => Some(Flag::NoNumber(name.clone())),
@@ -290,12 +317,20 @@ const fn progress_of(submission: &Submission) -> Option<&Progress> {
     }
 }
 
-/// Selects the student's submission to grade: the one with the most points, the last on a tie.
+/// Whether a step's name is one of the lesson with this identifier.
+fn is_in(step: &str, lesson: &str) -> bool {
+    let rest = step.strip_prefix(lesson);
+    rest.is_some_and(|rest| rest.starts_with('.'))
+}
+
+/// Selects the student's submission to grade: the one with the most points, the last on a tie. One
+/// that is not marked comes first, since it may be the best.
 fn counted(all: Vec<Student>) -> Option<Student> {
     let rank = |it: &&Student| {
         let is_something = it.submission.content != Content::Missing;
         let points = it.marks.iter().filter(|mark| mark.right == Some(true));
-        (it.progress().is_some(), is_something, points.count())
+        let has_code = it.progress().is_some();
+        (has_code, is_something, !it.is_marked(), points.count())
     };
     let mut best = all.iter().max_by_key(rank)?.clone();
     let (mut codes, mut are_equal) = (Vec::new(), true);
@@ -309,7 +344,7 @@ fn counted(all: Vec<Student>) -> Option<Student> {
             best.flags.extend(other.flags);
         }
     }
-    if codes.len() > 1 {
+    if codes.len() > 1 && best.is_marked() {
         best.flags.push(match are_equal {
             true => Flag::Repeated(flag::list(codes.iter().cloned(), codes.len())),
             false => Flag::SeveralCodes(codes.len(), place(&best.submission)),
@@ -351,11 +386,6 @@ impl Mark {
     #[must_use]
     pub const fn is_refuted(&self) -> bool {
         matches!(self.finding, Finding::NotReproduced | Finding::OtherSeed)
-    }
-
-    fn is_in(&self, lesson: &str) -> bool {
-        let rest = self.step.strip_prefix(lesson);
-        rest.is_some_and(|rest| rest.starts_with('.'))
     }
 }
 
@@ -400,21 +430,27 @@ impl Student {
         }
     }
 
-    /// The points in a chapter; `None` without a code.
+    /// Whether the student has a readable code, and marking was not interrupted before it.
+    #[must_use]
+    pub fn is_marked(&self) -> bool {
+        self.progress().is_some() && !self.flags.contains(&Flag::NotMarked)
+    }
+
+    /// The points in a chapter; `None` unless the student [is marked](Self::is_marked).
     #[must_use]
     pub fn points(&self, chapter: &Chapter) -> Option<usize> {
-        let earns = |mark: &&Mark| mark.right == Some(true) && mark.is_in(&chapter.id);
+        let earns = |mark: &&Mark| mark.right == Some(true) && is_in(&mark.step, &chapter.id);
         let earned = self.marks.iter().filter(earns).count();
-        self.progress().map(|_| earned.min(chapter.limit()))
+        self.is_marked().then(|| earned.min(chapter.limit()))
     }
 }
 
 impl Gradebook {
-    /// A student's points in all chapters; `None` without a code.
+    /// A student's points in all chapters; `None` unless the student [is marked](Student::is_marked).
     #[must_use]
     pub fn total(&self, student: &Student) -> Option<usize> {
         let points = self.chapters.iter().filter_map(|it| student.points(it));
-        student.progress().map(|_| points.sum())
+        student.is_marked().then(|| points.sum())
     }
 
     /// The number of graded steps in all chapters.

@@ -16,6 +16,11 @@ pub fn names() -> impl Iterator<Item = &'static str> {
     NAMES.into_iter()
 }
 
+/// The identifiers of the labs' lessons, in order.
+pub(crate) fn ids() -> impl Iterator<Item = String> {
+    names().map(|name| format!("{PREFIX}{name}"))
+}
+
 /// Whether this is the identifier of a built-in lab's lesson.
 pub(crate) fn is_lesson(id: &str) -> bool {
     names().any(|name| id.strip_prefix(PREFIX) == Some(name))

@@ -9,7 +9,7 @@ use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 
 /// The lessons of a file, of standard input for `-`, or of a link.
-pub(in crate::commands) fn open(input: &str) -> Result<Curriculum, String> {
+pub(super) fn open(input: &str) -> Result<Curriculum, String> {
     parse(input, &bundle(input)?)
 }
 
@@ -19,7 +19,7 @@ pub(super) fn is_lesson_link(text: &str) -> bool {
 }
 
 /// Reads the input, and the lesson files that it lists.
-pub(super) fn bundle(input: &str) -> Result<Bundle, String> {
+pub(in crate::commands) fn bundle(input: &str) -> Result<Bundle, String> {
     if is_lesson_link(input) && !Path::new(input).exists() {
         return Bundle::decode(input).map_err(|problem| problem.to_string());
     }
@@ -66,7 +66,7 @@ pub(super) fn add_images(input: &str, bundle: &mut Bundle) -> Vec<String> {
     failures
 }
 
-pub(super) fn parse(input: &str, bundle: &Bundle) -> Result<Curriculum, String> {
+pub(in crate::commands) fn parse(input: &str, bundle: &Bundle) -> Result<Curriculum, String> {
     bundle.open().map_err(|FileError { file, error, .. }| {
         let (name, text) = (name_of(input, &file), bundle.files.get(&file));
         let message = diagnostic(&name, text.map_or("", String::as_str), &error);

@@ -103,6 +103,24 @@ fn canvas_gets_its_own_ids_and_sections() {
 }
 
 #[test]
+fn both_kinds_of_canvas_quiz_are_recognized() {
+    for (table, sis_id) in [
+        (
+            "Name,ID,SISID,SectionIDs,SectionNames,Code\nA,71,s1,7,DS,$A\n",
+            "s1",
+        ),
+        ("Name,ID,SectionIDs,SectionNames,Code\nA,71,7,DS,$A\n", ""),
+        ("name,id,section,section_id,4711: Code\nA,71,DS,7,$A\n", ""),
+    ] {
+        let book = gradebook("quizzes", table, &[]);
+        let row = format!("\nA,71,{sis_id},,DS,3,3,\r\n");
+        assert!(book.out.starts_with("Student,ID,"), "{}", book.out);
+        assert!(book.out.ends_with(&row), "{}", book.out);
+        assert_eq!(book.errors, "");
+    }
+}
+
+#[test]
 fn brightspace_gets_student_numbers_and_never_those_of_its_folders() {
     let book = gradebook(
         "d2l",

@@ -1,6 +1,6 @@
-//! Finds codes and runs that several students handed in, and tells copies from coincidences.
+//! Finds codes, runs and programs that several students handed in, and tells copies from coincidences.
 
-use super::{Flag, Student, flag};
+use super::{Flag, Student, flag, tokens};
 use crate::code::Marker;
 use crate::lesson::Step;
 use quorumscope_engine::scenario::Scenario;
@@ -11,6 +11,8 @@ use std::collections::BTreeMap;
 /// least one in [`COMMON_SHARE`] submitted it.
 const COMMON_COUNT: usize = 5;
 const COMMON_SHARE: usize = 10;
+/// Honest students often agree on this many tokens beyond a lab's starter: about three lines.
+const OBVIOUS_TOKENS: usize = 40;
 
 /// A run that several students handed in.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -51,7 +53,10 @@ pub(super) fn flag_runs(students: &mut [Student], marker: &mut Marker) -> Vec<Sh
         for mark in &student.marks {
             if let Some(run) = run_of(student, &mark.step) {
                 let runs = steps.entry(mark.step.clone()).or_default();
-                let run = run.canonical().to_string();
+                let run = match marker.step(&mark.step).is_some_and(|it| it.is_lab()) {
+                    true => format!("{:?}", program(&run)),
+                    false => run.canonical().to_string(),
+                };
                 runs.entry(run).or_default().push(index);
             }
         }
@@ -65,7 +70,10 @@ pub(super) fn flag_runs(students: &mut [Student], marker: &mut Marker) -> Vec<Sh
         for group in runs.into_values().filter(|group| group.len() > 1) {
             let members: Vec<&Student> = group.iter().map(|index| &students[*index]).collect();
             if is_suspect(&step, &name, &members, class) {
-                flag_group(students, &group, |by| Flag::SameRun(name.clone(), by));
+                flag_group(students, &group, |by| match step.is_lab() {
+                    true => Flag::SameProgram(name.clone(), by),
+                    false => Flag::SameRun(name.clone(), by),
+                });
                 shared.push(SharedRun {
                     step: name.clone(),
                     students: group,
@@ -89,6 +97,9 @@ fn is_suspect(step: &Step, name: &str, members: &[&Student], class: usize) -> bo
         // These are most likely an earlier and a later code of one student.
         return false;
     }
+    if step.is_lab() {
+        return !is_nearly_starter(step, &run);
+    }
     let mut codes = members.iter().filter_map(|member| member.progress());
     let has_personal_seed =
         codes.any(|code| !code.who.trim().is_empty() && code.owns_seed(name, run.seed));
@@ -96,8 +107,7 @@ fn is_suspect(step: &Step, name: &str, members: &[&Student], class: usize) -> bo
     has_personal_seed || !(is_common || is_forced(step, &run))
 }
 
-/// Whether a run adds no action to the given one, or is the lesson's own solution. In a lab:
-/// whether the program is nearly the starter.
+/// Whether a run adds no action to the given one, or is the lesson's own solution.
 fn is_forced(step: &Step, run: &Scenario) -> bool {
     let given = step.runs.first().and_then(|given| given.scenario().ok());
     // Ignore the actions' node ids, which change with the cluster size.
@@ -112,28 +122,35 @@ fn is_forced(step: &Step, run: &Scenario) -> bool {
         };
         solution.canonical() == run.canonical()
     };
-    if step.is_lab() {
-        return given.is_some_and(|given| is_small_edit(&given, run));
-    }
     given.is_some_and(|given| actions(&given) == actions(run))
         || step.solution().ok().flatten().is_some_and(is_run)
 }
 
-fn is_small_edit(given: &Scenario, run: &Scenario) -> bool {
-    /// Honest students often agree on this many new lines.
-    const LINES: usize = 3;
-    let [starter, program] = [given, run].map(|it| {
-        it.code()
-            .map(|code| code.files().to_vec())
-            .unwrap_or_default()
-    });
-    let is_new = |line: &&str| starter.iter().all(|(_, text)| !text.contains(line.trim()));
-    program
-        .iter()
-        .flat_map(|(_, text)| text.lines())
-        .filter(is_new)
-        .count()
-        <= LINES
+/// Whether a program has hardly any tokens that the lab's starter lacks.
+fn is_nearly_starter(step: &Step, run: &Scenario) -> bool {
+    let given = step.runs.first().and_then(|given| given.scenario().ok());
+    let mut surplus: BTreeMap<String, usize> = BTreeMap::new();
+    for token in program(run).into_iter().flatten() {
+        *surplus.entry(token).or_default() += 1;
+    }
+    for token in given.iter().flat_map(program).flatten() {
+        let count = surplus.entry(token).or_default();
+        *count = count.saturating_sub(1);
+    }
+    surplus.values().sum::<usize>() <= OBVIOUS_TOKENS
+}
+
+/// The tokens of each file of a run's program that has any, whatever the files are called.
+fn program(run: &Scenario) -> Vec<Vec<String>> {
+    let code = run.code();
+    let files = code.iter().flat_map(|code| code.files());
+    let split = |(_, text): &(String, String)| -> Vec<String> {
+        let text = text.replace("\r\n", "\n");
+        tokens::of(&text).into_iter().map(Into::into).collect()
+    };
+    let mut files: Vec<_> = files.map(split).filter(|it| !it.is_empty()).collect();
+    files.sort();
+    files
 }
 
 /// A student's run for a step, without the titles and names that do not change it.

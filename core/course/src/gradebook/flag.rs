@@ -42,6 +42,17 @@ pub enum Flag {
     OtherAuthor(String),
     /// The code calls its answer to this question right, but the lesson's key does not.
     Regraded(String),
+    /// The code has this id, which is not that of its row, although most codes have theirs.
+    UnlistedId(String),
+    /// The codes of these other students have the same id, and so the same variant.
+    SharedId(String),
+    /// In this lab, these other students handed in the same program, but for comments and white
+    /// space.
+    SameProgram(String, String),
+    /// The code has steps, but none of a lesson that is marked.
+    OtherWork,
+    /// Marking was interrupted before this code.
+    NotMarked,
 }
 
 impl Flag {
@@ -50,6 +61,7 @@ impl Flag {
     pub fn step(&self) -> Option<&str> {
         match self {
             Self::SameRun(step, _)
+            | Self::SameProgram(step, _)
             | Self::NoRun(step)
             | Self::Regraded(step)
             | Self::NoNumber(step)
@@ -77,7 +89,12 @@ impl Display for Flag {
             Self::SameRun(run, by) => t!("{run}: the same run as {by}", run, by),
             Self::NoRun(run) => t!("{run}: claimed without a run", run),
             Self::NoNumber(run) => t!("{run}: claimed without the typed number", run),
-            Self::OtherAuthor(by) => t!("the code was made by {by}", by),
+            Self::OtherAuthor(by) => t!("the code has another name or id: {by}", by),
+            Self::UnlistedId(by) => t!("the code has another id: {by}", by),
+            Self::SharedId(by) => t!("the same id in the code as {by}", by),
+            Self::SameProgram(run, by) => t!("{run}: the same program as {by}", run, by),
+            Self::OtherWork => t!("the code has no step of what is marked").into(),
+            Self::NotMarked => t!("not marked, because marking was interrupted").into(),
             Self::Regraded(run) => t!("{run}: claimed as right, but wrong by the key", run),
             Self::OtherId(by) => t!("the code has the id of {by}", by),
             Self::Unconfirmed(step, finding) => format!("{step}: {}", t(finding.name())),

@@ -1,134 +1,213 @@
 //! Compares the name and identifier in a code with those that the LMS gives.
+//!
+//! A mismatch is only flagged. Points are withheld if a code is another listed student's.
 
-use super::{Flag, Student, progress_of};
+use super::imports::has_internal_id;
+use super::{Flag, Student, flag, names, progress_of};
 use crate::assignment::{Learner, folded_id};
+use crate::code::{Finding, Marker};
 use crate::intake::Submission;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 /// The name and id in a result code; `None` if the code has no id, or if the LMS gives an id or a
 /// different name.
 pub(super) fn of_bare_code(submission: &Submission) -> Option<Learner> {
     let learner = Learner::of(&progress_of(submission)?.who);
     let listed = submission.name.as_deref().unwrap_or_default();
-    let is_bare = submission.id.is_none() && !names_differ(listed, &learner.name);
+    let is_bare = submission.id.is_none() && !names::differ(listed, &learner.name);
     (is_bare && !learner.id.is_empty()).then_some(learner)
 }
 
-/// The author of a code, if neither their identifier nor their name is that of its row.
-pub(super) fn other_author(submission: &Submission) -> Option<String> {
-    let author = Learner::of(&progress_of(submission)?.who);
-    let id = Some(folded_id(&author.id)).filter(|id| !id.is_empty())?;
-    let cells = submission.columns.iter().map(|it| &it.1);
-    let listed: Vec<String> = cells
-        .chain(&submission.id)
-        .map(|it| folded_id(it))
-        .collect();
-    if listed
-        .iter()
-        .any(|it| *it == id || it.split('@').next() == Some(&id))
-    {
-        return None;
-    }
-    let differs = match submission
-        .name
-        .as_deref()
-        .filter(|_| !author.name.is_empty())
-    {
-        Some(name) => !is_spelling_of(name, &author.name) && !is_spelling_of(&author.name, name),
-        // An LMS may have another kind of identifier, which proves nothing.
-        None => listed.iter().any(|it| {
-            let shape = |id: &str| id.replace(|it: char| it.is_ascii_digit(), "0");
-            shape(it) == shape(&id)
-        }),
-    };
-    differs.then(|| author.who())
+/// One submission, with the identity in its code.
+struct Row<'a> {
+    /// The index of its student in the class.
+    index: usize,
+    student: &'a Student,
+    typed: Learner,
+    /// The normalized id in the code; may be empty.
+    id: String,
+    /// The student's ids in the LMS, as pairs of column heading (or `""`) and normalized value.
+    listed: Vec<(&'a str, String)>,
 }
 
-/// Whether each word of a name is in the `full` one: as an initial, with other accents, or run
-/// together with the others as in Canvas's file names.
-fn is_spelling_of(name: &str, full: &str) -> bool {
-    let [name, full] = [name, full].map(|it| words(&format!("{it:.120}")));
-    let accents = |word: &str| {
-        word.chars()
-            .filter(|it| ('\u{c0}'..='\u{24f}').contains(it))
-            .count()
-    };
-    let matches = |word: &String, other: &String| {
-        let mut plain = word
-            .split(|it: char| !it.is_ascii())
-            .filter(|it| !it.is_empty())
-            .peekable();
-        other.starts_with(word)
-            || strsim::levenshtein(word, other) <= 2 * accents(word).abs_diff(accents(other))
-            || full.len() == 1 && plain.peek().is_some() && plain.all(|it| other.contains(it))
-    };
-    name.iter()
-        .all(|word| full.iter().any(|other| matches(word, other)))
-}
-
-/// Whether both names are given, and each has a word that the other lacks.
-pub(super) fn names_differ(one: &str, other: &str) -> bool {
-    let (one, other) = (words(one), words(other));
-    !one.is_subset(&other) && !other.is_subset(&one)
-}
-
-fn words(name: &str) -> BTreeSet<String> {
-    let words = name.split(|sign: char| !sign.is_alphanumeric());
-    let words = words.filter(|word| !word.is_empty());
-    words.map(str::to_lowercase).collect()
-}
-
-/// All of a student's identifiers in the LMS, as pairs of column heading (or `""`) and normalized
-/// value.
-fn listed_ids(student: &Student) -> Vec<(&str, String)> {
-    let columns = student.submission.columns.iter();
-    let mut ids: Vec<_> = columns.map(|(kind, id)| (&**kind, folded_id(id))).collect();
-    let id = folded_id(student.id());
-    if ids.iter().all(|(_, listed)| *listed != id) {
-        ids.push(("", id));
-    }
-    ids
-}
-
-/// Flags each student whose code has the identifier of another.
-///
-/// The LMS may number students in another way than the codes do, so an equal number alone proves
-/// nothing. It counts if the other student's own code has it too, if the code also has that
-/// student's name, or if most codes agree with their rows in this kind of identifier.
-pub(super) fn flag_ids(students: &mut [Student]) {
-    let typed = |it: &Student| it.progress().map(|code| Learner::of(&code.who));
-    let typed: Vec<Learner> = (students.iter().map(typed))
-        .map(Option::unwrap_or_default)
-        .collect();
-    let mut owners: BTreeMap<String, Vec<(usize, &str)>> = BTreeMap::new();
-    let mut agreeing: BTreeMap<&str, usize> = BTreeMap::new();
-    let mut doubtful = Vec::new();
-    for (index, student) in students.iter().enumerate() {
-        let (code, mut agrees) = (folded_id(&typed[index].id), false);
-        let ids = listed_ids(student).into_iter();
-        for (kind, id) in ids.filter(|(_, id)| !id.is_empty()) {
-            agrees |= id == code;
-            *agreeing.entry(kind).or_default() += usize::from(id == code);
-            owners.entry(id).or_default().push((index, kind));
+impl<'a> Row<'a> {
+    fn new(index: usize, student: &'a Student) -> Self {
+        let typed = student.progress().map(|code| Learner::of(&code.who));
+        let typed = typed.unwrap_or_default();
+        let columns = student.submission.columns.iter();
+        let mut listed: Vec<_> = columns.map(|(kind, id)| (&**kind, folded_id(id))).collect();
+        let own = folded_id(student.id());
+        if listed.iter().all(|(_, id)| *id != own) {
+            listed.push(("", own));
         }
-        doubtful.extend((!agrees).then_some((index, code)));
+        listed.retain(|(_, id)| !id.is_empty());
+        Self {
+            index,
+            student,
+            id: folded_id(&typed.id),
+            typed,
+            listed,
+        }
     }
-    let with_id = typed.iter().filter(|it| !it.id.is_empty()).count();
-    let mut flags = Vec::new();
-    for (index, code) in doubtful {
-        let name = &typed[index].name;
-        let is_proven = |(owner, kind): &&(usize, &str)| {
-            let has_name = names_differ(name, students[index].name())
-                && words(name) == words(students[*owner].name());
-            has_name || folded_id(&typed[*owner].id) == code || agreeing[kind] * 2 > with_id
-        };
-        let owner = owners.get(&code).and_then(|all| all.iter().find(is_proven));
-        flags.extend(owner.map(|(owner, _)| (index, students[*owner].label())));
+
+    /// Whether the id in the code is this listed one, or the user name in this mail address.
+    fn has(&self, listed: &str) -> bool {
+        !self.id.is_empty() && (self.id == listed || listed.split('@').next() == Some(&self.id))
     }
-    for (index, owner) in flags {
-        students[index]
-            .flags
-            .retain(|it| !matches!(it, Flag::OtherAuthor(_)));
-        students[index].flags.push(Flag::OtherId(owner));
+
+    fn has_own_id(&self) -> bool {
+        self.listed.iter().any(|(_, id)| self.has(id))
+    }
+
+    fn listed_name(&self) -> &str {
+        self.student.submission.name.as_deref().unwrap_or_default()
+    }
+
+    /// Whether the name in the code may be that of its row.
+    fn has_own_name(&self) -> bool {
+        names::resemble(self.listed_name(), &self.typed.name)
+    }
+
+    /// Whether the code has another student's name, and not that of its row.
+    fn has_name_of(&self, other: &Self) -> bool {
+        names::agree(&self.typed.name, other.student.name()) && !self.has_own_name()
+    }
+
+    /// Whether the name in a code with another id is not that of its row either. Without names:
+    /// whether the row has an id of the same form, since another kind of id proves nothing.
+    fn has_other_author(&self) -> bool {
+        let shape = |id: &str| id.replace(|it: char| it.is_ascii_digit(), "0");
+        match self.listed_name().is_empty() || self.typed.name.is_empty() {
+            true => (self.listed.iter()).any(|(_, id)| shape(id) == shape(&self.id)),
+            false => !self.has_own_name(),
+        }
+    }
+}
+
+/// All submissions, indexed by their ids.
+#[derive(Default)]
+struct Class<'a> {
+    /// The rows that list an id, each with the heading of its column.
+    listing: BTreeMap<&'a str, Vec<(&'a Row<'a>, &'a str)>>,
+    /// The rows whose own codes have an id beside their listed name.
+    bearing: BTreeMap<&'a str, Vec<&'a Row<'a>>>,
+    /// For each column: how many codes have the id in it, and how many have any id.
+    agreement: BTreeMap<&'a str, (usize, usize)>,
+}
+
+impl<'a> Class<'a> {
+    fn new(rows: &'a [Row<'a>]) -> Self {
+        let mut class = Self::default();
+        for row in rows {
+            for (kind, id) in &row.listed {
+                class.listing.entry(id).or_default().push((row, kind));
+                let (agreeing, all) = class.agreement.entry(kind).or_default();
+                *agreeing += usize::from(row.has(id));
+                *all += usize::from(!row.id.is_empty());
+            }
+            if !row.id.is_empty() && names::agree(row.listed_name(), &row.typed.name) {
+                class.bearing.entry(&row.id).or_default().push(row);
+            }
+        }
+        class
+    }
+
+    /// Whether most codes have the id that is in this column of their row.
+    fn is_id_column(&self, kind: &str) -> bool {
+        let counts = self.agreement.get(kind);
+        counts.is_some_and(|(agreeing, all)| agreeing * 2 > *all)
+    }
+
+    /// The other student whose id a code has.
+    ///
+    /// The LMS may number students in another way than the codes do, so an equal number alone
+    /// proves nothing. It counts if the other student's own code has it too, if the code also has
+    /// that student's name, or if most codes agree with their rows in this kind of id. Where the
+    /// LMS does not list the id, the other student's own code must have both the id and the name.
+    fn owner(&self, row: &Row<'_>) -> Option<&'a Row<'a>> {
+        let listing = self.listing.get(&*row.id).into_iter().flatten();
+        let listing = listing.filter(|(owner, kind)| {
+            owner.id == row.id || row.has_name_of(owner) || self.is_id_column(kind)
+        });
+        let bearing = self.bearing.get(&*row.id).filter(|_| !row.has_own_name());
+        let bearing = bearing.into_iter().flatten();
+        let bearing = bearing.filter(|owner| row.has_name_of(owner));
+        let mut owners = listing.map(|(owner, _)| owner).chain(bearing);
+        owners.find(|owner| owner.index != row.index).copied()
+    }
+
+    /// The flag for a code whose id is not that of its row, and whether the code is another's.
+    fn judge(&self, row: &Row<'_>) -> Option<(Flag, bool)> {
+        if row.id.is_empty() || row.has_own_id() {
+            return None;
+        }
+        if let Some(owner) = self.owner(row) {
+            // Beside any other name, the id may just be mistyped.
+            let is_foreign = row.typed.name.is_empty() || row.has_name_of(owner);
+            return Some((Flag::OtherId(owner.student.label()), is_foreign));
+        }
+        if row.has_other_author() {
+            return Some((Flag::OtherAuthor(row.typed.who()), false));
+        }
+        let should_agree = row.listed.iter().any(|(kind, _)| self.is_id_column(kind));
+        (should_agree && !has_internal_id(row.student))
+            .then(|| (Flag::UnlistedId(row.typed.id.clone()), false))
+    }
+}
+
+/// Flags each code whose identity is not that of its row, and withholds the personal points of one
+/// that is another listed student's. `students` has all submissions of each student.
+pub(super) fn review(students: &mut [Vec<Student>], marker: &mut Marker) {
+    let rows = students.iter().enumerate();
+    let rows = rows.flat_map(|(index, all)| all.iter().map(move |it| Row::new(index, it)));
+    let rows: Vec<Row<'_>> = rows.collect();
+    let class = Class::new(&rows);
+    let verdicts: Vec<_> = rows.iter().map(|row| class.judge(row)).collect();
+    for (student, verdict) in students.iter_mut().flatten().zip(verdicts) {
+        if let Some((flag, is_foreign)) = verdict {
+            if is_foreign {
+                withhold(student, marker);
+            }
+            student.flags.push(flag);
+        }
+    }
+}
+
+/// Takes away the points for goals, and for questions that vary by student.
+fn withhold(student: &mut Student, marker: &mut Marker) {
+    for mark in &mut student.marks {
+        let step = marker.step(&mark.step);
+        let is_personal = step.is_some_and(|step| step.varies || step.goal().is_some());
+        if is_personal && mark.right == Some(true) {
+            (mark.finding, mark.right) = (Finding::OtherSeed, Some(false));
+            let flag = Flag::Unconfirmed(mark.step.clone(), mark.finding);
+            student.flags.push(flag);
+        }
+    }
+}
+
+/// Flags students whose codes have one id, and so one variant, except the id's only listed owner.
+pub(super) fn flag_shared_ids(students: &mut [Student]) {
+    let mut groups: BTreeMap<String, Vec<(usize, bool)>> = BTreeMap::new();
+    for (index, student) in students.iter().enumerate() {
+        let row = Row::new(index, student);
+        if !row.id.is_empty() {
+            let member = (index, row.has_own_id());
+            groups.entry(row.id).or_default().push(member);
+        }
+    }
+    for group in groups.values().filter(|group| group.len() > 1) {
+        let owners = group.iter().filter(|(_, is_own)| *is_own).count();
+        for &(index, is_own) in group {
+            let mut flags = students[index].flags.iter();
+            let is_told = flags.any(|it| matches!(it, Flag::OtherId(_) | Flag::SameCode(_)));
+            if is_told || is_own && owners == 1 {
+                continue;
+            }
+            let others = group.iter().filter(|(other, _)| *other != index);
+            let others = others.map(|(other, _)| students[*other].label());
+            let others = flag::list(others, group.len() - 1);
+            students[index].flags.push(Flag::SharedId(others));
+        }
     }
 }

@@ -2,7 +2,7 @@
 //! formats.
 
 use super::sheets::column;
-use super::{Gradebook, Lms, Student, flag};
+use super::{Flag, Gradebook, Lms, Student, flag};
 use crate::code::Finding;
 use crate::intake::record::{Record, Worksheet};
 use quorumscope_engine::t;
@@ -20,12 +20,13 @@ impl Gradebook {
     #[must_use]
     pub fn import_notes(&self, lms: Lms) -> Vec<String> {
         let mut notes = Vec::new();
-        if let Some(some) = self.names(|it| !self.has_points(it)) {
+        if let Some(some) = self.names(|it| !self.has_points(it) && !self.is_held_back(it)) {
             notes.push(t!(
                 "Left out of the gradebook, because an empty cell would erase an earlier mark: {some}.",
                 some
             ));
         }
+        notes.extend(self.review_notes());
         let fits = self.fits(lms);
         if let Some(some) = self.names(|it| self.has_points(it) && !fits(it)) {
             notes.push(t!(
@@ -44,6 +45,45 @@ impl Gradebook {
             notes.push(t!("The numbers in the paths of a download are not student numbers: do not import marks by them.").into());
         }
         notes
+    }
+
+    /// Whether some step was made by another version, and is not reproduced by this one.
+    #[must_use]
+    pub fn has_other_versions(&self) -> bool {
+        self.students.iter().any(has_other_version)
+    }
+
+    /// Imports students with such a step, which earns no point. By default they get no row, because
+    /// the step may have passed when they handed it in.
+    pub const fn import_other_versions(&mut self) {
+        self.imports_other_versions = true;
+    }
+
+    fn is_held_back(&self, student: &Student) -> bool {
+        !self.imports_other_versions && has_other_version(student)
+    }
+
+    /// The notes on low marks that are not the student's failure. Some imports have no flags.
+    fn review_notes(&self) -> impl Iterator<Item = String> {
+        let versions = self.names(has_other_version).map(|some| match self.imports_other_versions {
+            true => t!(
+                "A step that was made by another version earns no point, although it may have passed then: {some}.",
+                some
+            ),
+            false => t!(
+                "Left out of the gradebook until you decide, because a step that fails now was made by another version and may have passed then: {some}.",
+                some
+            ),
+        });
+        let other_work =
+            self.names(|it| self.has_points(it) && it.flags.contains(&Flag::OtherWork));
+        let other_work = other_work.map(|some| {
+            t!(
+                "No points, because the code has no step of what is marked: {some}.",
+                some
+            )
+        });
+        versions.into_iter().chain(other_work)
     }
 
     /// The students who get a row.
@@ -135,7 +175,7 @@ impl Gradebook {
             .marks
             .iter()
             .any(|it| it.finding != Finding::Unknown);
-        self.total(student).is_some() && (is_known || student.marks.is_empty())
+        student.is_marked() && (is_known || student.marks.is_empty()) && !self.is_held_back(student)
     }
 
     /// Tells whether an import can identify a student.
@@ -162,6 +202,11 @@ impl Gradebook {
 /// Whether the identifier is a number that only one LMS gives a meaning to.
 pub(super) fn has_internal_id(student: &Student) -> bool {
     student.submission.download().is_some()
+}
+
+fn has_other_version(student: &Student) -> bool {
+    let mut marks = student.marks.iter();
+    marks.any(|mark| mark.finding == Finding::OtherVersion)
 }
 
 fn worksheet_row(student: &Student) -> Option<(&Record, Worksheet)> {

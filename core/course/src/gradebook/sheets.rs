@@ -10,10 +10,13 @@ use quorumscope_export::inert;
 const CANVAS: [(&str, &[&str]); 5] = [
     ("Student", &["student", "name"]),
     ("ID", &["id"]),
-    ("SIS User ID", &["sis user id", "sis_id"]),
+    ("SIS User ID", &["sis user id", "sis_id", "sisid"]),
     ("SIS Login ID", &["sis login id"]),
     ("Section", &["section"]),
 ];
+
+/// Headings by which Canvas's classic and new quizzes are known, also without SIS ids.
+const CANVAS_SECTION_IDS: [&str; 2] = ["section_id", "sectionids"];
 
 /// The learning management system whose import a gradebook is written for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -65,7 +68,11 @@ impl Gradebook {
                 .iter()
                 .any(|it| column(it, headings).is_some())
         };
-        if has(CANVAS[2].1) || self.students.iter().any(is_canvas_download) {
+        let is_canvas = |it: &Student| {
+            let is_quiz = column(it, &["id"]).is_some() && cell(it, &CANVAS_SECTION_IDS).is_some();
+            is_quiz || is_canvas_download(it)
+        };
+        if has(CANVAS[2].1) || self.students.iter().any(is_canvas) {
             Lms::Canvas
         } else if has(&ORG_DEFINED_ID) {
             Lms::Brightspace
@@ -135,6 +142,7 @@ impl Student {
     pub fn rows(&self) -> Vec<(Option<&Mark>, [String; 5])> {
         if self.marks.is_empty() {
             let result = match self.submission.content {
+                Content::Code(..) if !self.is_marked() => "not marked",
                 Content::Code(..) => "no steps",
                 Content::Unreadable(_) => "unreadable",
                 Content::Missing => "no code",
@@ -196,8 +204,7 @@ fn canvas_columns(students: &[&Student]) -> Vec<Vec<String>> {
         let cells = CANVAS.map(|(_, headings)| column(student, headings).map(String::from));
         let [listed, id, sis_id, login, section] = cells;
         let id = id.or_else(|| is_canvas_download(student).then(|| student.id().into()));
-        let record = student.submission.record.as_deref();
-        let section = section.or_else(|| Some(record?.cell(record?.find("section")?).into()));
+        let section = section.or_else(|| Some(cell(student, &["section", "sectionnames"])?.into()));
         // An identifier of unknown origin could be another student's number within Canvas.
         let is_unknown = id.is_none() && !has_internal_id(student);
         let sis_id = sis_id.or_else(|| is_unknown.then(|| student.id().into()));
@@ -225,6 +232,12 @@ pub(super) fn column<'a>(student: &'a Student, headings: &[&str]) -> Option<&'a 
     let mut columns = student.submission.columns.iter();
     let found = columns.find(|(heading, _)| headings.iter().any(|it| same(it, heading)));
     found.map(|(_, value)| value.as_str())
+}
+
+/// As [`column`], among all columns of the student's row, also those that identify nobody.
+fn cell<'a>(student: &'a Student, headings: &[&str]) -> Option<&'a str> {
+    let record = student.submission.record.as_deref()?;
+    Some(record.cell(headings.iter().find_map(|it| record.find(it))?))
 }
 
 fn same(one: &str, other: &str) -> bool {

@@ -88,3 +88,53 @@ fn a_canvas_report_gives_the_columns_of_its_import() {
     let sheet = book.students_csv(Lms::Canvas);
     assert_eq!(sheet, format!("{head}Ada,,900,,,2,2,\r\n"));
 }
+
+#[test]
+fn a_student_with_a_skipped_code_has_no_total_and_no_row_to_import() {
+    let submission = |who, right| Submission {
+        file: "a.txt".into(),
+        row: None,
+        id: None,
+        name: None,
+        columns: Vec::new(),
+        content: code(who, right),
+        record: None,
+    };
+    let mut marking = Marking::default();
+    marking.add(submission("A [s1]", 2));
+    marking.add(submission("B [s2]", 1));
+    marking.skip(submission("B [s2]", 3));
+    let book = marking.finish();
+    let totals: Vec<_> = book.students.iter().map(|it| book.total(it)).collect();
+    assert_eq!(totals, [Some(2), None]);
+    assert!(book.students_csv(Lms::Moodle).ends_with("\ns1,A,2,2,\r\n"));
+    assert!(book.steps_csv().contains("\nB,,not marked,,,,s2,"));
+    assert!(book.import_notes(Lms::Moodle)[0].ends_with("B (s2)."));
+}
+
+#[test]
+fn equal_programs_are_handed_out_once_and_their_result_is_used() {
+    use quorumscope_engine::scenario::{Scenario, code::Code};
+    use quorumscope_export::link::{self, ENGINE, LinkExtras};
+    let submission = |program: &str, seed| {
+        let run = Scenario::parse(r#"{"protocol": "own"}"#).unwrap();
+        let mut run = run.with_code(&Code::single(program)).unwrap();
+        run.seed = seed;
+        let mut progress = Progress::default();
+        let run = link::encode(&run, &LinkExtras::default());
+        progress.record_attempt("lab-echo.program", true, Some(run));
+        let code = format!("r={}", crate::code::encode(&progress));
+        let found = crate::intake::read("a.txt", code.as_bytes()).remove(0);
+        assert_eq!(found.content, Content::Code(progress, ENGINE.into()));
+        found
+    };
+    let mut marking = Marking::default();
+    let replays = marking.new_replays(&submission("a", 1));
+    assert!(marking.new_replays(&submission("a", 2)).is_empty());
+    assert_eq!(marking.new_replays(&submission("b", 1)).len(), 1);
+    marking.record(&replays[0], Finding::Reproduced(None));
+    marking.add(submission("a", 2));
+    marking.select("lab-ids").unwrap();
+    assert!(marking.new_replays(&submission("c", 1)).is_empty());
+    assert_eq!(marking.finish().students[0].marks[0].right, Some(true));
+}

@@ -128,7 +128,7 @@ fn findings() -> String {
         ),
         (
             Finding::OtherVersion,
-            "The run misses the goal, but another version of Quorumscope made the code.",
+            "The run misses the goal, but another version of Quorumscope made the run or the code. `--gradebook` leaves its student out, unless you add `--import-other-versions`.",
         ),
         (
             Finding::Claimed,

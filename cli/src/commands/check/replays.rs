@@ -1,0 +1,107 @@
+//! Marks submissions in order, while threads replay their runs and test their programs.
+
+use crate::commands::interrupt;
+use crate::commands::progress::Progress;
+use quorumscope_core::course::code::Finding;
+use quorumscope_core::course::curriculum::Bundle;
+use quorumscope_core::course::gradebook::{Gradebook, Marking, Replay};
+use quorumscope_core::course::intake::Submission;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicUsize, Ordering};
+use std::sync::mpsc::{Receiver, RecvTimeoutError, channel};
+use std::thread;
+use std::time::Duration;
+
+/// The time between two checks for Ctrl-C.
+const POLL: Duration = Duration::from_millis(50);
+
+/// The work that all threads share.
+struct Queue {
+    lessons: Vec<Bundle>,
+    replays: Vec<Replay>,
+    next: AtomicUsize,
+}
+
+/// Marks all submissions; after Ctrl-C, the remaining ones are listed as not marked.
+pub(super) fn mark(
+    mut marking: Marking,
+    lessons: Vec<Bundle>,
+    submissions: Vec<Submission>,
+    threads: usize,
+) -> Gradebook {
+    // Each submission needs at most the replays up to its index in `ends`.
+    let (mut replays, mut ends) = (Vec::new(), Vec::new());
+    for submission in submissions.iter().take_while(|_| !interrupt::requested()) {
+        replays.extend(marking.new_replays(submission));
+        ends.push(replays.len());
+    }
+    ends.resize(submissions.len(), replays.len());
+    let queue = Arc::new(Queue {
+        lessons,
+        replays,
+        next: AtomicUsize::new(0),
+    });
+    let results = start(&queue, threads);
+    let mut progress = Progress::new(true);
+    let mut is_done = vec![false; queue.replays.len()];
+    let (mut begin, mut replayed) = (0, 0);
+    for (marked, (submission, end)) in submissions.into_iter().zip(&ends).enumerate() {
+        while !interrupt::requested() {
+            progress.show(|| {
+                let (all, runs) = (ends.len(), is_done.len());
+                let text = format!(
+                    "{marked} of {all} submissions, {replayed} of {runs} runs and programs"
+                );
+                ((marked + replayed) as f64 / (all + runs) as f64, text)
+            });
+            if !is_done[begin..*end].contains(&false) {
+                break;
+            }
+            match results.recv_timeout(POLL) {
+                Ok((index, finding)) => {
+                    (is_done[index], replayed) = (true, replayed + 1);
+                    if let Some(finding) = finding {
+                        marking.record(&queue.replays[index], finding);
+                    }
+                }
+                Err(RecvTimeoutError::Timeout) => {}
+                // No thread is left, so `Marking::add` replays the rest.
+                Err(RecvTimeoutError::Disconnected) => break,
+            }
+        }
+        begin = *end;
+        match interrupt::requested() {
+            true => marking.skip(submission),
+            false => marking.add(submission),
+        }
+    }
+    marking.finish()
+}
+
+/// Starts the threads, which send the index and result of each replay. They are not joined, so
+/// that Ctrl-C does not wait for a program's step to end.
+fn start(queue: &Arc<Queue>, threads: usize) -> Receiver<(usize, Option<Finding>)> {
+    let (sender, results) = channel();
+    for _ in 0..threads.min(queue.replays.len()) {
+        let (queue, sender) = (Arc::clone(queue), sender.clone());
+        let work = move || {
+            // Parsed lessons cannot be shared between threads.
+            let lessons = queue.lessons.iter().filter_map(|it| it.open().ok());
+            let mut marking = Marking::new(&lessons.collect::<Vec<_>>(), None);
+            while !interrupt::requested() {
+                let index = queue.next.fetch_add(1, Ordering::Relaxed);
+                let Some(replay) = queue.replays.get(index) else {
+                    return;
+                };
+                let finding = marking.replay(replay, &mut || !interrupt::requested());
+                if sender.send((index, finding)).is_err() {
+                    return;
+                }
+            }
+        };
+        if thread::Builder::new().spawn(work).is_err() {
+            break;
+        }
+    }
+    results
+}

@@ -1,0 +1,75 @@
+//! The students' programs as files, for an instructor to read.
+
+use super::{Gradebook, Student, is_in};
+use quorumscope_export::link;
+use std::collections::BTreeSet;
+
+/// The most bytes of a folder's or file's name, before a number and an extension.
+const MAX_NAME_BYTES: usize = 80;
+
+impl Gradebook {
+    /// The files of every program in the marked lessons, as pairs of path and text.
+    ///
+    /// A path is `STEP/STUDENT/FILE`. It is valid on every system, also where letter case is
+    /// ignored, and ends in `.js` or `.json`.
+    #[must_use]
+    pub fn programs(&self) -> Vec<(String, String)> {
+        let (mut files, mut taken) = (Vec::new(), BTreeSet::new());
+        for student in &self.students {
+            for (step, record) in student.progress().into_iter().flat_map(|it| &it.steps) {
+                let is_marked = self.chapters.iter().any(|it| is_in(step, &it.id));
+                let run = record.run.as_ref().filter(|_| is_marked);
+                let Some(program) = run.and_then(|run| link::decode(run).ok()?.0.code()) else {
+                    continue;
+                };
+                let folder = format!("{}/{}", safe(step), safe(&owner(student)));
+                let folder = unique(&mut taken, &folder, "");
+                for (name, text) in program.files() {
+                    let (stem, extension) = match name.strip_suffix(".json") {
+                        Some(stem) => (stem, ".json"),
+                        None => (name.strip_suffix(".js").unwrap_or(name), ".js"),
+                    };
+                    let path = format!("{folder}/{}", safe(stem));
+                    files.push((unique(&mut taken, &path, extension), text.clone()));
+                }
+            }
+        }
+        files
+    }
+}
+
+fn owner(student: &Student) -> String {
+    match (student.name(), student.id()) {
+        ("", "") => student.label(),
+        (name, id) => format!("{name} {id}"),
+    }
+}
+
+/// A name of letters, digits and a few signs, which is neither hidden nor a device on Windows.
+fn safe(name: &str) -> String {
+    let mut safe = String::new();
+    for sign in name.chars() {
+        let is_plain = sign.is_alphanumeric() || "-.@".contains(sign);
+        if safe.len() + sign.len_utf8() > MAX_NAME_BYTES {
+            break;
+        }
+        safe.push(if is_plain { sign } else { '_' });
+    }
+    let safe = safe.trim_matches(['.', '-', '_']);
+    let stem = safe.split('.').next().unwrap_or_default().to_lowercase();
+    let stem = stem.trim_end_matches(char::is_numeric);
+    match ["con", "prn", "aux", "nul", "com", "lpt"].contains(&stem) || safe.is_empty() {
+        true => format!("_{safe}"),
+        false => safe.into(),
+    }
+}
+
+/// A path that is not `taken` yet, with a number if necessary.
+fn unique(taken: &mut BTreeSet<String>, path: &str, extension: &str) -> String {
+    let (mut unique, mut number) = (format!("{path}{extension}"), 1);
+    while !taken.insert(unique.to_uppercase()) {
+        number += 1;
+        unique = format!("{path}-{number}{extension}");
+    }
+    unique
+}

@@ -1,0 +1,147 @@
+//! Splits JavaScript into tokens, to compare programs without their comments and white space.
+//!
+//! It accepts any text. Whether `/` begins a regular expression is judged by the tokens before it,
+//! without a parser. A wrong guess affects only a flag.
+
+/// The keywords that an expression may follow.
+const BEFORE_EXPRESSION: &str =
+    "await case delete do else in instanceof new of return throw typeof void yield";
+
+/// The tokens of a program. A string, a regular expression and each text part of a template
+/// literal are one token; so is every sign of an operator.
+pub(super) fn of(mut text: &str) -> Vec<&str> {
+    let mut tokens = Vec::new();
+    // For each open brace: whether it is the `${` of a template literal.
+    let mut braces = Vec::new();
+    loop {
+        text = without_comments(text);
+        let Some(first) = text.chars().next() else {
+            return tokens;
+        };
+        let resumes_template = first == '}' && braces.pop() == Some(true);
+        let length = if first == '`' || resumes_template {
+            let (length, is_open) = template(text);
+            braces.extend(is_open.then_some(true));
+            length
+        } else if is_in_word(first) {
+            text.find(|it| !is_in_word(it)).unwrap_or(text.len())
+        } else if matches!(first, '"' | '\'') || first == '/' && expects_value(&tokens) {
+            delimited(text, first)
+        } else {
+            braces.extend((first == '{').then_some(false));
+            first.len_utf8()
+        };
+        let (token, rest) = text.split_at(length);
+        tokens.push(token);
+        text = rest;
+    }
+}
+
+/// The text from its first token on.
+fn without_comments(mut text: &str) -> &str {
+    loop {
+        text = text.trim_start_matches(|it: char| it.is_whitespace() || it == '\u{feff}');
+        let rest = if let Some(comment) = text.strip_prefix("//") {
+            comment.split_once(['\n', '\r', '\u{2028}', '\u{2029}'])
+        } else if let Some(comment) = text.strip_prefix("/*") {
+            comment.split_once("*/")
+        } else {
+            return text;
+        };
+        text = rest.map_or("", |(_, rest)| rest);
+    }
+}
+
+fn is_in_word(sign: char) -> bool {
+    sign.is_alphanumeric() || matches!(sign, '_' | '$')
+}
+
+/// Whether an expression may begin after these tokens, so that `/` is no division.
+fn expects_value(tokens: &[&str]) -> bool {
+    match tokens {
+        [.., "+", "+"] | [.., "-", "-"] | [.., ")" | "]"] => false,
+        [.., last] if last.starts_with(is_in_word) => {
+            BEFORE_EXPRESSION.split(' ').any(|it| it == *last)
+        }
+        [.., last] => last.len() == 1 || last.ends_with("${"),
+        [] => true,
+    }
+}
+
+/// The length of the string or regular expression that `delimiter` begins; at most its line.
+fn delimited(text: &str, delimiter: char) -> usize {
+    let (mut signs, mut is_in_class) = (text.char_indices().skip(1), false);
+    while let Some((at, sign)) = signs.next() {
+        match sign {
+            '\\' => drop(signs.next()),
+            '\n' => return at,
+            '[' | ']' if delimiter == '/' => is_in_class = sign == '[',
+            _ if sign == delimiter && !is_in_class => return at + 1,
+            _ => {}
+        }
+    }
+    text.len()
+}
+
+/// The length of a template literal up to its end or next `${`, and whether it is the latter.
+fn template(text: &str) -> (usize, bool) {
+    let mut signs = text.char_indices().skip(1);
+    while let Some((at, sign)) = signs.next() {
+        match sign {
+            '\\' => drop(signs.next()),
+            '`' => return (at + 1, false),
+            '$' if text[at..].starts_with("${") => return (at + 2, true),
+            _ => {}
+        }
+    }
+    (text.len(), false)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::of;
+
+    #[test]
+    fn comments_and_white_space_are_dropped() {
+        for (one, other) in [
+            ("let a=f(1,2);", "// it's\nlet  a = f(1, /* \" */ 2);\r\n"),
+            ("a/b;c", "a / b; // x / y\nc"),
+            ("a++/2;c", "a++ / 2; // x\nc"),
+            ("f(a)/2;c", "f(a) / 2; // x\nc"),
+            ("x=/['\"/]/;y", "x = /['\"/]/; // z\ny"),
+            (
+                "`a${{b:`${c}`}.b}d`;e",
+                "`a${ { b: `${ c /* } */ }` }.b }d`; e",
+            ),
+            ("'\\\\';a", "'\\\\'; a // '"),
+        ] {
+            assert_eq!(of(one), of(other));
+        }
+    }
+
+    #[test]
+    fn what_only_looks_like_them_is_kept() {
+        for (one, other) in [
+            ("'a b'", "'a  b'"),
+            ("\"//a\"", "\"//b\""),
+            ("'\\' /* a */'", "'\\' /* b */'"),
+            ("`${a} // b`", "`${a} // c`"),
+            ("`\\${a b}`", "`\\${a  b}`"),
+            ("return /a b/", "return /a  b/"),
+            ("x = /[/]\\//; a", "x = /[/]\\//; b"),
+            ("let a", "leta"),
+        ] {
+            assert_ne!(of(one), of(other));
+        }
+    }
+
+    #[test]
+    fn any_part_of_a_program_can_be_split() {
+        let text = "é `ü${'\\é' /é[/]/ /* ü */ }\\` // ü\n}} €";
+        for (at, _) in text.char_indices() {
+            for part in [&text[..at], &text[at..]] {
+                assert!(of(part).iter().all(|token| !token.is_empty()));
+            }
+        }
+    }
+}
