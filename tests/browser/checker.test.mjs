@@ -7,7 +7,7 @@ import { dirname, join } from 'node:path';
 import { after, test } from 'node:test';
 import { deflateRawSync } from 'node:zlib';
 import { accessible, becomes, fitsSideways, hasStarted, openPage, scenarioOf } from './harness.mjs';
-import { LESSON, fragment } from './lessons.mjs';
+import { LESSON, fragment, unzip } from './lessons.mjs';
 import { native } from './native.mjs';
 import { SPLIT_ONLY } from './split.mjs';
 
@@ -159,7 +159,7 @@ test('a folder is read without hidden files and lessons, and downloads stay Engl
   await page.locator('input[webkitdirectory]').setInputFiles(join(folder, 'class'));
   await order(page, 'BC');
   await page.locator('.checker-problems').getByText('class/forged.md').waitFor();
-  await page.locator('.checker-form input[type=text]').fill('autumn');
+  await page.locator('.checker-form input[type=text]').first().fill('autumn');
   await page.keyboard.press('Enter');
   await page.locator('.flags p').first().waitFor();
   await equalsCommand(page, 'steps.csv', 'class', ['--csv', '--word', 'autumn']);
@@ -242,4 +242,29 @@ test('a typed number is graded by the key, although no goal has loaded its syste
   await writeFile(join(folder, 'number.txt'), `#r=${pack(result)}`);
   await choose(page, ['number.txt', 'week3.md']);
   await page.getByText('claimed as right, but wrong by the key').first().waitFor();
+});
+
+test('only what is named is marked, a step of another version waits for a decision, and programs are saved', async () => {
+  const page = await open();
+  const program = "require('quorumscope').on('echo', () => {});";
+  const steps = { 'lab-echo.program': { right: true, tries: 1, run: pack({ protocol: 'own', code: program }) } };
+  await writeFile(join(folder, 'lab.txt'), `#r=${pack({ version: 1, engine: '0.7.1', who: 'Student B', course: '', steps })}`);
+  await choose(page, ['lab.txt', 'week3.md']);
+  await page.locator('.flags').getByText('the code has no step of what is marked').waitFor();
+  await equalsCommand(page, 'gradebook.csv', 'lab.txt', ['--gradebook']);
+
+  const only = page.getByLabel('Chapters or labs to mark');
+  await only.fill('lab-nothing');
+  await only.press('Enter');
+  await status(page, 'There is no chapter, lab or lesson "lab-nothing"');
+  await only.fill('lab-echo');
+  await only.press('Enter');
+  await page.getByText('Left out of the gradebook until you decide').waitFor({ timeout: 120_000 });
+  await page.getByLabel('Import students with a step from another version').check();
+  await page.getByText('although it may have passed then').waitFor();
+  await accessible(page, 'dialog[open]');
+  await equalsCommand(page, 'gradebook.csv', 'lab.txt', ['--gradebook', '--only', 'lab-echo', '--import-other-versions']);
+  const [saved] = await Promise.all([page.waitForEvent('download'), page.getByRole('link', { name: 'Download the programs' }).click()]);
+  const files = unzip(await readFile(await saved.path()));
+  assert.equal(String(files.get('lab-echo.program/Student_B/main.js')), program);
 });

@@ -3,6 +3,7 @@
 //! It may import `scene`, but no component.
 
 pub(crate) mod app;
+pub(crate) mod archive;
 pub mod canvas;
 pub(crate) mod chapters;
 pub(crate) mod download;

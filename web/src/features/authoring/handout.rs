@@ -6,7 +6,7 @@ mod scorm;
 
 use super::package;
 use crate::browser::lms::manifest;
-use crate::browser::{download, js, site, tasks, window};
+use crate::browser::{archive, download, js, site, tasks, window};
 use crate::widgets::PageContext;
 use crate::widgets::lesson::assignment;
 use crate::widgets::lesson::copyable::Copyable;
@@ -220,11 +220,11 @@ impl Download {
                 (name, bundle.text().into(), "text/markdown")
             }
             Self::Files => {
-                let zip = package::zip(&package::lesson_files(bundle))?;
+                let zip = archive::zip(&package::lesson_files(bundle))?;
                 (format!("{}.zip", course.id), zip, "application/zip")
             }
             Self::Scorm(version) => {
-                let zip = package::zip(&scorm::files(version, bundle, course, query).await?)?;
+                let zip = archive::zip(&scorm::files(version, bundle, course, query).await?)?;
                 (
                     format!("{}-scorm-{}.zip", course.id, version.name),
                     zip,

@@ -1,15 +1,9 @@
-//! A lesson's bundle as ordinary files, and a zip archive of files.
+//! A lesson's bundle as ordinary files.
 
+use crate::browser::archive::File;
 use crate::browser::site;
 use quorumscope_core::course::curriculum::{Bundle, MAX_BUNDLE};
 use quorumscope_model::study::OwnLessons;
-use std::io::{Cursor, Write};
-use zip::result::ZipResult;
-use zip::write::SimpleFileOptions;
-use zip::{CompressionMethod, ZipWriter};
-
-/// A file's path and contents.
-pub(crate) type File = (String, Vec<u8>);
 
 /// The bundle plus any missing images that can be downloaded, by their paths relative to the main
 /// file.
@@ -58,22 +52,6 @@ pub(crate) fn lesson_files(bundle: &Bundle) -> Vec<File> {
     });
     let main = (main.into(), bundle.text().into());
     std::iter::once(main).chain(others).collect()
-}
-
-/// A zip archive of these files; an error if a path occurs twice.
-pub(crate) fn zip(all: &[File]) -> Result<Vec<u8>, String> {
-    let options = SimpleFileOptions::default()
-        .compression_method(CompressionMethod::Deflated)
-        .unix_permissions(0o644);
-    let pack = || -> ZipResult<Vec<u8>> {
-        let mut archive = ZipWriter::new(Cursor::new(Vec::new()));
-        for (path, bytes) in all {
-            archive.start_file(path.as_str(), options)?;
-            archive.write_all(bytes)?;
-        }
-        Ok(archive.finish()?.into_inner())
-    };
-    pack().map_err(|error| error.to_string())
 }
 
 #[cfg(test)]

@@ -1,4 +1,4 @@
-//! The grading dialog's inputs: files, pasted text and the assignment's keyword.
+//! The grading dialog's inputs: files, pasted text, what to mark, and the assignment's keyword.
 
 use super::sources::Source;
 use super::{Checker, Message};
@@ -43,6 +43,13 @@ pub(super) fn form(checker: &Checker, link: &Scope<Checker>) -> Html {
                         aria-describedby="checker-keyword" onchange={link.callback(|_| Message::Check)} />
                 </label>
                 <p id="checker-keyword" class="hint">{ t!("A run that was made with another keyword earns no point.") }</p>
+            </div>
+            <div>
+                <label>{ t!("Chapters or labs to mark") }
+                    <input ref={checker.only.clone()} type="text" autocomplete="off" autocapitalize="off" spellcheck="false"
+                        aria-describedby="checker-only" onchange={link.callback(|_| Message::Check)} />
+                </label>
+                <p id="checker-only" class="hint">{ t!("For example: 4, raft, lab-echo. If this is empty, your own lessons are marked, or else everything.") }</p>
             </div>
             <button type="submit" class="button strong">{ t!("Check codes") }</button>
         </form>

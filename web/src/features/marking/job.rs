@@ -8,7 +8,7 @@ use crate::browser::window::{Deadline, deadline, document};
 use crate::browser::{parts, tasks};
 use quorumscope_core::course::code::Marker;
 use quorumscope_core::course::curriculum::Curriculum;
-use quorumscope_core::course::gradebook::{Gradebook, Marking};
+use quorumscope_core::course::gradebook::{Gradebook, Marking, UnknownLesson};
 use quorumscope_core::course::intake::{Content, Submission};
 use quorumscope_core::course::lesson::{Evaluation, Step, Task};
 use quorumscope_core::engine::text::language::Translator;
@@ -28,6 +28,8 @@ pub(super) struct Job {
     pub(super) pasted: String,
     pub(super) id_column: Option<String>,
     pub(super) keyword: Option<String>,
+    /// The names of the lessons to mark; may be empty.
+    pub(super) only: String,
     pub(super) own: Option<Rc<OwnLessons>>,
 }
 
@@ -68,7 +70,10 @@ pub(super) fn in_english<T>(work: impl FnOnce() -> T) -> T {
 impl Job {
     /// Grades all submissions. Returns `None` if `on_progress` cancels by returning false, or a
     /// system fails to load.
-    pub(super) async fn run(self, on_progress: &dyn Fn(Stage) -> bool) -> Option<Report> {
+    pub(super) async fn run(
+        self,
+        on_progress: &dyn Fn(Stage) -> bool,
+    ) -> Option<Result<Report, UnknownLesson>> {
         let slice = deadline(0.0);
         let mut slicer = TimeSlicer { slice, on_progress };
         let mut all = Vec::new();
@@ -86,13 +91,16 @@ impl Job {
         let mut bundles = Vec::from_iter(self.own.as_ref().map(|own| own.bundle.clone()));
         bundles.extend(lessons::assemble(&files));
         let (courses, _) = in_english(|| lessons::open(&bundles));
+        if let Err(unknown) = Marking::new(&courses, None).select(&self.only) {
+            return Some(Err(unknown));
+        }
         let mut submissions: Vec<_> = all.iter().flat_map(|it| it.submissions.clone()).collect();
         let ids = Ids::apply(&mut submissions, self.id_column.as_deref());
         let book = self.mark(&courses, submissions, &mut slicer).await?;
 
         let (courses, mut problems) = lessons::open(&bundles);
         problems.extend(all.iter().flat_map(|it| &it.problems).cloned());
-        Some(Report::new(book, &courses, problems, ids))
+        Some(Ok(Report::new(book, &courses, problems, ids)))
     }
 
     async fn mark(
@@ -102,6 +110,7 @@ impl Job {
         slicer: &mut TimeSlicer<'_>,
     ) -> Option<Gradebook> {
         let mut marking = Marking::new(courses, self.keyword.as_deref());
+        in_english(|| marking.select(&self.only)).ok()?;
         let mut systems = Systems::default();
         for course in courses {
             systems.steps.add(course);

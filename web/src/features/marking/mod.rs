@@ -16,7 +16,7 @@ use crate::browser::window::document;
 use crate::features::{Feature, Slot};
 use crate::widgets::PageContext;
 use job::{Job, Stage};
-use quorumscope_core::course::gradebook::Lms;
+use quorumscope_core::course::gradebook::{Lms, UnknownLesson};
 use quorumscope_core::course::intake::Column;
 use quorumscope_model::study::{OwnLessons, Shared};
 use quorumscope_model::ui::Dialog;
@@ -65,6 +65,8 @@ struct Checker {
     state: State,
     /// The gradebook's export format, if the instructor has chosen one.
     lms: Option<Lms>,
+    /// Whether the gradebook includes students with a step that was made by another version.
+    imports_other_versions: bool,
     /// The column that identifies the students, if the instructor has chosen one.
     id_column: Option<String>,
     /// The candidate student ID columns; kept visible while the next grading job runs.
@@ -76,6 +78,7 @@ struct Checker {
     scroll_pending: bool,
     pasted: NodeRef,
     keyword: NodeRef,
+    only: NodeRef,
 }
 
 #[derive(Default)]
@@ -86,6 +89,8 @@ enum State {
     Cancelled,
     /// A system that a run needs could not be loaded.
     Failed,
+    /// Something that is to be marked does not exist.
+    Refused(UnknownLesson),
     Done(Shared<Report>),
 }
 
@@ -100,6 +105,7 @@ enum Message {
     /// The state that the job with this number has reached.
     Reached(u32, State),
     Choose(Lms),
+    ToggleOtherVersions,
     IdentifyBy(String),
     Drag(bool),
 }
@@ -168,6 +174,7 @@ impl Component for Checker {
                 self.start(ctx);
             }
             Message::Choose(lms) => self.lms = Some(lms),
+            Message::ToggleOtherVersions => self.imports_other_versions ^= true,
             Message::Drag(over) => {
                 return std::mem::replace(&mut self.is_drop_target, over) != over;
             }
@@ -223,7 +230,9 @@ impl Checker {
         }
         self.state = State::Working(Stage::Reading(0, 1));
         let keyword = self.keyword.cast::<HtmlInputElement>().map(|it| it.value());
+        let only = self.only.cast::<HtmlInputElement>().map(|it| it.value());
         let job = Job {
+            only: only.unwrap_or_default(),
             sources: self.sources.clone(),
             pasted,
             id_column: self.id_column.clone(),
@@ -240,8 +249,12 @@ impl Checker {
                 link.send_message(Message::Reached(this, State::Working(stage)));
                 generation.get() == this
             };
-            let report = job.run(&on_progress).await.map(Shared::new);
-            Message::Reached(this, report.map_or(State::Failed, State::Done))
+            let state = match job.run(&on_progress).await {
+                Some(Ok(report)) => State::Done(Shared::new(report)),
+                Some(Err(unknown)) => State::Refused(unknown),
+                None => State::Failed,
+            };
+            Message::Reached(this, state)
         });
     }
 }

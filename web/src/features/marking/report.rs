@@ -3,6 +3,7 @@
 use super::ids::Ids;
 use super::job::in_english;
 use super::sources::Problem;
+use crate::browser::{archive, download};
 use js_sys::Array;
 use quorumscope_core::course::curriculum::Curriculum;
 use quorumscope_core::course::gradebook::{Gradebook, Lms, Student};
@@ -20,9 +21,18 @@ pub(super) struct Report {
     /// The lessons in the page's language; the instructor's come first.
     lessons: Vec<Rc<Lesson>>,
     pub(super) ids: Ids,
-    /// The gradebook in each export format that its sources allow.
-    pub(super) forms: Vec<(Lms, Download)>,
+    /// What is imported by default, and then with steps that were made by another version.
+    imports: Vec<Import>,
+    /// The students' programs as a zip archive, if there are any.
+    pub(super) programs: Option<Download>,
     pub(super) steps: Download,
+}
+
+/// A gradebook to import.
+pub(super) struct Import {
+    pub(super) book: Gradebook,
+    /// Its file in each format that its sources allow.
+    pub(super) forms: Vec<(Lms, Download)>,
 }
 
 /// The object URL of a downloadable file, valid until this value is dropped.
@@ -42,8 +52,12 @@ impl Report {
             [book.total(student)].into_iter().chain(chapters).collect()
         };
         let entries = own.iter().rev().flat_map(|it| &it.lessons);
-        let forms = Lms::ALL.iter().copied();
-        let forms = forms.filter(|it| *it != Lms::MoodleWorksheet || book.has_worksheet());
+        let mut imports = vec![Import::of(book.clone())];
+        if book.has_other_versions() {
+            let mut all = book.clone();
+            all.import_other_versions();
+            imports.push(Import::of(all));
+        }
         Self {
             points: book.students.iter().map(points).collect(),
             problems,
@@ -52,23 +66,15 @@ impl Report {
                 .chain(library::lessons())
                 .collect(),
             ids,
-            forms: forms
-                .map(|it| (it, Download::of(|| book.students_csv(it))))
-                .collect(),
+            imports,
+            programs: Download::of_files(book.programs()),
             steps: Download::of(|| book.steps_csv()),
             book,
         }
     }
 
-    /// The chosen export format if available, or else that of the LMS that the sources came from.
-    pub(super) fn form(&self, chosen: Option<Lms>) -> Lms {
-        let chosen = chosen.filter(|it| self.gradebook(*it).is_some());
-        chosen.unwrap_or_else(|| self.book.lms())
-    }
-
-    pub(super) fn gradebook(&self, lms: Lms) -> Option<&Download> {
-        let form = self.forms.iter().find(|(it, _)| *it == lms);
-        form.map(|(_, download)| download)
+    pub(super) fn import(&self, with_other_versions: bool) -> &Import {
+        &self.imports[usize::from(with_other_versions && self.imports.len() > 1)]
     }
 
     /// The title of the lesson with this identifier.
@@ -84,7 +90,40 @@ impl Report {
     }
 }
 
+impl Import {
+    fn of(book: Gradebook) -> Self {
+        let forms = Lms::ALL.iter().copied();
+        let forms = forms.filter(|it| *it != Lms::MoodleWorksheet || book.has_worksheet());
+        let forms = forms.map(|it| (it, Download::of(|| book.students_csv(it))));
+        Self {
+            forms: forms.collect(),
+            book,
+        }
+    }
+
+    /// The chosen export format if available, or else that of the LMS that the sources came from.
+    pub(super) fn form(&self, chosen: Option<Lms>) -> Lms {
+        let chosen = chosen.filter(|it| self.gradebook(*it).is_some());
+        chosen.unwrap_or_else(|| self.book.lms())
+    }
+
+    pub(super) fn gradebook(&self, lms: Lms) -> Option<&Download> {
+        let form = self.forms.iter().find(|(it, _)| *it == lms);
+        form.map(|(_, download)| download)
+    }
+}
+
 impl Download {
+    /// A zip archive of text files; `None` if there are none.
+    fn of_files(files: Vec<(String, String)>) -> Option<Self> {
+        files.first()?;
+        let files = files.into_iter().map(|(path, text)| (path, text.into()));
+        let bytes = archive::zip(&files.collect::<Vec<_>>()).ok()?;
+        let blob = download::blob(&bytes, "application/zip").ok()?;
+        let url = Url::create_object_url_with_blob(&blob).ok()?;
+        Some(Self { url })
+    }
+
     fn of(text: impl FnOnce() -> String) -> Self {
         let blob = Blob::new_with_str_sequence(&Array::of1(&in_english(text).into()));
         let url = blob.and_then(|blob| Url::create_object_url_with_blob(&blob));

@@ -1,7 +1,7 @@
 //! The checker's output: its progress, the entries that cannot be read, the downloads and the table.
 
 use super::job::Stage;
-use super::report::Report;
+use super::report::{Import, Report};
 use super::sources::Problem;
 use super::table::Table;
 use super::{Checker, Message, State};
@@ -20,22 +20,25 @@ pub(super) fn results(checker: &Checker, link: &Scope<Checker>) -> Html {
     let state = &checker.state;
     let beside = match state {
         State::Working(stage) => progress(*stage, link),
-        State::Done(report) if !report.book.students.is_empty() => {
-            downloads(report, report.form(checker.lms), link)
-        }
+        State::Done(report) if !report.book.students.is_empty() => downloads(
+            report,
+            report.import(checker.imports_other_versions),
+            checker.lms,
+            link,
+        ),
         _ => Html::default(),
     };
     html! {
         <section class="checker-results" aria-label={t!("Marks")}>
             <div class="checker-bar">
-                <p role="status" class={classes!(matches!(state, State::Failed).then_some("warning bad"))}>{ status(state) }</p>
+                <p role="status" class={classes!(matches!(state, State::Failed | State::Refused(_)).then_some("warning bad"))}>{ status(state) }</p>
                 { beside }
             </div>
             { super::ids::chooser(checker, link) }
             if let State::Done(report) = state {
                 { problems(&report.problems) }
                 { unknown_steps(report) }
-                { for report.book.import_notes(report.form(checker.lms)).into_iter().map(|note| html! { <p class="checker-note">{ note }</p> }) }
+                { import_notes(checker, report, link) }
                 if !report.book.students.is_empty() { <Table report={report.clone()} /> }
             }
             <p class="hint">
@@ -56,6 +59,7 @@ fn status(state: &State) -> String {
         State::Failed => window::with_cause(t!(
             "Nobody was marked, because a system that the runs need could not be loaded. Check the codes again."
         )),
+        State::Refused(unknown) => unknown.to_string(),
         State::Done(report) => {
             let students = &report.book.students;
             let count = students.iter().filter(|it| it.progress().is_some()).count();
@@ -84,7 +88,25 @@ fn progress(stage: Stage, link: &Scope<Checker>) -> Html {
     }
 }
 
-fn downloads(report: &Report, lms: Lms, link: &Scope<Checker>) -> Html {
+/// What to know before the import, and the choice about steps that another version made.
+fn import_notes(checker: &Checker, report: &Report, link: &Scope<Checker>) -> Html {
+    let import = report.import(checker.imports_other_versions);
+    let notes = import.book.import_notes(import.form(checker.lms));
+    html! {
+        <>
+            { for notes.into_iter().map(|note| html! { <p class="checker-note">{ note }</p> }) }
+            if report.book.has_other_versions() {
+                <label class="checker-choice">
+                    <input type="checkbox" checked={checker.imports_other_versions} onchange={link.callback(|_| Message::ToggleOtherVersions)} />
+                    { t!("Import students with a step from another version, without a point for it") }
+                </label>
+            }
+        </>
+    }
+}
+
+fn downloads(report: &Report, import: &Import, chosen: Option<Lms>, link: &Scope<Checker>) -> Html {
+    let lms = import.form(chosen);
     let onchange = link.callback(|event: Event| {
         let select: HtmlSelectElement = event.target_unchecked_into();
         Message::Choose(Lms::named(&select.value()).unwrap_or(Lms::Moodle))
@@ -101,10 +123,13 @@ fn downloads(report: &Report, lms: Lms, link: &Scope<Checker>) -> Html {
     html! {
         <div class="checker-row">
             <select aria-label={t!("Form of the gradebook")} {onchange}>
-                { for report.forms.iter().map(|(form, _)| option(*form)) }
+                { for import.forms.iter().map(|(form, _)| option(*form)) }
             </select>
-            <a class="button strong" download="gradebook.csv" href={report.gradebook(lms).map(|it| it.url.clone())}>{ t!("Download the gradebook") }</a>
+            <a class="button strong" download="gradebook.csv" href={import.gradebook(lms).map(|it| it.url.clone())}>{ t!("Download the gradebook") }</a>
             <a class="button" download="steps.csv" href={report.steps.url.clone()}>{ t!("Download all steps") }</a>
+            if let Some(programs) = &report.programs {
+                <a class="button" download="programs.zip" href={programs.url.clone()}>{ t!("Download the programs") }</a>
+            }
         </div>
     }
 }

@@ -1,6 +1,7 @@
 //! The files of a SCORM package: a copy of this page, an instructor's lessons, and a manifest.
 
-use super::package::{self, File};
+use super::package;
+use crate::browser::archive::File;
 use crate::browser::lms::manifest::Version;
 use crate::browser::{lms, sandbox, site};
 use quorumscope_core::course::curriculum::{Bundle, Curriculum};
