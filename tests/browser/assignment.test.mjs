@@ -129,6 +129,28 @@ test('a lesson in a link is assigned in a frame, whose link out keeps the assign
   await frame.locator('a[href*="step=1&keyword=a%26b#l="]').waitFor({ state: 'attached' });
 });
 
+test('a frame on another site warns that work may be lost, and its link out carries the work', async () => {
+  const work = codeOf('Student 1', 'one-service.first-request');
+  const host = await openPage({ calm: true });
+  // The test browser denies storage to such a frame. Safari gives it storage that is only in memory.
+  await host.addInitScript(() => {
+    const items = new Map();
+    const value = { getItem: (key) => items.get(key) ?? null, setItem: (key, text) => items.set(key, text) };
+    Object.defineProperty(globalThis, 'localStorage', { value });
+  });
+  const { origin, foreign, below, pages } = await theSite();
+  pages.set('/host', `<!doctype html><link rel="icon" href="data:,"><iframe width="640" height="400" src="${origin}${below}?chapter=one-service&step=2&embed=1${work}"></iframe>`);
+  await host.goto(`${foreign}/host`);
+  const frame = host.frameLocator('iframe');
+  await frame.locator('.lesson .asks').waitFor();
+  await frame.getByText('your browser may not keep your work').waitFor();
+  assert.match(await code(frame), /^r=1\./);
+  const url = await frame.locator('a.home[href*="step=2#r="]').getAttribute('href');
+  const page = await openPage({ url, calm: true });
+  await page.locator('.lesson .asks').waitFor();
+  await step(page, 'done');
+});
+
 test('a learning management system names the student, and keeps the assignment', async () => {
   const { origin, below, pages } = await theSite();
   const file = (path) => readFile(new URL(`../../${path}`, import.meta.url), 'utf8');

@@ -202,7 +202,11 @@ for (const [name, html] of [
     await heading(frame, 'Count the servers');
     await fitsSideways(host.frames()[1]);
     const url = await frame.getByRole('link', { name: 'Quorumscope ↗' }).getAttribute('href');
-    await heading(await openPage({ url }), 'Count the servers');
+    assert.match(await frame.locator('.code textarea[readonly]').inputValue(), /^r=1\./);
+    const page = await openPage({ url });
+    await heading(page, 'Count the servers');
+    await page.getByRole('button', { name: 'Step 1 of 4, done' }).waitFor();
+    assert.equal(await page.locator('.frame-note').count(), 0);
   });
 }
 

@@ -21,6 +21,7 @@ pub(crate) use context::PageContext;
 pub(crate) use glossed::{glossed, mention};
 
 use crate::browser::icons::icon;
+use crate::browser::window;
 use gloo_timers::callback::Timeout;
 use quorumscope_core::t;
 use quorumscope_model::action::{Action, UiAction};
@@ -420,4 +421,11 @@ pub(crate) fn inspect(context: &PageContext) -> Callback<MouseEvent> {
         UiAction::OpenPanel(Panel::Inspect).into(),
         UiAction::ScrollTo(PageRegion::Panel).into(),
     ])
+}
+
+/// A frame's link to the full page, with this query and fragment.
+pub(crate) fn home_link(link: &str) -> Html {
+    html! {
+        <a class="home" href={window::base_url() + link} target="_blank" rel="noopener" aria-label="Quorumscope ↗"><span>{ "Quorumscope\u{a0}" }</span>{ "↗" }</a>
+    }
 }

@@ -51,6 +51,8 @@ pub(crate) enum Slot {
     Prompt,
     /// On the scrubber.
     Timeline,
+    /// A frame's link to the full page, while a lesson is open.
+    Home,
     /// The status line.
     Status,
     /// Beside the status line.

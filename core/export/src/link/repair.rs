@@ -30,7 +30,8 @@ const LONGER_THAN_A_WORD: usize = 20;
 /// Whether [`repair`] may change a page's address. Unlike the repair, this is little code.
 #[must_use]
 pub fn needs_repair(address: &str) -> bool {
-    let fragment = address.split_once('#').map_or("", |(_, it)| it);
+    // A result code may follow the lessons, after a second `#`.
+    let fragment = address.split('#').nth(1).unwrap_or_default();
     let of_course = fragment.strip_prefix("l=").or(fragment.strip_prefix("r="));
     let is_damaged = match find_in(address).or(of_course) {
         Some(code) => read_packed(code).is_err(),

@@ -12,7 +12,9 @@ use quorumscope_core::t;
 use quorumscope_model::action::{Action, Change, UiAction};
 use quorumscope_model::address::{self, options::options};
 use quorumscope_model::state::{Controller, State};
-use quorumscope_model::study::{CourseAction, DroppedFile, OwnLessons, ParsedLessons, Shared};
+use quorumscope_model::study::{
+    CourseAction, CoursePage, DroppedFile, OwnLessons, ParsedLessons, Shared,
+};
 use quorumscope_model::ui::Notice;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
@@ -49,32 +51,46 @@ fn send(action: CourseAction) {
 /// Opens the lessons that a URL embeds or names, at the step that it names, and imports any result
 /// code in it. A URL with only a result code opens the built-in course.
 async fn open_link(address: Rc<str>) {
-    let has_code = address.contains(code::MARK);
-    // The list of lessons and a lesson's last page open without waiting for a system.
-    let (lesson, step) = match has_code {
-        true => (String::new(), usize::MAX),
-        false => options(&query_of(&address)).lesson.unwrap_or_default(),
+    let (lesson, step) = options(&query_of(&address)).lesson.unwrap_or_default();
+    let Some((link, _)) = address.split_once(code::MARK) else {
+        open_own(&address, lesson, step).await;
+        return;
     };
-    if has_code && address::lesson_path(&address).is_none() {
-        if !chapters::fetch_outline(prebuilt::outline_for(&lesson)).await {
+    // The code is restored on the list of lessons or a lesson's last page, which open without
+    // waiting for a system. The page that the URL names follows.
+    let is_named = !lesson.is_empty() || step > 0;
+    let named = if link.contains(MARK) || address::lesson_path(link).is_some() {
+        let Some(course) = open_own(link, String::new(), usize::MAX).await else {
+            return;
+        };
+        let index = course.find(&lesson).unwrap_or_default();
+        CourseAction::Open(CoursePage::numbered(&course, index, step))
+    } else {
+        let list = prebuilt::outline_for(&lesson);
+        if !chapters::fetch_outline(list).await {
             return app::send(notice(true, chapters::failure()));
         }
-        send(CourseAction::Find(lesson.into(), step));
-    } else {
-        match load_from_url(&address).await {
-            Ok((own, curriculum)) => open(ParsedLessons {
-                own,
-                curriculum,
-                lesson,
-                step,
-                link: Some(Rc::clone(&address)),
-            }),
-            Err(text) => return app::send(notice(true, text)),
-        }
+        send(CourseAction::Find(list.into(), usize::MAX));
+        CourseAction::Find(lesson.into(), step)
+    };
+    send(CourseAction::Restore(address));
+    if is_named {
+        send(named);
     }
-    if has_code {
-        send(CourseAction::Restore(address));
-    }
+}
+
+/// Opens the lessons that a URL embeds or names, and returns them; or else reports why it cannot.
+async fn open_own(link: &str, lesson: String, step: usize) -> Option<Curriculum> {
+    let loaded = load_from_url(link).await;
+    let (own, curriculum) = loaded.map_err(|text| app::send(notice(true, text))).ok()?;
+    open(ParsedLessons {
+        own,
+        curriculum: curriculum.clone(),
+        lesson,
+        step,
+        link: Some(link.into()),
+    });
+    Some(curriculum)
 }
 
 /// Opens the lesson or course among these files, with the lessons and images that it refers to.

@@ -5,6 +5,7 @@ mod buttons;
 mod code;
 mod controller;
 mod exhibits;
+mod frame;
 mod handout;
 mod heading;
 mod identity;
@@ -55,6 +56,7 @@ impl Feature for Entry {
                 lesson(context)
             }
             Slot::Notes => exhibits::exhibits(context.view.ui.study.as_ref()?),
+            Slot::Home => frame::link(context.view.ui.study.as_ref()?),
             _ => return None,
         })
     }
@@ -88,6 +90,7 @@ fn lesson(context: &PageContext) -> Html {
             { unsaved::storage_warning(context, study) }
             { viewing::banner(context, study) }
             <div key={format!("{:?}{}", study.page, study.address)} class="lesson-page">{ page }</div>
+            { frame::warning(context, study) }
         </section>
     }
 }

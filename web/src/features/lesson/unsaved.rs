@@ -8,16 +8,19 @@ use quorumscope_core::t;
 use quorumscope_model::study::{CoursePage, Study};
 use yew::prelude::*;
 
+/// Whether the open page offers the result code anyway.
+pub(super) fn shows_code(study: &Study) -> bool {
+    study.is_assigned() || matches!(study.page, CoursePage::Contents | CoursePage::Recap(_))
+}
+
 /// Warns that the browser refused to store an answer, and offers the result code (the student's
 /// exported progress) to copy.
 pub(super) fn storage_warning(context: &PageContext, study: &Study) -> Option<Html> {
     let is_at_risk = saving::PROGRESS_IS_UNSAVED.get() && !study.progress.steps.is_empty();
-    let shows_code =
-        study.is_assigned() || matches!(study.page, CoursePage::Contents | CoursePage::Recap(_));
     is_at_risk.then(|| html! {
         <>
             <p class="warning unsaved" role="alert">{ t!("This browser is not saving your answers: its storage is full or blocked. Copy your result code before you leave.") }</p>
-            if !shows_code {
+            if !shows_code(study) {
                 <Code context={context.clone()} open=false />
             }
         </>

@@ -4,10 +4,9 @@ mod options;
 mod scrubber;
 
 use crate::browser::icons::icon;
-use crate::browser::window;
+use crate::features::{Slot, loader};
 use crate::widgets::timeline::instant;
-use crate::widgets::{PageContext, icon_button};
-use quorumscope_core::course::curriculum;
+use crate::widgets::{PageContext, home_link, icon_button};
 use quorumscope_core::t;
 use quorumscope_model::action::Navigation;
 use quorumscope_model::action::commands::STEP_UNITS;
@@ -45,22 +44,18 @@ pub(crate) fn transport(context: &PageContext, action_handles: Html) -> Html {
                 { clock_note(&context.view) }
             </p>
             { options::options(context) }
-            <a class="home" href={home(view)} target="_blank" rel="noopener" aria-label="Quorumscope ↗"><span>{ "Quorumscope\u{a0}" }</span>{ "↗" }</a>
+            { home(context) }
         </section>
     }
 }
 
-/// The URL that opens an embedded lesson or run as a full page.
-fn home(view: &View) -> String {
-    let base = window::base_url();
-    match &view.ui.study {
-        Some(study) => {
-            let here = window::address();
-            let lessons = here.find(curriculum::MARK).map_or("", |at| &here[at..]);
-            format!("{base}?{}{lessons}", study.address)
-        }
-        None if view.ui.mode.hides_faults => base,
-        None => base + &view.link,
+/// The link that opens an embedded lesson or run as a full page.
+fn home(context: &PageContext) -> Html {
+    let view = &context.view;
+    match view.ui.study {
+        Some(_) => loader::fill(Slot::Home, context),
+        None if view.ui.mode.hides_faults => home_link(""),
+        None => home_link(&view.link),
     }
 }
 

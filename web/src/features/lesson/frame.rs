@@ -1,0 +1,66 @@
+//! A lesson in a frame on another site, whose storage browsers keep apart from the page's own, and
+//! Safari only until it closes: the warning, and the link that takes the work along.
+
+use super::code::Code;
+use super::unsaved::shows_code;
+use crate::browser::lms::Package;
+use crate::browser::{saving, window};
+use crate::widgets::{PageContext, home_link};
+use js_sys::Reflect;
+use quorumscope_core::course::progress::Progress;
+use quorumscope_core::course::{code, curriculum};
+use quorumscope_core::t;
+use quorumscope_model::study::Study;
+use std::cell::RefCell;
+use std::rc::Rc;
+use wasm_bindgen::JsValue;
+use yew::prelude::*;
+
+thread_local! {
+    /// Whether the top page has another origin, which hides its address.
+    static IS_FOREIGN: bool = {
+        let get = |object: JsValue, name: &&str| Reflect::get(&object, &(*name).into());
+        ["top", "location", "href"].iter().try_fold(js_sys::global().into(), get).is_err()
+    };
+    /// The progress that was last encoded, and its code.
+    static ENCODED: RefCell<Option<(Rc<Progress>, String)>> = const { RefCell::new(None) };
+}
+
+/// Whether the work is only in the storage of a frame on another site.
+fn is_at_risk() -> bool {
+    IS_FOREIGN.with(|it| *it) && Package::launched().is_none()
+}
+
+/// The link that opens the lesson as a full page, with the work if that page would not find it.
+pub(super) fn link(study: &Study) -> Html {
+    let here = window::address();
+    let lessons = here.find(curriculum::MARK).map_or("", |at| &here[at..]);
+    let lessons = lessons.split_once(code::MARK).map_or(lessons, |it| it.0);
+    let mut address = format!("?{}{lessons}", study.address);
+    if is_at_risk() && !study.progress.steps.is_empty() {
+        ENCODED.with_borrow_mut(|cached| {
+            cached.take_if(|(known, _)| !Rc::ptr_eq(known, &study.progress));
+            let encode = || {
+                (
+                    Rc::clone(&study.progress),
+                    code::encode_with_answers(&study.progress),
+                )
+            };
+            address += code::MARK;
+            address += &cached.get_or_insert_with(encode).1;
+        });
+    }
+    home_link(&address)
+}
+
+/// Says that the work may not be kept, and offers the result code.
+pub(super) fn warning(context: &PageContext, study: &Study) -> Option<Html> {
+    (is_at_risk() && !saving::PROGRESS_IS_UNSAVED.get()).then(|| html! {
+        <div class="frame-note">
+            <p class="warning">{ t!("In this frame, your browser may not keep your work. Copy your result code before you leave.") }</p>
+            if !shows_code(study) && !study.progress.steps.is_empty() {
+                <Code context={context.clone()} open=false />
+            }
+        </div>
+    })
+}
