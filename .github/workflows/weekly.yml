@@ -27,6 +27,13 @@ jobs:
       - uses: actions/checkout@v6
       - uses: ./.github/actions/setup
       - run: cargo xtask weekly tests --seed "$SEED"
+  hosts:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v6
+      - uses: ./.github/actions/setup
+      - run: cargo xtask weekly hosts
   dependencies:
     runs-on: ubuntu-24.04
     timeout-minutes: 30

@@ -8,7 +8,7 @@ use std::path::{self, Path, PathBuf};
 use xshell::{Shell, cmd};
 use xtask::{lab, project, site};
 
-/// The targets of a release.
+/// The targets of a release. The feature `jit` needs x86-64 or AArch64, which Cranelift supports.
 pub(crate) const TARGETS: [&str; 5] = [
     "x86_64-unknown-linux-musl",
     "aarch64-unknown-linux-musl",
@@ -39,7 +39,7 @@ impl Build {
         let (shell, mut folder) = (project::shell()?, project::target());
         let mut build = cmd!(
             shell,
-            "cargo build --release --locked --package quorumscope"
+            "cargo build --release --locked --package quorumscope --features jit"
         );
         if let Some(target) = &self.target {
             folder.push(target);

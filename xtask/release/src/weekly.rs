@@ -29,6 +29,8 @@ pub(crate) enum Step {
     },
     /// Run 2,000 cases of each property test of parsing and determinism, and the longest tests
     Tests(Sample),
+    /// Check that wasmi and wasmtime agree on the sandbox's tests, the presets and the labs
+    Hosts,
     /// Check the dependencies against deny.toml
     Dependencies {
         /// Checks of cargo-deny: advisories, bans, licenses or sources; by default all
@@ -71,6 +73,11 @@ pub(crate) fn run(step: Step) -> Result<()> {
             all(plans.iter().map(|plan| soak(&program, plan, &sample)))
         }
         Step::Tests(sample) => all(MODULES.iter().map(|module| test(module, &sample))),
+        Step::Hosts => Ok(cmd!(
+            shell,
+            "cargo test --locked --no-fail-fast --features jit --test sandbox --test hosts"
+        )
+        .run()?),
         Step::Dependencies { checks } => {
             let deny = programs::install("cargo-deny", CARGO_DENY, &[])?;
             Ok(cmd!(shell, "{deny} --locked --workspace check {checks...}").run()?)
@@ -102,6 +109,7 @@ fn oldest_rust(toolchain: Option<&str>) -> Result<()> {
     let check = || cmd!(shell, "rustup run {toolchain} cargo check --locked");
     check()
         .args(["--workspace", "--all-targets", "--exclude=xtask-release"])
+        .arg("--features=quorumscope/jit")
         .run()?;
     let page = ["--package=quorumscope-web", "--package=quorumscope-worker"];
     Ok(check().args(page).args(["--target", wasm]).run()?)

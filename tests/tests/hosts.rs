@@ -1,0 +1,67 @@
+//! wasmi and wasmtime give the same runs: `cargo xtask weekly hosts`.
+
+use quorumscope_core::course::{labs, library};
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::scenario::code::Code;
+use quorumscope_core::export::report::report;
+use quorumscope_core::systems::own;
+use quorumscope_sandbox::{Host, compiler, install, interpreter, ticks_spent};
+use quorumscope_testkit::{read, run};
+use serde_json::Value;
+use std::rc::Rc;
+use std::thread;
+
+/// The report of each scenario, which has its trace hash, and the ticks so far. A thread has one host.
+fn results(host: Option<fn() -> Rc<dyn Host>>, documents: &[Value]) -> Vec<(Value, u64)> {
+    if let Some(host) = host {
+        install(host());
+    }
+    let result = |document| (report(&*run(&read(document))), ticks_spent());
+    documents.iter().map(result).collect()
+}
+
+/// Compares both hosts, and the default, which changes from one to the other.
+fn assert_hosts_agree(documents: &[Value]) {
+    assert!(!documents.is_empty());
+    let hosts: [Option<fn() -> _>; 3] = [Some(interpreter), Some(compiler), None];
+    let [interpreted, others @ ..] = thread::scope(|scope| {
+        let threads = hosts.map(|host| scope.spawn(move || results(host, documents)));
+        threads.map(|thread| thread.join().expect("the runs end"))
+    });
+    for (index, document) in documents.iter().enumerate() {
+        let (report, ticks) = &interpreted[index];
+        assert!(report["trace_hash"].is_string() && *ticks > 0, "{document}");
+        for other in &others {
+            assert!(other[index] == interpreted[index], "{document}");
+        }
+    }
+}
+
+#[test]
+fn the_presets_run_alike() {
+    let documents = own::SYSTEM
+        .presets
+        .iter()
+        .map(|it| it.document.parse().unwrap());
+    assert_hosts_agree(&Vec::from_iter(documents));
+}
+
+#[test]
+fn the_labs_run_alike_with_their_starters_and_the_programs_of_the_tests() {
+    let files = quorumscope_tidy::files(&["tests/tests/it/labs"]);
+    for name in labs::names() {
+        let step = library::step(&format!("lab-{name}.program")).unwrap();
+        let runs = step.scenarios().unwrap();
+        let mut documents = Vec::from_iter(runs.iter().map(Scenario::canonical));
+        let is_program = |file: &&String| file.contains(name) && file.ends_with(".js");
+        for file in files.iter().filter(is_program) {
+            let code = Code::single(&quorumscope_tidy::read(file));
+            documents.extend(
+                runs.iter()
+                    .map(|it| it.with_code(&code).unwrap().canonical()),
+            );
+        }
+        assert!(documents.len() > runs.len(), "no program for {name}");
+        assert_hosts_agree(&documents);
+    }
+}
