@@ -8,6 +8,17 @@ use std::process::ExitCode;
 /// The exit status of a run that was refused or stopped.
 const STATUS: u8 = 3;
 
+/// Ends the process because the machine has no memory for a user's program. No command may go on,
+/// since its verdict would depend on the machine.
+pub(super) fn exit_without_memory() {
+    // The first thread keeps the lock, so that the message is printed once.
+    let _first = std::io::stderr().lock();
+    eprintln!(
+        "the machine is out of memory, which is not an error of the program; use fewer threads or servers, or a lower memory_mb"
+    );
+    std::process::exit(STATUS.into());
+}
+
 #[derive(Clone, Copy, clap::Args)]
 pub(super) struct Limits {
     /// The most events that a run may have: a number such as 50M or 2G, or "unlimited"

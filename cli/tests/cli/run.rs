@@ -517,3 +517,19 @@ fn the_summary_has_the_merges_and_blocks_that_explain_a_violation() {
         assert!(text.contains(part), "{text}");
     }
 }
+
+/// The servers need 1.4 GB together, and the shell allows the process 1 GB of addresses.
+#[test]
+#[cfg(target_os = "linux")]
+fn a_machine_without_memory_is_not_an_error_of_the_program() {
+    let scenario = json!({ "protocol": "own", "nodes": 25, "settings": { "memory_mb": 64 },
+        "code": "globalThis.kept = new Uint8Array(55e6);" });
+    let output = Command::new("sh")
+        .args(["-c", r#"ulimit -v 1000000 && echo "$1" | "$0" run -"#])
+        .args([env!("CARGO_BIN_EXE_quorumscope"), &scenario.to_string()])
+        .output()
+        .unwrap();
+    let error = String::from_utf8_lossy(&output.stderr);
+    assert_eq!(output.status.code(), Some(3), "{error}");
+    assert!(error.starts_with("the machine is out of memory") && output.stdout.is_empty());
+}

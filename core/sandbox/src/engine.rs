@@ -152,6 +152,11 @@ impl Engine {
         self.call("sandbox_out_of_memory", &[]) == Ok(1)
     }
 
+    /// Whether the host has refused memory that was within the limit.
+    pub(crate) fn was_refused_memory(&mut self) -> bool {
+        self.call("sandbox_out_of_memory", &[]) == Ok(2)
+    }
+
     pub(crate) fn eval(&mut self, file: &str, source: &str) -> Result<Value, Abort> {
         let (name, text) = (self.allocate(file)?, self.allocate(source)?);
         let result = self.call("qjs_eval", &[text, source.len() as i32, name, 0])?;

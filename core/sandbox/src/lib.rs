@@ -9,6 +9,7 @@
 //!
 //! The module counts its own ticks and has no imports, so every host gives the same results.
 
+mod calls;
 mod engine;
 mod host;
 #[cfg(all(feature = "jit", not(target_arch = "wasm32")))]
@@ -21,6 +22,7 @@ mod pool;
 mod process;
 mod program;
 mod sandbox;
+mod shortage;
 mod step;
 
 pub use host::{Host, Instance, Trap, available, install};
@@ -31,4 +33,5 @@ pub use native::interpreter;
 pub use process::Process;
 pub use program::{Limits, Program};
 pub use sandbox::ticks_spent;
+pub use shortage::{on_shortage, shortages};
 pub use step::{Address, Failure, FailureKind, Input, Now, Output, Start, Step};

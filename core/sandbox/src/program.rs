@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use crate::engine::Image;
 use crate::sandbox::Sandbox;
-use crate::{Failure, loops};
+use crate::{Failure, FailureKind, calls, loops};
 
 const CACHED_PROGRAMS: usize = 4;
 
@@ -52,6 +52,12 @@ impl Program {
         }
     }
 
+    /// Its limits.
+    #[must_use]
+    pub const fn limits(&self) -> Limits {
+        self.limits
+    }
+
     /// The memory after compiling.
     pub(crate) fn image(&self) -> Compiled {
         CACHE.with_borrow_mut(|cache| {
@@ -60,6 +66,9 @@ impl Program {
             }
             // A failure of the host is not the program's, so it is not cached.
             let compiled = Sandbox::empty(self)?.compile().map(Rc::new);
+            if (compiled.as_ref()).is_err_and(|it| it.kind == FailureKind::Machine) {
+                return compiled;
+            }
             cache.insert(0, (self.clone(), compiled.clone()));
             cache.truncate(CACHED_PROGRAMS);
             compiled
@@ -68,20 +77,52 @@ impl Program {
 
     /// The innermost place of a stack trace that lies in one of the files.
     pub(crate) fn locate(&self, stack: &str, interrupted: bool) -> Option<(String, u32)> {
-        stack.lines().find_map(|frame| {
-            // A frame is `at NAME (FILE:LINE:COLUMN)` or `at FILE:LINE:COLUMN`.
-            let (place, _column) = frame.rsplit_once(':')?;
-            let (place, line) = place.rsplit_once(':')?;
-            let (name, text) = self.files.iter().find(|(name, _)| {
-                place
-                    .strip_suffix(name.as_str())
-                    .is_some_and(|rest| rest.ends_with('(') || rest.trim() == "at")
-            })?;
-            // An unclosed bracket is noticed in the module wrapper, after the last line.
-            let last = text.lines().count().max(1) as u32;
-            let line = line.parse::<u32>().ok()?.clamp(1, last);
-            let head = interrupted.then(|| loops::following(text, line)).flatten();
-            Some((name.clone(), head.unwrap_or(line)))
+        let place = stack.lines().find_map(|frame| self.place(frame))?;
+        let head = interrupted.then(|| loops::following(place.text, place.line));
+        Some((place.name.into(), head.flatten().unwrap_or(place.line)))
+    }
+
+    /// What the innermost frame of a stack trace may have called, if it lies in one of the files.
+    pub(crate) fn callee(&self, stack: &str) -> Option<String> {
+        let place = self.place(stack.lines().next()?)?;
+        let column = match place.line {
+            1 => (place.column).checked_sub(module_header(place.name).chars().count())?,
+            _ => place.column,
+        };
+        let names = calls::candidates(place.text, place.line, column);
+        (!names.is_empty()).then(|| names.join(" or "))
+    }
+
+    /// Parses a frame: `at NAME (FILE:LINE:COLUMN)` or `at FILE:LINE:COLUMN`.
+    fn place(&self, frame: &str) -> Option<Place<'_>> {
+        let (place, column) = frame.rsplit_once(':')?;
+        let (place, line) = place.rsplit_once(':')?;
+        let (name, text) = self.files.iter().find(|(name, _)| {
+            place
+                .strip_suffix(name.as_str())
+                .is_some_and(|rest| rest.ends_with('(') || rest.trim() == "at")
+        })?;
+        // An unclosed bracket is noticed in the module wrapper, after the last line.
+        let last = text.lines().count().max(1) as u32;
+        Some(Place {
+            name,
+            text: text.trim_start_matches('\u{feff}'),
+            line: line.parse::<u32>().ok()?.clamp(1, last),
+            column: column.trim_end_matches(')').parse().unwrap_or(0),
         })
     }
+}
+
+/// A position in a file, from line 1 and column 1.
+struct Place<'a> {
+    name: &'a str,
+    text: &'a str,
+    line: u32,
+    column: usize,
+}
+
+/// What precedes the first line of a file when it is compiled.
+pub(crate) fn module_header(name: &str) -> String {
+    let name = serde_json::Value::from(name);
+    format!("[{name}, function (exports, require, module, __filename, __dirname) {{")
 }

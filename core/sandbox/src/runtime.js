@@ -47,14 +47,66 @@ function takeOutput() {
   return text;
 }
 
+/** @type {Set<string>} */
+const hints = new Set();
+const MAX_HINTS = 20;
+/** A longer message between servers is not searched for `NaN`. */
+const MAX_CHECKED = 1000;
+
+/** Logs a likely mistake that a correct program can make too, once for each start. @param {string} text */
+function hint(text) {
+  if (hints.has(text) || hints.size >= MAX_HINTS) return;
+  hints.add(text);
+  logLine('Warning: ' + text.replaceAll('\n', ' '));
+}
+
+/** A replacer that refuses an object whose contents JSON would lose. @param {string} key @param {any} value */
+function lossless(key, value) {
+  const kind = value?.[Symbol.toStringTag];
+  if (!kind || typeof value !== 'object' || ArrayBuffer.isView(value) || Object.keys(value).length) return value;
+  let advice = value[Symbol.iterator] ? 'Convert it with [...value].' : 'Use arrays and plain objects.';
+  if (kind === 'Map') advice = 'Convert it with Object.fromEntries(map) or [...map].';
+  if (kind === 'Promise') advice = 'Is an "await" missing?';
+  return refuse(`The ${kind}${key && ` in "${key}"`} would become {} in JSON. ${advice}`);
+}
+
+/** Like `includes`, in fewer ticks. @param {string} text @param {string} part */
+function has(text, part) {
+  return text.split(part, 2).length > 1;
+}
+
+/** The JSON of a body, or of a value for the disk. @param {unknown} value */
+function encode(value) {
+  const text = stringify(value) ?? 'null';
+  // A replacer is slow, and only needed if something has come out empty.
+  if (has(text, '{}')) stringify(value, lossless);
+  return text;
+}
+
+/** Warns of the fields that JSON changes. Between servers, `undefined` is usual. @param {Body} body @param {boolean} toClient */
+function checkFields(body, toClient) {
+  for (const key in body) {
+    const value = body[key];
+    if (typeof value === 'number' ? value - value !== 0 : toClient && value === undefined) {
+      hint(`The field "${key}" of "${body.type}" is ${value}, so it ${value === undefined ? 'is left out' : 'arrives as null'}.`);
+    }
+  }
+}
+
 /** @param {string} dest @param {Body} body */
 function send(dest, body) {
   if (dest === SETUP) return;
   if (!addresses.has(dest)) refuse(`There is no node ${format(dest)}.`);
   if (typeof body?.type !== 'string' || !body.type) refuse('The body of a message needs a "type", which is a string.');
+  const toClient = dest[0] === 'c';
+  if (toClient && body.in_reply_to === undefined) {
+    refuse(`The reply "${body.type}" to ${dest} lacks "in_reply_to", the "msg_id" of the request. node.reply(msg, body) adds it.`);
+  }
   sending = body;
-  emit(`send\t${dest}\t${stringify(body)}`);
+  const text = encode(body);
+  emit(`send\t${dest}\t${text}`);
   sending = undefined;
+  if (toClient || (text.length < MAX_CHECKED && has(text, ':null'))) checkFields(body, toClient);
 }
 
 /** A replacer for values that JSON would lose. @param {string} _key @param {unknown} value */
@@ -99,8 +151,14 @@ function printLine(line) {
   } catch {
     // It is ordinary text.
   }
-  if (message?.dest === undefined) logLine(line);
-  else send(message.dest, message.body);
+  if (message?.dest === undefined) return logLine(line);
+  if (message.src && message.src !== ownId && message.dest !== SETUP) {
+    refuse(
+      `A server cannot send under another name: "src" is ${format(message.src)}, not ${ownId}. ` +
+        'To forward a request, send it as your own, and pass the reply on. To log a message, use console.error.',
+    );
+  }
+  send(message.dest, message.body);
 }
 
 /** @param {(line: string) => void} onLine */
@@ -189,6 +247,9 @@ function fire(id) {
 
 let usesLibrary = false;
 let lastMessageId = 0;
+let hasCalled = false;
+/** @type {WeakSet<Message>} The clients' requests that have a reply. */
+const answered = new WeakSet();
 /** @type {Map<string, Callback>} */
 const handlers = new Map();
 /** @type {Map<number, (reply: Body) => void>} */
@@ -200,11 +261,15 @@ let disk = new Map();
 function reply(request, body) {
   if (!request?.body) throw new TypeError('node.reply needs the whole message as its first argument.');
   send(request.src, { type: `${request.body.type}_ok`, ...body, in_reply_to: request.body.msg_id });
+  if (request.src[0] !== 'c' || request.src === SETUP) return;
+  if (answered.has(request)) hint(`A request "${request.body.type}" got a second reply, which the client ignores.`);
+  answered.add(request);
 }
 
 /** @param {string} dest @param {Body} body @returns {Promise<Body>} */
 function rpc(dest, body, ms = 1000) {
   const id = ++lastMessageId;
+  hasCalled = true;
   send(dest, { ...body, msg_id: id });
   // Created now, so that an unhandled rejection has the line of the call. Each frame costs ticks.
   const frames = Error.stackTraceLimit;
@@ -225,15 +290,32 @@ function rpc(dest, body, ms = 1000) {
   });
 }
 
+/** Answers a request that has no handler, or warns of another message. @param {Message} message */
+function unhandled(message) {
+  const { type, msg_id: id, in_reply_to: request } = message.body;
+  if (id !== undefined && request === undefined && type !== 'error') {
+    reply(message, { type: 'error', code: NOT_SUPPORTED, text: `There is no handler for "${type}".` });
+  } else if (request === undefined && hasCalled && type.endsWith('_ok')) {
+    hint(`"${type}" is ignored: it has no handler, and no "in_reply_to" by which node.rpc would know it.`);
+  } else if (request === undefined ? !type.endsWith('_ok') : !hasCalled) {
+    hint(`"${type}" is ignored: it has no handler, and answers no call of node.rpc.`);
+  }
+}
+
+/** Warns of a handler that returns its reply to a client. @param {Message} message @param {unknown} result */
+function checkResult(message, result) {
+  if (result?.constructor !== Object || message.src === SETUP || answered.has(message)) return;
+  hint(`The handler for "${message.body.type}" returned an object, which is not sent. Call node.reply(msg, body).`);
+}
+
 /** @param {Message} message */
 function dispatch(message) {
-  const { type, msg_id: id, in_reply_to: request } = message.body;
+  const { type, in_reply_to: request } = message.body;
   const settle = pendingCalls.get(request);
   if (settle) return settle(message.body);
   const handler = handlers.get(type);
   if (!handler) {
-    const unanswered = id !== undefined && request === undefined && type !== 'error' && !lineListeners.size;
-    if (unanswered) reply(message, { type: 'error', code: NOT_SUPPORTED, text: `There is no handler for "${type}".` });
+    if (!lineListeners.size) unhandled(message);
     return;
   }
   /** @param {any} error */
@@ -243,7 +325,9 @@ function dispatch(message) {
   };
   try {
     const result = handler(message);
-    if (result instanceof Promise) result.catch(answerError);
+    const check = message.src[0] === 'c' ? checkResult.bind(null, message) : undefined;
+    if (result instanceof Promise) result.then(check, answerError);
+    else check?.(result);
   } catch (error) {
     answerError(error);
   }
@@ -271,7 +355,7 @@ const library = {
     },
     /** @param {unknown} key @param {unknown} value */
     set(key, value) {
-      const text = stringify(value) ?? 'null';
+      const text = encode(value);
       emit(`write\t${stringify(String(key))}\t${text}`);
       disk.set(String(key), text);
     },

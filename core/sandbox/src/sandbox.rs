@@ -7,12 +7,10 @@ use serde_json::json;
 
 use crate::engine::{Abort, Engine, Entry, Image};
 use crate::output::{self, Cluster};
-use crate::{Failure, FailureKind, Input, Now, Output, Program, Start, Step, Trap, available};
+use crate::program::module_header;
+use crate::{Failure, FailureKind, Input, Now, Output, Program, Start, Step, Trap};
+use crate::{available, shortage};
 
-/// The ticks allowed since a start, in multiples of the limit for one step.
-const LIFETIME_FACTOR: u64 = 50;
-/// A step counts at least this much towards that total, which bounds the size of the record.
-const TICKS_PER_OUTPUT_BYTE: u64 = 8;
 const MAX_OUTPUT_BYTES: usize = 1_000_000;
 /// Compiling is not a step, and the largest program must compile under the smallest step limit.
 const COMPILE_TICKS: i32 = 50_000_000;
@@ -37,15 +35,11 @@ pub(crate) struct Sandbox {
     engine: Engine,
     program: Program,
     cluster: Cluster,
-    lifetime_ticks: u64,
 }
 
 fn host_failure() -> Failure {
     match available() {
-        Ok(()) => Failure::new(
-            FailureKind::Memory,
-            "This device has no memory left for another server.",
-        ),
+        Ok(()) => shortage::report(),
         Err(reason) => Failure::new(FailureKind::Exception, reason),
     }
 }
@@ -61,7 +55,6 @@ impl Sandbox {
             engine: Engine::restore(image).map_err(|_| host_failure())?,
             program: program.clone(),
             cluster: Cluster::default(),
-            lifetime_ticks: 0,
         })
     }
 
@@ -82,10 +75,7 @@ impl Sandbox {
             } else {
                 ""
             };
-            let source = format!(
-                "[{}, function (exports, require, module, __filename, __dirname) {{{prefix}{text}\n}}]",
-                json!(name)
-            );
+            let source = format!("{}{prefix}{text}\n}}]", module_header(name));
             let module = self.engine.eval(name, &source)?;
             self.engine.run(Entry::Define, module)?;
         }
@@ -105,14 +95,6 @@ impl Sandbox {
                 self.salvage_output(),
             ),
         };
-        self.lifetime_ticks += u64::from(ticks).max(text.len() as u64 * TICKS_PER_OUTPUT_BYTE);
-        if self.lifetime_ticks > limit as u64 * LIFETIME_FACTOR {
-            let millions = u64::from(self.program.limits.million_ticks) * LIFETIME_FACTOR;
-            let message = format!(
-                "It took more than {millions} million ticks since it started. Is there an endless loop of messages or timers?"
-            );
-            failure.get_or_insert(Failure::new(FailureKind::Steps, message));
-        }
         if text.len() > MAX_OUTPUT_BYTES {
             failure.get_or_insert(Failure::new(FailureKind::Message, TOO_MUCH_OUTPUT));
         }
@@ -197,6 +179,9 @@ impl Sandbox {
 
     /// Explains an abort; an ordinary exception gets the kind `thrown`.
     fn diagnose(&mut self, abort: Abort, thrown: FailureKind) -> Failure {
+        if self.engine.was_refused_memory() {
+            return shortage::report();
+        }
         let out_of_ticks = self.engine.ticks_left() < 0;
         let out_of_memory = self.engine.out_of_memory();
         let report = self
@@ -222,6 +207,10 @@ impl Sandbox {
             "InternalError: out of memory"
             | "InternalError: string too long"
             | "RangeError: invalid string length" => self.too_much_memory(),
+            "TypeError: not a function" => match self.program.callee(stack) {
+                Some(name) => Failure::new(thrown, format!("TypeError: {name} is not a function")),
+                None => Failure::new(thrown, message),
+            },
             "" => Failure::new(thrown, "It failed with an error that has no description."),
             _ => Failure::new(thrown, message),
         };
@@ -251,6 +240,6 @@ impl Sandbox {
 fn exceeds_limit(failure: &Failure) -> bool {
     matches!(
         failure.kind,
-        FailureKind::Steps | FailureKind::Memory | FailureKind::Stack
+        FailureKind::Steps | FailureKind::Memory | FailureKind::Stack | FailureKind::Machine
     ) || failure.message == TOO_MUCH_OUTPUT
 }

@@ -129,7 +129,8 @@ pub struct Failure {
 }
 
 impl Failure {
-    pub(crate) fn new(kind: FailureKind, message: impl Into<String>) -> Self {
+    /// A failure that has no place in the program.
+    pub fn new(kind: FailureKind, message: impl Into<String>) -> Self {
         Self {
             kind,
             file: None,
@@ -154,6 +155,10 @@ pub enum FailureKind {
     Stack,
     /// An invalid message, or too much output.
     Message,
+    /// Too many messages or timers in a short time.
+    Storm,
+    /// The machine is out of memory, which is not an error of the program.
+    Machine,
 }
 
 impl FailureKind {
@@ -167,6 +172,8 @@ impl FailureKind {
             Self::Memory => "memory",
             Self::Stack => "stack",
             Self::Message => "message",
+            Self::Storm => "storm",
+            Self::Machine => "machine",
         }
     }
 }

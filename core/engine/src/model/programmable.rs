@@ -9,7 +9,7 @@ use crate::base::problem::Problem;
 use crate::base::time::{Span, Time};
 use crate::check::property::Property;
 use crate::model::knob::{self, Args, interned};
-use crate::model::protocol::{About, Kind};
+use crate::model::protocol::{About, Kind, NodeId};
 use crate::model::spec::Spec;
 use crate::scenario::Scenario;
 use crate::scenario::code::{Code, FIELD};
@@ -25,6 +25,10 @@ pub const MAX_KINDS: usize = 64;
 pub const OTHER: &str = "other";
 /// The longest name of a kind, in bytes.
 const MAX_NAME: usize = 100;
+
+/// The few changes of the servers' states up to a time that explain a run, each as a sentence.
+#[doc(hidden)]
+pub type Story = fn(&dyn World, Time) -> Vec<(Time, NodeId, String)>;
 
 /// What makes a system programmable. The engine calls this module through its fields, so that only
 /// such a system links that code.
@@ -42,6 +46,7 @@ pub struct Programmable {
     pub(crate) settling_time: fn(&Args) -> Span,
     applies: fn(&Scenario, &Property) -> bool,
     first_unanswered: fn(&dyn World) -> Option<(Time, String)>,
+    pub(crate) story: Story,
 }
 
 impl Programmable {
@@ -64,7 +69,15 @@ impl Programmable {
             settling_time: |_| Span::ZERO,
             applies: |_, _| true,
             first_unanswered: |_| None,
+            story: |_, _| Vec::new(),
         }
+    }
+
+    /// Adds changes of the servers' states to the steps of a counterexample.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn with_story(self, story: Story) -> Self {
+        Self { story, ..self }
     }
 
     /// Tells a search, from the settings, whether the program claims to tolerate crashes, and how

@@ -471,6 +471,12 @@ pub trait Protocol: Clone + Debug + 'static {
         false
     }
 
+    /// [`Self::end_step`] for one of all `nodes`, which a system replaces to limit their total work.
+    #[doc(hidden)]
+    fn end_step_among(nodes: &mut [Self], node: NodeId, now: Time) -> bool {
+        nodes[node.index()].end_step(now)
+    }
+
     /// The node's state after a restart, recovered from what its disk retained.
     #[must_use]
     fn rebooted(&self, kept: DiskState) -> Self;

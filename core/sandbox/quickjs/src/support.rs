@@ -11,6 +11,7 @@ const TICKS: u32 = 1;
 /// The memory size that the engine sees. The real memory of a reused instance may be larger.
 pub(crate) const PAGES: u32 = 2;
 const PAGE_LIMIT: u32 = 3;
+/// Why the memory did not grow: 1 if that exceeded the limit, and 2 if the host refused.
 const OUT_OF_MEMORY: u32 = 4;
 const CLOCK_LOW: u32 = 5;
 const CLOCK_HIGH: u32 = 6;
@@ -86,6 +87,7 @@ fn grow(code: &mut InstructionSink<'_>) {
         .global_set(TEMPORARY);
     code.global_get(TEMPORARY).global_get(PAGE_LIMIT).i32_gt_u();
     code.if_(Empty).unreachable().end();
+    code.i32_const(2).global_set(OUT_OF_MEMORY);
     code.global_get(TEMPORARY).memory_size(0).i32_gt_u();
     code.if_(Empty);
     code.global_get(TEMPORARY).memory_size(0).i32_sub();

@@ -142,6 +142,12 @@ pub(crate) fn summary(body: &Value) -> String {
         if !["type", "msg_id", "in_reply_to"].contains(&name.as_str()) {
             text += &format!(" {name}={value}");
         }
+        let code = value
+            .as_u64()
+            .filter(|_| name == "code" && body["type"] == "error");
+        if let Some(meaning) = code.and_then(crate::error_code::meaning) {
+            text += &format!(" ({meaning})");
+        }
     }
     shortened(&text)
 }

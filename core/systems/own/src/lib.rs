@@ -6,18 +6,22 @@
 
 mod client;
 mod display;
+mod error_code;
 mod history;
 mod message;
 mod needs;
 mod node;
 mod overview;
 mod presets;
+mod rates;
 mod server;
 mod spec;
 mod stage;
 mod topology;
 
 use quorumscope_engine::registry::{Extras, System};
+#[doc(hidden)]
+pub use quorumscope_sandbox::{on_shortage, shortages};
 pub use spec::SPEC;
 #[doc(hidden)]
 pub use stage::console::request_time;

@@ -11,7 +11,7 @@ use quorumscope_engine::model::extensions::Extensions;
 use quorumscope_engine::model::knob::Args;
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::protocol::{
-    DiskState, Input, Moment, NodeContext, NodeDetails, NodeSummary, Out, Protocol,
+    DiskState, Input, Moment, NodeContext, NodeDetails, NodeId, NodeSummary, Out, Protocol,
 };
 use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::model::stage::Staging;
@@ -103,6 +103,24 @@ impl Protocol for Node {
                 false
             }
         }
+    }
+
+    /// A storm involves all servers, so their rates are limited together. Each stops at its next step.
+    fn end_step_among(nodes: &mut [Self], node: NodeId, now: Time) -> bool {
+        if let Some(step) = nodes[node.index()].server().and_then(Server::last_step)
+            && let Some(Self {
+                context,
+                role: Role::Server(first),
+            }) = nodes.first_mut()
+            && let Some(failure) = first.supervise(context, now, &step)
+        {
+            for node in nodes.iter_mut() {
+                if let Role::Server(server) = &mut node.role {
+                    server.halt = Some(failure.clone());
+                }
+            }
+        }
+        nodes[node.index()].end_step(now)
     }
 
     fn rebooted(&self, kept: DiskState) -> Self {

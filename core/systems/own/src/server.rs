@@ -2,13 +2,17 @@
 
 use crate::message::{Msg, address, node_at};
 use crate::node::{Context, Node, Timer};
+use crate::rates::Rates;
 use crate::spec::STOPPED;
 use crate::stage::console::{LogLine, ProgramError};
+use crate::stage::story::Change;
 use crate::topology;
 use quorumscope_engine::base::persistent_list::PersistentList;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::model::protocol::{Claim, DiskState, Input, Label, Moment, NodeId, Out};
-use quorumscope_sandbox::{self as sandbox, Now, Output, Process, Start, Step};
+use quorumscope_sandbox::{
+    self as sandbox, Failure, FailureKind, Now, Output, Process, Start, Step,
+};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
@@ -27,8 +31,15 @@ pub(crate) struct Server {
     /// The program since its last start; `None` before that start.
     process: Option<Process>,
     starts: u32,
-    /// The step that [`Self::end_step`] has yet to log.
-    last_step: Option<Rc<Step>>,
+    /// The step that [`Self::end_step`] has yet to log, with its input.
+    last_step: Option<(sandbox::Input, Rc<Step>)>,
+    /// The fields of the card that this step has changed.
+    changed: Vec<Rc<str>>,
+    /// The limits of all servers together. Only the first server has them.
+    rates: Option<Rates>,
+    /// Why no server may go on in this run, even after a restart.
+    pub(crate) halt: Option<Failure>,
+    pub(crate) changes: PersistentList<Change>,
     /// Its messages to itself, by the number of their timer.
     loopback: PersistentList<Rc<str>>,
     /// Every surviving write, so that a restart can lose the latest.
@@ -62,7 +73,13 @@ impl Server {
             monotonic: moment.monotonic(),
             random: moment.bits(0),
         };
-        let step = process.step(input, now);
+        let step = match &self.halt {
+            None => process.step(input.clone(), now),
+            halt => Rc::new(Step {
+                failure: halt.clone(),
+                ..Step::default()
+            }),
+        };
         for output in &step.outputs {
             self.apply(context, output, out);
         }
@@ -74,7 +91,27 @@ impl Server {
                 votes: 0,
             });
         }
-        self.last_step = Some(step);
+        self.last_step = Some((input, step));
+    }
+
+    /// The step that has just ended, with its input.
+    pub(crate) fn last_step(&self) -> Option<(sandbox::Input, Rc<Step>)> {
+        self.last_step.clone()
+    }
+
+    /// Counts a step of any server; returns why all servers must stop after it, if they must.
+    pub(crate) fn supervise(
+        &mut self,
+        context: &Context,
+        now: Time,
+        (input, step): &(sandbox::Input, Rc<Step>),
+    ) -> Option<Failure> {
+        if let Some(failure) = &step.failure {
+            return (failure.kind == FailureKind::Machine).then(|| failure.clone());
+        }
+        let (servers, limits) = (context.cast.servers(), context.settings.program.limits());
+        let rates = (self.rates).get_or_insert_with(|| Rates::new(servers.into(), limits));
+        rates.charge(now, input, step)
     }
 
     /// The program's input for one of the simulation.
@@ -132,11 +169,15 @@ impl Server {
                 Rc::make_mut(&mut self.disk).insert(key, value);
             }
             Output::Show { key, value } => {
-                let is_new = Rc::make_mut(&mut self.shown)
-                    .insert(Rc::clone(&key), value)
-                    .is_none();
-                if is_new && self.card_fields.len() < CARD_FIELDS {
-                    self.card_fields.push(key);
+                let old = Rc::make_mut(&mut self.shown).insert(Rc::clone(&key), Rc::clone(&value));
+                if old.is_none() && self.card_fields.len() < CARD_FIELDS {
+                    self.card_fields.push(Rc::clone(&key));
+                }
+                if old != Some(value)
+                    && self.card_fields.contains(&key)
+                    && !self.changed.contains(&key)
+                {
+                    self.changed.push(key);
                 }
             }
             Output::Log(_) => {}
@@ -145,9 +186,19 @@ impl Server {
 
     /// Logs the last step's lines and error with the true time; returns whether that step failed.
     pub(crate) fn end_step(&mut self, node: NodeId, at: Time) -> bool {
-        let Some(step) = self.last_step.take() else {
+        let Some((_, step)) = self.last_step.take() else {
             return false;
         };
+        let changed = std::mem::take(&mut self.changed);
+        // What a server shows at time zero is its initial state.
+        if !changed.is_empty() && at > Time::ZERO {
+            self.changes.push(Change {
+                at,
+                node,
+                changed,
+                card: Change::card(&self.card_fields, &self.shown),
+            });
+        }
         for output in &step.outputs {
             if let Output::Log(text) = output {
                 let text = Rc::clone(text);

@@ -51,7 +51,8 @@ pub(crate) const EXTENSIONS: &Extensions = &Extensions::NONE
     .programmable(Some(
         &Programmable::new(settings::ECHO, quorumscope_sandbox::available)
             .searched(settings::tolerates_crashes, settings::settling_time)
-            .tested(properties::applies, first_unanswered),
+            .tested(properties::applies, first_unanswered)
+            .with_story(crate::stage::story::changes),
     ));
 
 /// The end and the description of the first request that was not answered, probes aside.

@@ -1,6 +1,7 @@
 //! The user's program on the stage, in the inspector and in reports.
 
 pub(crate) mod console;
+pub(crate) mod story;
 
 use crate::message::{Msg, parsed};
 use crate::node::{Node, Role};
@@ -14,14 +15,14 @@ use quorumscope_engine::model::stage::{
 };
 use quorumscope_engine::trace::Transit;
 use quorumscope_engine::{t, text};
-use serde_json::{Map, Value, json};
+use serde_json::{Deserializer, Map, Value, json};
 
 type Run<'a> = Observer<'a, Node>;
 
 /// A longer body is not parsed for its label, which is drawn in every frame.
 const MAX_LABELLED_BYTES: usize = 200;
-/// The most characters of a body's values in a label.
-const MAX_LABEL: usize = 14;
+/// The most characters of a body's fields in a label.
+const MAX_LABEL: usize = 18;
 /// The most characters of a fact in the inspector.
 const MAX_FACT: usize = 20_000;
 
@@ -96,19 +97,41 @@ fn unquoted(json: &str) -> &str {
     }
 }
 
-/// The message's type, with the values of its body if they are short.
+/// The message's type, with as many fields of its body as are short.
 fn label(_: &Run<'_>, _: &Transit, msg: &Msg) -> MessageLabel {
-    let body = (msg.body.len() <= MAX_LABELLED_BYTES).then(|| parsed(&msg.body));
-    let fields = body.iter().filter_map(Value::as_object).flatten();
-    let payload =
-        fields.filter(|(name, _)| !["type", "msg_id", "in_reply_to"].contains(&name.as_str()));
-    let values: Vec<String> = payload.map(|(_, value)| value.to_string()).collect();
-    let (kind, values) = (clipped(&msg.kind), values.join(", "));
-    match values.chars().count() {
-        0 if body.is_some() && kind.ends_with("_ok") => MessageLabel::faint(kind),
-        1..=MAX_LABEL => MessageLabel::new(Text::from(format!("{kind} {values}")).or(kind)),
-        _ => MessageLabel::new(kind),
+    let kind = clipped(&msg.kind);
+    if msg.body.len() > MAX_LABELLED_BYTES {
+        return MessageLabel::new(kind);
     }
+    let mut payload = fields_in_order(&msg.body)
+        .filter(|(name, _)| !["type", "msg_id", "in_reply_to"].contains(&name.as_str()))
+        .peekable();
+    if payload.peek().is_none() && kind.ends_with("_ok") {
+        return MessageLabel::faint(kind);
+    }
+    let mut fields = String::new();
+    for (name, value) in payload {
+        let longer = format!("{fields} {}={value}", name.escape_debug());
+        if longer.trim_start().chars().count() > MAX_LABEL {
+            fields += if fields.is_empty() { "" } else { " …" };
+            break;
+        }
+        fields = longer;
+    }
+    MessageLabel::new(Text::from(format!("{kind}{fields}")).or(kind))
+}
+
+/// The fields of a JSON object without white space, in the order of its text.
+fn fields_in_order(mut text: &str) -> impl Iterator<Item = (String, Value)> {
+    // Each name and each value follows one sign: a brace, a colon or a comma.
+    let mut next = move || {
+        let rest = text.get(1..)?;
+        let mut values = Deserializer::from_str(rest).into_iter::<Value>();
+        let value = values.next()?.ok()?;
+        text = &rest[values.byte_offset()..];
+        Some(value)
+    };
+    std::iter::from_fn(move || Some((next()?.as_str()?.to_owned(), next()?)))
 }
 
 /// All shown fields and the disk, for the inspector.

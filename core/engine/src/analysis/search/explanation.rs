@@ -165,6 +165,7 @@ fn steps(
     let is_violation = |event: &&Event| matches!(event.what, EventKind::Broken { promise, .. } if usize::from(promise) == index);
     let violation = world.event_log().events.iter().find(is_violation);
     let mut steps = background(&**world, witness, violation);
+    steps.extend(state_changes(&**world, witness));
     let template = rule.map(|it| it.omission).filter(|it| !it.is_empty());
     let omission =
         template.and_then(|it| decisive::omission(world, it, (property, witness), violation));
@@ -190,6 +191,19 @@ fn steps(
         skipped_by: None,
     });
     steps
+}
+
+/// What the servers of a user's program showed before a violation.
+fn state_changes(world: &dyn World, witness: &Witness) -> Vec<Step> {
+    let system = world.scenario().spec.extensions().programmable;
+    let changes = system.map_or(Vec::new(), |it| (it.story)(world, witness.at));
+    let events = &world.event_log().events;
+    let step = |(at, node, text)| {
+        let later = &events[events.partition_point(|event| event.at < at)..];
+        let now = later.iter().take_while(|event| event.at == at);
+        Some(Step::of(now.filter(|it| it.node == node).last()?, text))
+    };
+    changes.into_iter().filter_map(step).collect()
 }
 
 /// The context of a violation: the script's actions, the last leader changes, the requests

@@ -113,7 +113,7 @@ impl<P: Protocol> TypedNodes<P> {
     #[inline]
     fn end_step(&mut self, run: &mut Run, node: NodeId) {
         if const { P::EXTENSIONS.programmable.is_some() }
-            && self.states[node.index()].end_step(run.state.now)
+            && P::end_step_among(&mut self.states, node, run.state.now)
         {
             run.crash(self, node, run.state.counters.events.saturating_sub(1));
             run.notify_checkers(self);

@@ -7,7 +7,7 @@ use quorumscope_engine::check::property::{
 };
 use quorumscope_engine::model::protocol::{Claim, NodeId};
 use quorumscope_engine::t;
-use quorumscope_sandbox::{Address, Failure, Step};
+use quorumscope_sandbox::{Address, Failure, FailureKind, Step};
 use std::any::Any;
 
 pub(crate) const NO_ERRORS: Property = Property::builder("no-errors")
@@ -23,6 +23,8 @@ struct NoErrors {
     /// A failure, until its server reports that it has stopped.
     pending: Option<Witness>,
     has_run: bool,
+    /// Whether the machine had no memory for a server.
+    is_cut_short: bool,
 }
 
 impl Checker for NoErrors {
@@ -36,6 +38,10 @@ impl Checker for NoErrors {
         };
         self.has_run = true;
         if let Some(failure) = &step.failure {
+            if failure.kind == FailureKind::Machine {
+                self.is_cut_short = true;
+                return;
+            }
             self.pending = Some(Witness {
                 at: now,
                 nodes: vec![node],
@@ -54,9 +60,13 @@ impl Checker for NoErrors {
 
     fn settle(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
         Some(Evaluation {
-            judged: self.has_run,
+            judged: self.has_run && !self.is_cut_short,
             breaks: Vec::new(),
         })
+    }
+
+    fn why_unchecked(&self) -> Option<String> {
+        (self.is_cut_short).then(|| t!("This device has run out of memory.").into())
     }
 }
 

@@ -32,7 +32,8 @@ pub struct ProgramError {
     pub at: Time,
     /// The server.
     pub node: NodeId,
-    /// `syntax`, `exception`, `steps`, `memory`, `stack` or `message`.
+    /// `syntax`, `exception`, `steps`, `memory`, `stack`, `message` or `storm`; or `machine` if the
+    /// machine is out of memory, which is not an error of the program.
     pub kind: &'static str,
     /// The source file, if known.
     pub file: Option<String>,

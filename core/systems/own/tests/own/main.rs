@@ -1,11 +1,13 @@
 //! The workloads of `own`: clients, checkers, and searches of correct and faulty programs.
 
 mod clients;
+mod explanations;
 mod linearizability;
 mod properties;
 #[path = "../../src/spec/properties/register.rs"]
 mod register;
 mod search;
+mod storms;
 
 use serde_json::{Value, json};
 

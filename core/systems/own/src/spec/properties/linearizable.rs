@@ -75,21 +75,29 @@ impl Key {
     fn violation(&self, last: &Operation) -> Finding {
         let precedes =
             |update: &&Operation| update.outcome() == Outcome::Ok && update.ended <= last.at;
-        let since = self
-            .updates
-            .iter()
-            .filter(precedes)
-            .map(|update| update.at)
-            .max()
-            .unwrap_or(Time::ZERO);
+        let latest = self.updates.iter().filter(precedes).max_by_key(|it| it.at);
+        let since = latest.map_or(Time::ZERO, |update| update.at);
         let matters =
             |other: &&Operation| other.ended >= since || other.outcome() == Outcome::Unknown;
-        let description = t!(
-            "{server} answered “{request}” with “{reply}”, which no order of the requests explains",
-            server = last.server_address(),
-            request = summary(&last.request),
-            reply = last.reply.as_deref().map(summary).unwrap_or_default()
-        );
+        let (server, request) = (last.server_address(), summary(&last.request));
+        let reply = last.reply.as_deref().map(summary).unwrap_or_default();
+        let description = match latest {
+            Some(latest) => t!(
+                "{server} answered “{request}” with “{reply}”, which no order of the requests explains: {other} had acknowledged “{update}” at {at}",
+                server,
+                request,
+                reply,
+                other = latest.server_address(),
+                update = summary(&latest.request),
+                at = latest.ended
+            ),
+            None => t!(
+                "{server} answered “{request}” with “{reply}”, which no order of the requests explains",
+                server,
+                request,
+                reply
+            ),
+        };
         Finding::violation(
             description,
             last,

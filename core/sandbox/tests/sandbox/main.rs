@@ -2,6 +2,9 @@
 //!
 //! With the feature `jit` they run under wasmtime, and each start is compared with one under wasmi.
 
+mod mistakes;
+mod shortage;
+
 use std::rc::Rc;
 
 use quorumscope_sandbox::Address::{Client, Server};
@@ -216,13 +219,16 @@ fn modules_and_standard_streams_work_without_the_library() {
             &[
                 ("main.js", &main),
                 ("answer.js", answer),
-                ("body.json", r#"{"type":"ok"}"#),
+                ("body.json", r#"{"type":"ok","in_reply_to":1}"#),
             ],
             SMALL,
         );
         assert!(sent(&step).is_empty());
         assert_eq!(log(&step), ["init", "topology"]);
-        assert_eq!(sent(&add(&mut process, 1)), [json!({"type": "ok"})]);
+        assert_eq!(
+            sent(&add(&mut process, 1)),
+            [json!({"type": "ok", "in_reply_to": 1})]
+        );
     }
 }
 
@@ -340,12 +346,11 @@ fn an_endless_loop_is_told_from_its_neighbours() {
 }
 
 #[test]
-fn work_since_the_start_is_limited() {
+fn work_since_the_start_is_not_limited() {
     let (mut process, _) = start("node.on('add', () => new ArrayBuffer(3e6));");
-    let failure = (0..1000)
-        .find_map(|_| add(&mut process, 0).failure.clone())
-        .unwrap();
-    assert!(failure.message.contains("50 million"), "{failure:?}");
+    let steps: Vec<_> = (0..1000).map(|_| add(&mut process, 0)).collect();
+    assert!(steps.iter().all(|step| step.failure.is_none()));
+    assert!(steps.iter().map(|step| step.ticks).sum::<u32>() > 60_000_000);
 }
 
 #[test]
@@ -379,7 +384,10 @@ fn recursion_is_limited() {
         "let p = {}; for (let i = 0; i < 1e4; i++) p = new Proxy(p, {}); p.x;",
     ];
     assert_stops(
-        Limits::default(),
+        Limits {
+            million_ticks: 100,
+            ..SMALL
+        },
         Stack,
         &programs.map(|code| (code, "nested too deeply")),
     );

@@ -1,0 +1,110 @@
+//! Finds what was called when QuickJS says only "not a function".
+//!
+//! QuickJS reports the last name that it evaluated, which may be an argument. So the call is the one
+//! that this name begins, or one around it. This reads brackets, not syntax; it affects only the
+//! error's text.
+
+/// Words that precede a bracket without a call, and the functions that every program has.
+const NEVER_MISSING: &str = "if for while switch catch return await throw typeof in of \
+    node.on node.send node.reply node.rpc node.show node.disk.get node.disk.set \
+    console.log console.error JSON.stringify JSON.parse setTimeout setInterval String Number";
+const MAX_CANDIDATES: usize = 3;
+
+/// What may have been called at a line and column, both from 1; the innermost comes first.
+pub(crate) fn candidates(text: &str, line: u32, column: usize) -> Vec<String> {
+    let earlier = text.split_inclusive('\n').take(line as usize - 1);
+    let start = earlier.flat_map(str::chars).count() + column.saturating_sub(1);
+    let source: Vec<char> = text.chars().collect();
+    let code = without_literals(&source);
+    if start >= code.len() {
+        return Vec::new();
+    }
+    let brackets = own_bracket(&code, start).into_iter();
+    brackets
+        .chain(enclosing_brackets(&code[..start]))
+        .map(|bracket| {
+            let chain = &source[callee_start(&code[..bracket])..bracket];
+            let chain = String::from_iter(chain);
+            let lines = chain.lines().filter_map(|line| line.split("//").next());
+            let name = String::from_iter(lines.map(str::trim));
+            name.trim_matches(['.', '?']).to_owned()
+        })
+        .filter(|name| !name.is_empty() && !NEVER_MISSING.split(' ').any(|it| it == name))
+        .take(MAX_CANDIDATES)
+        .collect()
+}
+
+/// The text with spaces in place of its line comments, and of its strings after the opening quote.
+fn without_literals(source: &[char]) -> Vec<char> {
+    let (mut code, mut end, mut is_escaped) = (source.to_vec(), None, false);
+    for (index, &character) in source.iter().enumerate() {
+        match (end, character) {
+            (None, '"' | '\'' | '`') => {
+                end = Some(character);
+                continue;
+            }
+            (None, '/') if source.get(index + 1) == Some(&'/') => end = Some('\n'),
+            (None, _) => continue,
+            (Some(end), '\n') if end == '`' => {}
+            _ if character == '\n' || end == Some(character) && !is_escaped => end = None,
+            _ => {}
+        }
+        is_escaped = character == '\\' && !is_escaped;
+        code[index] = ' ';
+    }
+    code
+}
+
+fn is_name(character: char) -> bool {
+    character.is_alphanumeric() || matches!(character, '_' | '$')
+}
+
+/// The opening bracket of the call that the name at `start` begins, if it begins one.
+fn own_bracket(code: &[char], start: usize) -> Option<usize> {
+    let is_callee = |it: char| is_name(it) || matches!(it, '.' | '?' | '[' | ']' | ' ');
+    (start..code.len())
+        .find(|&index| !is_callee(code[index]))
+        .filter(|&index| code[index] == '(')
+}
+
+/// The round brackets that are open at the end of `code`, within its last statement.
+fn enclosing_brackets(code: &[char]) -> Vec<usize> {
+    let (mut found, mut depth, mut is_last_argument) = (Vec::new(), 0, true);
+    for (index, character) in code.iter().enumerate().rev() {
+        let before = || code[..index].iter().rfind(|it| !it.is_whitespace());
+        match character {
+            ')' | ']' | '}' => depth += 1,
+            '(' | '[' | '{' if depth > 0 => depth -= 1,
+            _ if depth > 0 => {}
+            ';' => break,
+            '{' if matches!(before(), Some(')' | '>')) => break,
+            '>' if is_last_argument && before() == Some(&'=') => break,
+            ',' => is_last_argument = false,
+            '(' | '[' | '{' => {
+                found.extend((*character == '(').then_some(index));
+                is_last_argument = true;
+            }
+            _ => {}
+        }
+    }
+    found
+}
+
+/// Where the chain of names and indices at the end of `code` starts, as in `peers[0].send`.
+fn callee_start(code: &[char]) -> usize {
+    let (mut start, mut depth) = (code.len(), 0);
+    for (index, &character) in code.iter().enumerate().rev() {
+        match character {
+            ']' => depth += 1,
+            '[' if depth > 0 => depth -= 1,
+            _ if depth > 0 || is_name(character) || character == '.' => {}
+            '?' if code.get(index + 1) == Some(&'.') => {}
+            _ if character.is_whitespace() && code.get(start).is_none_or(|it| *it == '.') => {
+                continue;
+            }
+            _ => break,
+        }
+        start = index;
+    }
+    start
+}

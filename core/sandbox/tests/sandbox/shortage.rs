@@ -1,0 +1,33 @@
+//! A machine without memory is told from a program that needs too much.
+
+use crate::{SMALL, launch};
+use quorumscope_sandbox::{FailureKind, Host, Instance, install, interpreter, shortages};
+use std::rc::Rc;
+
+/// A host that has no room for an instance.
+struct Full;
+
+impl Host for Full {
+    fn instantiate(&self) -> Option<Box<dyn Instance>> {
+        None
+    }
+}
+
+#[test]
+fn a_shortage_is_counted_and_does_not_stick_to_the_program() {
+    let kind = |code| {
+        launch(&[("main.js", code)], SMALL)
+            .1
+            .failure
+            .as_ref()
+            .map(|it| it.kind)
+    };
+    install(Rc::new(Full));
+    assert_eq!((kind(""), shortages()), (Some(FailureKind::Machine), 1));
+    install(interpreter());
+    assert_eq!(kind(""), None);
+    assert_eq!(
+        (kind("new ArrayBuffer(5e6)"), shortages()),
+        (Some(FailureKind::Memory), 1)
+    );
+}

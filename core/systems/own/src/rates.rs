@@ -1,0 +1,195 @@
+//! Limits the rates at which all servers together send messages, handle timers and compute.
+//!
+//! Each limit is a token bucket: it holds a burst, and simulated time refills it. Each request of a
+//! client adds tokens too, so that load is never a storm, and neither is the length of a run.
+
+use crate::message::parsed;
+use quorumscope_engine::base::json::clipped;
+use quorumscope_engine::base::time::Time;
+use quorumscope_sandbox::{Address, Failure, FailureKind, Input, Limits, Output, Step};
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+/// Tokens are counted in millionths, so that each microsecond adds a whole number of them.
+const PARTS: u64 = 1_000_000;
+/// A bucket holds the unused tokens of at most this many requests, besides its burst.
+const SAVED_REQUESTS: u64 = 100;
+/// The ticks that each step and each message cost at no charge: their numbers are limited already.
+const FREE_TICKS: u64 = 10_000;
+/// The same for a start, which runs the main file.
+const FREE_START_TICKS: u64 = 1_000_000;
+/// A step counts at least this much, which limits how fast the record of outputs grows.
+const TICKS_PER_OUTPUT_BYTE: u64 = 8;
+/// The most message types that are told apart in a storm.
+const MAX_TYPES: usize = 64;
+
+/// One limit.
+#[derive(Clone, Debug)]
+struct Bucket {
+    burst: u64,
+    per_second: u64,
+    per_request: u64,
+    /// The tokens left, in [`PARTS`].
+    level: u64,
+}
+
+impl Bucket {
+    /// A full bucket, with amounts that grow in proportion to a step limit above the default.
+    fn new(limits: Limits, amounts: [u64; 3]) -> Self {
+        let usual = u64::from(Limits::default().million_ticks);
+        let scale = u64::from(limits.million_ticks).max(usual);
+        let [burst, per_second, per_request] = amounts.map(|amount| amount * scale / usual);
+        Self {
+            burst,
+            per_second,
+            per_request,
+            level: burst * PARTS,
+        }
+    }
+
+    fn refill(&mut self, micros: u64, is_request: bool) {
+        let refilled = (self.level).saturating_add(self.per_second.saturating_mul(micros));
+        self.level = self.level.max(refilled.min(self.burst * PARTS));
+        if is_request {
+            let capacity = self.burst + SAVED_REQUESTS * self.per_request;
+            self.level = (self.level + self.per_request * PARTS).min(capacity * PARTS);
+        }
+    }
+
+    /// Takes tokens; `false` if there are too few.
+    fn take(&mut self, tokens: u64) -> bool {
+        let left = self.level.checked_sub(tokens.saturating_mul(PARTS));
+        self.level = left.unwrap_or(0);
+        left.is_some()
+    }
+
+    const fn is_half_empty(&self) -> bool {
+        self.level < self.burst * PARTS / 2
+    }
+}
+
+/// The limits of one run.
+#[derive(Clone, Debug)]
+pub(crate) struct Rates {
+    messages: Bucket,
+    timers: Bucket,
+    ticks: Bucket,
+    /// The time of the last step.
+    last: Time,
+    /// The messages of each type since their bucket was last half full.
+    types: BTreeMap<Rc<str>, u64>,
+}
+
+impl Rates {
+    pub(crate) fn new(servers: u64, limits: Limits) -> Self {
+        // If every server relays a request to all others, which acknowledge it, that takes 2n².
+        let pairs = servers * servers;
+        let per_request = 20 + 3 * pairs;
+        Self {
+            messages: Bucket::new(limits, [4000, 1500 + 15 * pairs, per_request]),
+            timers: Bucket::new(limits, [4000, 1200 * servers, per_request]),
+            ticks: Bucket::new(limits, [25_000_000, (10 + servers) * 1_000_000, 500_000]),
+            last: Time::ZERO,
+            types: BTreeMap::new(),
+        }
+    }
+
+    /// Counts a step of any server; returns the failure if it exceeds a limit.
+    pub(crate) fn charge(&mut self, now: Time, input: &Input, step: &Step) -> Option<Failure> {
+        let is_request = matches!(
+            input,
+            Input::Message {
+                src: Address::Client(_),
+                ..
+            }
+        );
+        let micros = std::mem::replace(&mut self.last, now).0.abs_diff(now.0);
+        for bucket in [&mut self.messages, &mut self.timers, &mut self.ticks] {
+            bucket.refill(micros, is_request);
+        }
+        let is_timer = matches!(input, Input::Timer(_));
+        let sent = sent_types(step).count() as u64;
+        // A timer pays for its first message, as in a retry.
+        let has_room = self.messages.take(sent.saturating_sub(is_timer.into()));
+        self.count_types(step);
+        if !has_room {
+            return Some(self.message_storm());
+        }
+        if !self.timers.take(is_timer.into()) {
+            return Some(timer_storm(step));
+        }
+        let free = match input {
+            Input::Start(_) => FREE_START_TICKS,
+            _ => FREE_TICKS,
+        };
+        let ticks = work(step).saturating_sub(free + FREE_TICKS * sent);
+        (!self.ticks.take(ticks)).then(|| too_busy(input))
+    }
+
+    fn count_types(&mut self, step: &Step) {
+        if !self.messages.is_half_empty() {
+            return self.types.clear();
+        }
+        for kind in sent_types(step) {
+            if self.types.len() < MAX_TYPES || self.types.contains_key(kind) {
+                *self.types.entry(Rc::clone(kind)).or_default() += 1;
+            }
+        }
+    }
+
+    fn message_storm(&self) -> Failure {
+        // Replies can be as many as their requests, but they are not the cause.
+        let weight = |(kind, count): &(&Rc<str>, &u64)| match kind.ends_with("_ok") {
+            true => **count / 2,
+            false => **count,
+        };
+        let commonest = self.types.iter().max_by_key(weight);
+        let kind = clipped(commonest.map_or("", |(kind, _)| kind));
+        let message = format!(
+            "A message storm: the servers send \"{kind}\" faster than the limit allows. Is a known message passed on again, or do two servers answer each other without end?"
+        );
+        Failure::new(FailureKind::Storm, message)
+    }
+}
+
+fn sent_types(step: &Step) -> impl Iterator<Item = &Rc<str>> {
+    step.outputs.iter().filter_map(|output| match output {
+        Output::Send { kind, .. } => Some(kind),
+        _ => None,
+    })
+}
+
+/// The ticks that a step counts as.
+fn work(step: &Step) -> u64 {
+    let bytes = step.outputs.iter().map(|output| match output {
+        Output::Send { body: text, .. } | Output::Log(text) => text.len(),
+        Output::Write { key, value } | Output::Show { key, value } => key.len() + value.len(),
+        Output::SetTimer { .. } | Output::ClearTimer(_) => 0,
+    });
+    u64::from(step.ticks).max(bytes.sum::<usize>() as u64 * TICKS_PER_OUTPUT_BYTE)
+}
+
+fn timer_storm(step: &Step) -> Failure {
+    let sends = sent_types(step).next();
+    let sends = sends.map(|kind| format!(" that send \"{}\"", clipped(kind)));
+    let message = format!(
+        "A storm of timers: timers{} fire faster than the limit allows. Does each timer set several others, or is an interval started again and again?",
+        sends.unwrap_or_default()
+    );
+    Failure::new(FailureKind::Storm, message)
+}
+
+fn too_busy(input: &Input) -> Failure {
+    let cause = match input {
+        Input::Start(_) => "a start".into(),
+        Input::Timer(_) => "a timer".into(),
+        Input::Message { body, .. } => {
+            let kind = clipped(parsed(body)["type"].as_str().unwrap_or_default());
+            format!("a message \"{kind}\"")
+        }
+    };
+    let message = format!(
+        "The servers compute faster than the limit allows, most recently for {cause}. Does each step repeat work, or copy a list that keeps growing?"
+    );
+    Failure::new(FailureKind::Steps, message)
+}

@@ -1,0 +1,79 @@
+//! The changes of shown fields that explain a counterexample, such as those of a role or a term.
+
+use crate::node::Node;
+use crate::server::Fields;
+use crate::stage::unquoted;
+use quorumscope_engine::base::json::clipped;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::t;
+use quorumscope_engine::world::World;
+use quorumscope_sandbox::Address;
+use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
+
+/// The most changes in a story.
+const MAX_CHANGES: usize = 12;
+
+/// A step that has changed a server's card.
+#[derive(Clone, Debug)]
+pub(crate) struct Change {
+    pub(crate) at: Time,
+    pub(crate) node: NodeId,
+    /// The names of the fields that it changed.
+    pub(crate) changed: Vec<Rc<str>>,
+    /// The card's names and JSON values after it.
+    pub(crate) card: Vec<(Rc<str>, Rc<str>)>,
+}
+
+impl Change {
+    /// The card with the fields `names` of `shown`.
+    pub(crate) fn card(names: &[Rc<str>], shown: &Fields) -> Vec<(Rc<str>, Rc<str>)> {
+        let field = |name: &Rc<str>| Some((Rc::clone(name), Rc::clone(shown.get(name)?)));
+        names.iter().filter_map(field).collect()
+    }
+
+    fn sentence(&self) -> String {
+        let fields = self
+            .card
+            .iter()
+            .map(|(name, value)| format!("{}: {}", clipped(name), clipped(unquoted(value))));
+        t!(
+            "{name} shows {fields}.",
+            name = Address::Server(self.node.0.into()),
+            fields = Vec::from_iter(fields)
+                .join(", ")
+                .replace(char::is_control, " ")
+        )
+    }
+}
+
+/// The changes up to a time. Fields with words come first, and then those that change least often,
+/// as long as all their changes fit: a role says more than a counter.
+pub(crate) fn changes(world: &dyn World, until: Time) -> Vec<(Time, NodeId, String)> {
+    let nodes = world.node_states::<Node>().into_iter().flatten();
+    let all = nodes
+        .filter_map(Node::server)
+        .flat_map(|it| it.changes.iter());
+    let mut all: Vec<&Change> = all.filter(|change| change.at <= until).collect();
+    all.sort_by_key(|change| change.at);
+    let mut by_field = BTreeMap::<&str, (bool, Vec<usize>)>::new();
+    for (index, change) in all.iter().enumerate() {
+        for (name, value) in (change.card.iter()).filter(|it| change.changed.contains(&it.0)) {
+            let (is_word, indices) = by_field.entry(name).or_default();
+            *is_word |= value.starts_with('"');
+            indices.push(index);
+        }
+    }
+    let mut fields = Vec::from_iter(by_field.into_values());
+    fields.sort_by_key(|(is_word, indices)| (!is_word, indices.len()));
+    let mut chosen = BTreeSet::new();
+    for (_, indices) in fields {
+        let added = indices.iter().filter(|it| !chosen.contains(*it)).count();
+        if chosen.is_empty() || chosen.len() + added <= MAX_CHANGES {
+            chosen.extend(indices.into_iter().rev().take(MAX_CHANGES));
+        }
+    }
+    let chosen = chosen.into_iter().map(|index| all[index]);
+    chosen.map(|it| (it.at, it.node, it.sentence())).collect()
+}
