@@ -47,15 +47,15 @@ fn the_presets_run_alike() {
 }
 
 #[test]
-fn the_labs_run_alike_with_their_starters_and_the_programs_of_the_tests() {
-    let files = quorumscope_tidy::files(&["tests/tests/it/labs"]);
+fn the_labs_run_alike_with_their_starters_and_solutions() {
+    let text = |file: &str| quorumscope_tidy::read(&format!("tests/tests/it/labs/{file}"));
+    let solutions: Vec<Value> = serde_json::from_str(&text("solutions.json")).unwrap();
     for name in labs::names() {
         let step = library::step(&format!("lab-{name}.program")).unwrap();
         let runs = step.scenarios().unwrap();
         let mut documents = Vec::from_iter(runs.iter().map(Scenario::canonical));
-        let is_program = |file: &&String| file.contains(name) && file.ends_with(".js");
-        for file in files.iter().filter(is_program) {
-            let code = Code::single(&quorumscope_tidy::read(file));
+        for solution in solutions.iter().filter(|it| it["lab"] == name) {
+            let code = Code::single(&text(solution["file"].as_str().unwrap()));
             documents.extend(
                 runs.iter()
                     .map(|it| it.with_code(&code).unwrap().canonical()),
