@@ -66,7 +66,7 @@ function lossless(key, value) {
   if (!kind || typeof value !== 'object' || ArrayBuffer.isView(value) || Object.keys(value).length) return value;
   let advice = value[Symbol.iterator] ? 'Convert it with [...value].' : 'Use arrays and plain objects.';
   if (kind === 'Map') advice = 'Convert it with Object.fromEntries(map) or [...map].';
-  if (kind === 'Promise') advice = 'Is an "await" missing?';
+  if (kind === 'Promise') advice = 'Perhaps an "await" is missing.';
   return refuse(`The ${kind}${key && ` in "${key}"`} would become {} in JSON. ${advice}`);
 }
 

@@ -146,7 +146,7 @@ impl Rates {
         let commonest = self.types.iter().max_by_key(weight);
         let kind = clipped(commonest.map_or("", |(kind, _)| kind));
         let message = format!(
-            "A message storm: the servers send \"{kind}\" faster than the limit allows. Is a known message passed on again, or do two servers answer each other without end?"
+            "A message storm: the servers send \"{kind}\" faster than the limit allows. Perhaps a known message is passed on again, or two servers answer each other without end."
         );
         Failure::new(FailureKind::Storm, message)
     }
@@ -173,7 +173,7 @@ fn timer_storm(step: &Step) -> Failure {
     let sends = sent_types(step).next();
     let sends = sends.map(|kind| format!(" that send \"{}\"", clipped(kind)));
     let message = format!(
-        "A storm of timers: timers{} fire faster than the limit allows. Does each timer set several others, or is an interval started again and again?",
+        "A storm of timers: timers{} fire faster than the limit allows. Perhaps each timer sets several others, or an interval is started again and again.",
         sends.unwrap_or_default()
     );
     Failure::new(FailureKind::Storm, message)
@@ -189,7 +189,7 @@ fn too_busy(input: &Input) -> Failure {
         }
     };
     let message = format!(
-        "The servers compute faster than the limit allows, most recently for {cause}. Does each step repeat work, or copy a list that keeps growing?"
+        "The servers compute faster than the limit allows, most recently for {cause}. Perhaps each step repeats work, or copies a list that keeps growing."
     );
     Failure::new(FailureKind::Steps, message)
 }
