@@ -3,6 +3,9 @@
 //! `solutions.json` lists the solutions. Each has a short and a long value for its constant `TIMEOUT`,
 //! and bugs as single edits: a name, a text that occurs once, and its replacement. `ONLY=TEXT` selects
 //! the programs whose description has that text, and `--nocapture` prints why each fails.
+//!
+//! Short timeouts make many events, which take long in the interpreter. So they are tried only with
+//! `ALL_TIMEOUTS=1`, which `cargo xtask test jit` sets.
 
 use super::{attempt, lab};
 use quorumscope_core::course::labs;
@@ -62,7 +65,13 @@ impl Solution {
             let text = text.replace(&line(written), &line(ms));
             program(format!("{description} ({ms} ms)"), text)
         };
-        self.timeouts.iter().map(timed).collect()
+        let tries_all = std::env::var_os("ALL_TIMEOUTS").is_some();
+        let skipped = if tries_all {
+            0
+        } else {
+            self.timeouts.len() - 1
+        };
+        self.timeouts[skipped..].iter().map(timed).collect()
     }
 
     fn mutants(&self, edits: &[Edit]) -> Vec<Program> {
@@ -139,10 +148,6 @@ fn each_lab_rejects_the_bugs() {
 #[ignore = "slow tier"]
 fn the_bugs_that_the_notes_name_still_pass() {
     let all = solutions();
-    // With the long timeout, which makes the fewest events.
-    let longest = |it: &Solution, edit| it.programs(Some(edit)).pop();
-    let programs = all
-        .iter()
-        .flat_map(|it| it.missed.iter().filter_map(move |edit| longest(it, edit)));
-    assert_eq!(surprises(programs.collect(), |why| why.is_none()), [""; 0]);
+    let programs = all.iter().flat_map(|it| it.mutants(&it.missed)).collect();
+    assert_eq!(surprises(programs, |why| why.is_none()), [""; 0]);
 }

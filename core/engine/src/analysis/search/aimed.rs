@@ -10,11 +10,14 @@ mod traffic;
 use super::{FaultClass, FaultModel, programs};
 use crate::base::time::{Span, Time};
 use crate::model::knob::Value;
-use crate::model::workload::REQUESTS;
+use crate::model::workload::{KEYS, REQUESTS};
 use crate::scenario::{Scenario, action_from_value};
 use crate::world::World;
 use tactics::{Plan, Scale, Seen};
 use traffic::Traffic;
+
+/// The number of keys in every second aimed trial.
+const SEVERAL_KEYS: i64 = 4;
 
 /// The aimed runs of one trial.
 #[derive(Debug)]
@@ -29,20 +32,29 @@ pub(super) struct Aimed {
 impl Aimed {
     /// The aimed runs of the trial with this number, if it has any: the first, the third, and then
     /// every fourth.
-    pub(super) fn of(base: Scenario, faults: FaultModel, trial: u64) -> Option<Self> {
+    pub(super) fn of(mut base: Scenario, faults: FaultModel, trial: u64) -> Option<Self> {
         let is_due = trial == 0 || trial % 4 == 2;
+        if !(is_due && base.spec.is_programmable() && base.script.is_empty()) {
+            return None;
+        }
+        let number = trial.div_ceil(4);
+        if number % 2 == 1 {
+            // On one key, requests race; on several, a wrong value lasts until it is read.
+            programs::set_workload(&mut base, KEYS.name, Value::Number(SEVERAL_KEYS));
+        }
         let ms = |span: Span| span.0.div_ceil(1000);
-        (is_due && base.spec.is_programmable() && base.script.is_empty()).then(|| Self {
-            faults,
-            scale: Scale {
-                servers: base.servers(),
-                hop_ms: ms(base.latency.p999()).max(1),
-                fault_ms: ms(programs::settling_time(&base)) / 2 + ms(programs::PROBE_INTERVAL),
-                busy_ms: ms(programs::busy_period(&base)),
-                may_restart: faults.limit(FaultClass::Crashes) > 0,
-                choice: (trial.div_ceil(4) % u64::from(base.servers())) as u16,
-            },
+        let scale = Scale {
+            servers: base.servers(),
+            hop_ms: ms(base.latency.p999()).max(1),
+            fault_ms: ms(programs::settling_time(&base)) / 2 + ms(programs::PROBE_INTERVAL),
+            busy_ms: ms(programs::busy_period(&base)),
+            may_restart: faults.limit(FaultClass::Crashes) > 0,
+            choice: (number % u64::from(base.servers())) as u16,
+        };
+        Some(Self {
             base,
+            faults,
+            scale,
             seen: Vec::new(),
         })
     }
@@ -76,7 +88,7 @@ impl Aimed {
         programs::keep_updating(&mut scenario, !plan.updates_stop);
         if !plan.updates_stop {
             // A client that waits for a reply would wait out the fault. Probes go on regardless.
-            programs::set_workload(&mut scenario, REQUESTS.name, Some(Value::Number(0)));
+            programs::set_workload(&mut scenario, REQUESTS.name, Value::Number(0));
         }
         let script = plan.script(self.scale);
         let actions = script.iter().map(|it| action_from_value(it, &scenario, ""));

@@ -47,19 +47,22 @@ pub(super) fn settling_time(scenario: &Scenario) -> Span {
     system.map_or(Span::ZERO, |it| (it.settling_time)(&scenario.settings)) + PROBE_INTERVAL
 }
 
-/// Sets a parameter of the workload.
-pub(super) fn set_workload(scenario: &mut Scenario, name: &'static str, value: Option<Value>) {
-    scenario.workload = knob::with(scenario.spec.workload, &scenario.workload, name, value);
+/// Sets a parameter of the workload, unless this type of workload would ignore it.
+pub(super) fn set_workload(scenario: &mut Scenario, name: &'static str, value: Value) {
+    let mut changed = scenario.clone();
+    changed.workload = knob::with(changed.spec.workload, &changed.workload, name, Some(value));
+    let ignored = ignored::inputs(&changed);
+    if ignored
+        .iter()
+        .all(|it| it.path.strip_prefix("workload.") != Some(name))
+    {
+        *scenario = changed;
+    }
 }
 
 /// Decides whether updates go on to the end. If they do, a later one can repair the loss of an
 /// earlier one; if not, nothing shows that the program still accepts them. So a search tries both.
 pub(super) fn keep_updating(scenario: &mut Scenario, keeps_updating: bool) {
-    let mut changed = scenario.clone();
-    let probes = (!keeps_updating).then_some(Value::Name("reads"));
-    set_workload(&mut changed, "probes", probes);
-    let ignored = ignored::inputs(&changed);
-    if ignored.iter().all(|it| it.path != "workload.probes") {
-        *scenario = changed;
-    }
+    let probes = if keeps_updating { "all" } else { "reads" };
+    set_workload(scenario, "probes", Value::Name(probes));
 }

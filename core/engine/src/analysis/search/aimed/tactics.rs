@@ -122,7 +122,7 @@ fn cut(one: u16, other: u16, start: u64, end: u64) -> Value {
 }
 
 /// Holds back the messages on a link from the start until `end`.
-fn hold(from: Option<u16>, to: Option<u16>, end: u64) -> Value {
+fn hold(from: u16, to: u16, end: u64) -> Value {
     json!({ "do": "cut", "from": from, "to": to, "hold": true, "until_ms": end })
 }
 
@@ -204,20 +204,27 @@ fn race_for_a_third(seen: &Seen, scale: Scale) -> Option<Plan> {
     let end = second_at.max(replied + 1) + scale.hop_ms;
     let mut actions = vec![
         cut(first, second, 0, end + scale.fault_ms),
-        hold(Some(second), Some(third), replied + 1),
-        hold(Some(third), Some(first), end),
+        hold(second, third, replied + 1),
+        hold(third, first, end),
     ];
     actions.extend(scale.may_restart.then(|| restart(third, replied)));
     Some(Plan::of(actions))
 }
 
-/// The first two servers to act get each other's request at once, and lose their link after replying.
+/// The first server to act asks only the second, which has just acted itself and asks a third. The
+/// two lose their link before either has a reply.
 fn race_for_each_other(seen: &Seen, scale: Scale) -> Option<Plan> {
-    let [(first, _), (second, second_at)] = seen.traffic.first_senders()?;
-    let at = second_at + scale.hop_ms;
+    let [(first, _), (second, acted)] = seen.traffic.first_senders()?;
+    let third = scale.other(&[first, second])?;
+    let replied = acted + scale.hop_ms + 1;
+    let end = replied + scale.fault_ms;
+    let one_way = json!({ "at_ms": acted + 1, "do": "cut", "from": first, "to": second, "until_ms": replied });
     Some(Plan::of(vec![
-        hold(None, None, at),
-        cut(first, second, at + 1, at + scale.fault_ms),
+        hold(first, second, acted),
+        hold(first, third, replied),
+        hold(third, second, replied),
+        one_way,
+        cut(first, second, replied, end),
     ]))
 }
 
