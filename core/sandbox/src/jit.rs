@@ -8,7 +8,7 @@ use std::rc::Rc;
 use std::sync::OnceLock;
 use std::sync::atomic::{AtomicBool, Ordering};
 
-use wasmtime::{Config, Engine, Func, Memory, Module, Store, Val};
+use wasmtime::{Config, Engine, Func, Memory, Module, Store, WasmParams};
 
 use crate::native::{WASM, Wasmi};
 use crate::{Host, Instance, Trap, ticks_spent};
@@ -109,25 +109,48 @@ struct WasmtimeInstance {
     functions: BTreeMap<&'static str, Option<Export>>,
 }
 
-/// An exported function, with its number of results.
-type Export = (Func, usize);
+/// An exported function. Its types are checked once, which costs more than most calls.
+type Export = Box<dyn Fn(&mut Store<()>, &[i32]) -> wasmtime::Result<i32>>;
+
+/// Wraps a function that takes this many arguments.
+fn wrap(function: Func, store: &Store<()>, arguments: usize) -> Option<Export> {
+    match arguments {
+        0 => typed(function, store, |_| ()),
+        1 => typed(function, store, |a| a[0]),
+        2 => typed(function, store, |a| (a[0], a[1])),
+        3 => typed(function, store, |a| (a[0], a[1], a[2])),
+        4 => typed(function, store, |a| (a[0], a[1], a[2], a[3])),
+        _ => typed(function, store, |a| (a[0], a[1], a[2], a[3], a[4])),
+    }
+}
+
+fn typed<P: WasmParams + 'static>(
+    function: Func,
+    store: &Store<()>,
+    pack: fn(&[i32]) -> P,
+) -> Option<Export> {
+    if let Ok(function) = function.typed::<P, i32>(store) {
+        return Some(Box::new(move |store, args| {
+            function.call(store, pack(args))
+        }));
+    }
+    let function = function.typed::<P, ()>(store).ok()?;
+    Some(Box::new(move |store, args| {
+        function.call(store, pack(args)).map(|()| 0)
+    }))
+}
 
 impl Instance for WasmtimeInstance {
     fn call(&mut self, export: &'static str, args: &[i32]) -> Result<i32, Trap> {
         let found = self.functions.entry(export).or_insert_with(|| {
             let function = self.instance.get_func(&mut self.store, export)?;
-            Some((function, function.ty(&self.store).results().len()))
+            wrap(function, &self.store, args.len())
         });
-        let (function, results) = found.ok_or(Trap::Other)?;
-        let args: Vec<Val> = args.iter().copied().map(Val::I32).collect();
-        let mut result = [Val::I32(0)];
-        match function.call(&mut self.store, &args, &mut result[..results]) {
-            Ok(()) => result[0].i32().ok_or(Trap::Other),
-            Err(error) => Err(match error.downcast_ref() {
-                Some(wasmtime::Trap::StackOverflow) => Trap::StackOverflow,
-                _ => Trap::Other,
-            }),
-        }
+        let function = found.as_ref().ok_or(Trap::Other)?;
+        function(&mut self.store, args).map_err(|error| match error.downcast_ref() {
+            Some(wasmtime::Trap::StackOverflow) => Trap::StackOverflow,
+            _ => Trap::Other,
+        })
     }
 
     fn read(&self, address: u32, into: &mut [u8]) -> Result<(), Trap> {

@@ -15,6 +15,11 @@ impl Host for Full {
 
 #[test]
 fn a_shortage_is_counted_and_does_not_stick_to_the_program() {
+    // A thread keeps its host and its instances.
+    std::thread::scope(|scope| drop(scope.spawn(run_out_of_memory)));
+}
+
+fn run_out_of_memory() {
     let kind = |code| {
         launch(&[("main.js", code)], SMALL)
             .1

@@ -82,6 +82,11 @@ impl Host for Full {
 
 #[test]
 fn a_machine_without_memory_violates_nothing_and_proves_nothing() {
+    // A thread keeps its host and its instances.
+    std::thread::scope(|scope| drop(scope.spawn(run_out_of_memory)));
+}
+
+fn run_out_of_memory() {
     install(Rc::new(Full));
     let document = document("echo", SCRIPTED, 9000, &[]);
     let world = run(&read(&document));
