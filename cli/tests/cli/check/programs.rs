@@ -191,4 +191,5 @@ fn ctrl_c_ends_the_tests_and_leaves_no_zero() {
     assert!(errors.contains("students not marked"), "{errors}");
     assert!(table.contains("flag for S299: not marked"), "{table}");
     assert!(!table.contains("0 of 1"), "{table}");
+    assert!(folder.join("out/lab-echo.program/S299/main.js").exists());
 }

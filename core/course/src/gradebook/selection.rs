@@ -65,9 +65,14 @@ impl Marking {
 
 /// The built-in chapters, then labs, in which some student has a step. Only they are parsed.
 pub(super) fn worked_on(students: &[Student]) -> Vec<Rc<Lesson>> {
-    let marks = || students.iter().flat_map(|student| &student.marks);
+    let steps = || {
+        students
+            .iter()
+            .filter_map(Student::progress)
+            .flat_map(|it| &it.steps)
+    };
     let ids = library::by_number().map(String::from).chain(labs::ids());
-    let used = ids.filter(|id| marks().any(|it| is_in(&it.step, id)));
+    let used = ids.filter(|id| steps().any(|(name, _)| is_in(name, id)));
     used.filter_map(|id| library::chapter(&id).map(Rc::new))
         .collect()
 }
