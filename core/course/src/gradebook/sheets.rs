@@ -234,7 +234,7 @@ pub(super) fn column<'a>(student: &'a Student, headings: &[&str]) -> Option<&'a 
     found.map(|(_, value)| value.as_str())
 }
 
-/// As [`column`], among all columns of the student's row, also those that identify nobody.
+/// As [`column()`], among all columns of the student's row, also those that identify nobody.
 fn cell<'a>(student: &'a Student, headings: &[&str]) -> Option<&'a str> {
     let record = student.submission.record.as_deref()?;
     Some(record.cell(headings.iter().find_map(|it| record.find(it))?))
