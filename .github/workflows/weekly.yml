@@ -34,6 +34,7 @@ jobs:
       - uses: actions/checkout@v6
       - uses: ./.github/actions/setup
       - run: cargo xtask weekly hosts
+      - run: cargo xtask weekly labs
   dependencies:
     runs-on: ubuntu-24.04
     timeout-minutes: 30

@@ -31,6 +31,8 @@ pub(crate) enum Step {
     Tests(Sample),
     /// Check that wasmi and wasmtime agree on the sandbox's tests, the presets and the labs
     Hosts,
+    /// Test the labs by mutation, with short timeouts too
+    Labs,
     /// Check the dependencies against deny.toml
     Dependencies {
         /// Checks of cargo-deny: advisories, bans, licenses or sources; by default all
@@ -77,6 +79,12 @@ pub(crate) fn run(step: Step) -> Result<()> {
             shell,
             "cargo test --locked --no-fail-fast --features jit --test sandbox --test hosts"
         )
+        .run()?),
+        Step::Labs => Ok(cmd!(
+            shell,
+            "cargo test --locked --features jit --test it -- --ignored labs::mutation"
+        )
+        .env("ALL_TIMEOUTS", "1")
         .run()?),
         Step::Dependencies { checks } => {
             let deny = programs::install("cargo-deny", CARGO_DENY, &[])?;

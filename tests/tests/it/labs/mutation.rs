@@ -5,7 +5,7 @@
 //! the programs whose description has that text, and `--nocapture` prints why each fails.
 //!
 //! Short timeouts make many events, which take long in the interpreter. So they are tried only with
-//! `ALL_TIMEOUTS=1`, which `cargo xtask test jit` sets.
+//! `ALL_TIMEOUTS=1`, which `cargo xtask weekly labs` sets.
 
 use super::{attempt, lab};
 use quorumscope_core::course::labs;
