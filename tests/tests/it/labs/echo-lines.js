@@ -1,4 +1,5 @@
 // Speaks Maelstrom's protocol without the library, and replies after a pause.
+/* global process */
 const TIMEOUT = 1;
 
 require('readline').createInterface({ input: process.stdin }).on('line', (line) => {
