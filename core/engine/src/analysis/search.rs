@@ -19,6 +19,8 @@ mod rng;
 mod second_search;
 mod setup;
 mod shrink;
+mod shrink_task;
+mod sliced_run;
 mod trial;
 mod triggers;
 
@@ -26,6 +28,8 @@ pub use coverage::Coverage;
 pub use explanation::{Counterexample, Step};
 pub use fault_model::{FaultClass, FaultModel};
 pub use shrink::Shrinking;
+#[doc(hidden)]
+pub use shrink_task::{Explaining, SHRINK_KIND, Shrunk, shrink_document, shrink_task};
 pub use trial::{RUNS_PER_TRIAL, Trial};
 
 use crate::base::json::{Field, MAX_WHOLE};

@@ -6,10 +6,11 @@ use crate::analysis::sweep::{Execution, Row, Sweep};
 use crate::base::json::Field;
 use crate::base::problem::Problem;
 use serde_json::{Value, json};
+use std::cell::RefCell;
 use std::rc::Rc;
+use std::task::Poll;
 
-/// A job in progress. Each call does a slice of it, at most one run; the last returns the result,
-/// which holds no translated text.
+/// A job in progress. Each call does a short slice of it; the last returns the result.
 pub type Job = Box<dyn FnMut() -> Option<Value>>;
 
 /// Starts the job with a given number. Its result depends only on the task and that number.
@@ -27,12 +28,35 @@ pub fn read(kind: &str, document: &Value) -> Result<Task, Problem> {
     }
 }
 
+/// A task for work that cannot be divided. `start` makes a [`Job`] that goes on after each result,
+/// and job `n` of the task gives the `n`-th of those, from 0.
+///
+/// Asked for in order, each job continues the one before. Any other repeats the earlier ones first.
+#[doc(hidden)]
+pub fn sequence(start: impl Fn() -> Job + 'static) -> Task {
+    let shared = Rc::new((start, RefCell::new(None::<(u64, Job)>)));
+    Box::new(move |number| {
+        let shared = Rc::clone(&shared);
+        Box::new(move || {
+            let (start, mut state) = (&shared.0, shared.1.borrow_mut());
+            state.take_if(|(next, _)| *next > number);
+            let (next, job) = state.get_or_insert_with(|| (0, start()));
+            let result = job()?;
+            *next += 1;
+            (*next > number).then_some(result)
+        })
+    })
+}
+
 /// Each job is a [`Trial`]. Its result has a `coverage`, and a `finding` or `null`.
 fn trials(search: Search) -> Task {
     Box::new(move |number| {
         let (mut trial, mut coverage) = (Trial::new(&search, number), Coverage::default());
         Box::new(move || {
-            let finding = trial.step(&mut coverage).map(|it| it.to_value());
+            let Poll::Ready(finding) = trial.advance(&mut coverage) else {
+                return None;
+            };
+            let finding = finding.map(|it| it.to_value());
             let is_done = finding.is_some() || coverage.runs >= RUNS_PER_TRIAL;
             is_done.then(|| json!({ "coverage": coverage, "finding": finding }))
         })

@@ -101,13 +101,22 @@ fn explain_with(
     property: &'static Property,
     rule: Option<&RemovableRule>,
 ) -> Counterexample {
-    let world: Rc<dyn World> = execute(scenario, true).into();
+    explain_run(&execute(scenario, true).into(), scenario, property, rule)
+}
+
+/// Explains the finished and recorded run of a scenario.
+pub(super) fn explain_run(
+    world: &Rc<dyn World>,
+    scenario: &Scenario,
+    property: &'static Property,
+    rule: Option<&RemovableRule>,
+) -> Counterexample {
     let mut statuses = world.properties().iter().enumerate();
     let status = statuses.find(|(_, it)| it.promise.name == property.name);
     let title = scenario.spec.property_title(property.name);
     let violation = status.and_then(|(index, it)| Some((index, it.witnesses.first()?)));
-    let steps = violation.map_or(Vec::new(), |(index, it)| steps(&world, index, it, rule));
-    let given = FaultAssumptions::of(&*world).guarantee(property);
+    let steps = violation.map_or(Vec::new(), |(index, it)| steps(world, index, it, rule));
+    let given = FaultAssumptions::of(&**world).guarantee(property);
     let title = match removable::removed(&scenario.settings) {
         Some(_) => t!(
             "Counterexample to {some}, with a rule removed",

@@ -2,6 +2,7 @@
 
 use super::{Coverage, Finding, RUNS_PER_TRIAL, Search, Trial};
 use std::ops::Range;
+use std::task::Poll;
 
 /// The most runs; fewer if runs like the first finding would take more than [`MAX_EVENTS`].
 const MAX_RUNS: u64 = 1024;
@@ -27,17 +28,21 @@ impl SecondSearch {
             search,
         }
     }
-}
 
-/// Each item is the outcome of one run.
-impl Iterator for SecondSearch {
-    type Item = Option<Finding>;
+    /// Whether it has made all its runs.
+    pub(super) fn is_over(&self) -> bool {
+        self.runs.is_empty()
+    }
 
-    fn next(&mut self) -> Option<Self::Item> {
-        let run = self.runs.next()?;
-        if run % RUNS_PER_TRIAL == 0 {
-            self.trial = Trial::new(&self.search, run / RUNS_PER_TRIAL);
+    /// Does a slice of its next run, and returns the outcome once that is over.
+    pub(super) fn advance(&mut self) -> Poll<Option<Finding>> {
+        let outcome = self.trial.advance(&mut Coverage::default());
+        if outcome.is_ready() {
+            self.runs.start += 1;
+            if self.runs.start.is_multiple_of(RUNS_PER_TRIAL) {
+                self.trial = Trial::new(&self.search, self.runs.start / RUNS_PER_TRIAL);
+            }
         }
-        Some(self.trial.step(&mut Coverage::default()))
+        outcome
     }
 }

@@ -6,7 +6,8 @@
 
 use super::classify::{self, Basis};
 use super::second_search::SecondSearch;
-use super::{Counterexample, FaultClass, Finding, Search, execute, explanation};
+use super::sliced_run::SlicedRun;
+use super::{Counterexample, FaultClass, Finding, Search, explanation};
 use crate::base::time::Time;
 use crate::check::property::Property;
 use crate::fault::{FaultInjection, NodeArgument};
@@ -19,6 +20,7 @@ use crate::t;
 use crate::world::World;
 use serde_json::json;
 use std::rc::Rc;
+use std::task::{Poll, ready};
 
 /// The event budget for retrying smaller scenarios with other seeds. Retrying helps because a
 /// removed fault may have mattered only by shifting the random draws.
@@ -44,27 +46,89 @@ pub struct Shrinking {
     second: Option<SecondSearch>,
     /// Whether the second search is still to come.
     may_search: bool,
+    scope: Scope,
+    /// The run in progress, and the candidate that it tries; none for the finding itself.
+    running: Option<(SlicedRun, Option<Scenario>)>,
+    /// The events of the finding's run and of all candidates so far.
+    events: u64,
+}
+
+/// What shrinking may change.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Scope {
+    Everything,
+    AllButServers,
+    /// Only the end of the run, and which actions its script has.
+    Script,
 }
 
 impl Shrinking {
     /// Starts from a finding of this search.
     #[must_use]
     pub fn new(search: &Search, finding: &Finding) -> Self {
-        let world = execute(&finding.scenario, false);
-        let basis = classify::basis(search, &*world, finding.property);
-        let mut shrinking = Self {
+        let mut shrinking = Self::start(search, finding);
+        shrinking.step();
+        shrinking
+    }
+
+    /// As [`Self::new`], but leaves even the replay of the finding to [`Self::advance`].
+    #[must_use]
+    pub fn start(search: &Search, finding: &Finding) -> Self {
+        Self {
             search: search.clone(),
             property: finding.property,
-            basis: basis.unwrap_or(Basis::Requested),
+            basis: Basis::Guaranteed,
             best: finding.scenario.clone(),
             candidates: Vec::new(),
             left: Vec::new(),
-            origin: (finding.run, world.events()),
+            origin: (finding.run, 0),
             second: None,
             may_search: true,
+            scope: Scope::Everything,
+            running: Some((SlicedRun::new(&finding.scenario, false), None)),
+            events: 0,
+        }
+    }
+
+    /// Starts from a run that violates a property, and only ends it earlier and removes actions.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn of_script(scenario: &Scenario, property: &'static Property) -> Self {
+        let mut search = Search::new(scenario);
+        search.property = Some(property);
+        let finding = Finding {
+            run: 0,
+            scenario: search.scenario.clone(),
+            property,
         };
-        shrinking.plan(&*world);
-        shrinking
+        Self {
+            scope: Scope::Script,
+            ..Self::start(&search, &finding).only_this_finding()
+        }
+    }
+
+    /// Keeps the number of servers, and leaves out the second search.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn with_all_servers(mut self) -> Self {
+        self.scope = Scope::AllButServers;
+        self.only_this_finding()
+    }
+
+    /// The events of the runs that it has finished, without those of the second search.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn events(&self) -> u64 {
+        self.events
+    }
+
+    /// The smallest failing run so far, as a finding.
+    pub(super) fn finding(&self) -> Finding {
+        Finding {
+            run: self.run(),
+            scenario: self.best.clone(),
+            property: self.property,
+        }
     }
 
     /// Leaves out the second search for a better counterexample.
@@ -80,6 +144,12 @@ impl Shrinking {
         &self.best
     }
 
+    /// The property that it violates.
+    #[must_use]
+    pub const fn property(&self) -> &'static Property {
+        self.property
+    }
+
     /// The number of the run that is shrunk, from 0: the finding's, unless a better one followed.
     #[must_use]
     pub const fn run(&self) -> u64 {
@@ -89,17 +159,50 @@ impl Shrinking {
     /// A translated label, if theory allows this violation even in the correct protocol.
     #[must_use]
     pub fn allowance(&self) -> Option<String> {
-        let label = match removable::removed(&self.best.settings) {
-            Some(_) => t!(
-                "Theory allows this violation under these settings and faults, but with the rule in place this run avoids it."
-            ),
-            None => t!("Theory allows this violation under these settings and faults."),
-        };
-        (self.basis != Basis::Guaranteed).then(|| label.into())
+        (self.basis != Basis::Guaranteed).then(|| allowance_in(&self.best).into())
     }
 
     /// Tries one simplification, or one run of the second search; false when none is left.
     pub fn step(&mut self) -> bool {
+        loop {
+            if let Poll::Ready(has_more) = self.advance(&mut |_| ()) {
+                return has_more;
+            }
+        }
+    }
+
+    /// Does a short slice of [`Self::step`], and returns its result once the run is over.
+    /// `on_smaller` sees the finished run of each simplification that is kept.
+    pub fn advance(&mut self, on_smaller: &mut dyn FnMut(&dyn World)) -> Poll<bool> {
+        let Some((mut run, candidate)) = self.running.take() else {
+            return self.start_next();
+        };
+        if !run.advance() {
+            self.running = Some((run, candidate));
+            return Poll::Pending;
+        }
+        let world = run.world();
+        self.events += world.events();
+        match (
+            candidate,
+            classify::basis(&self.search, world, self.property),
+        ) {
+            (None, basis) => {
+                (self.basis, self.origin.1) = (basis.unwrap_or(Basis::Requested), world.events());
+                self.plan(world);
+            }
+            (Some(candidate), Some(basis)) if basis <= self.basis => {
+                (self.best, self.basis) = (candidate, basis);
+                self.plan(world);
+                on_smaller(world);
+            }
+            _ => {}
+        }
+        Poll::Ready(true)
+    }
+
+    /// Starts the run of the next candidate, unless that is invalid; after the last, searches again.
+    fn start_next(&mut self) -> Poll<bool> {
         let Some((index, seed)) = self.left.pop() else {
             return self.search_again();
         };
@@ -108,18 +211,19 @@ impl Shrinking {
         });
         // Round-trip through the parser, so that the result is a valid scenario.
         let candidate = Scenario::from_value(&candidate.canonical()).ok();
-        let is_allowed = |it: &Scenario| {
-            *it != self.best && self.search.faults.admits(it) && !self.is_degenerate(it)
+        let Some(candidate) = candidate.filter(|it| *it != self.best && self.allows(it)) else {
+            return Poll::Ready(true);
         };
-        if let Some(candidate) = candidate.filter(is_allowed) {
-            let world = execute(&candidate, false);
-            let basis = classify::basis(&self.search, &*world, self.property);
-            if let Some(basis) = basis.filter(|basis| *basis <= self.basis) {
-                (self.best, self.basis) = (candidate, basis);
-                self.plan(&*world);
-            }
+        self.running = Some((SlicedRun::new(&candidate, false), Some(candidate)));
+        Poll::Pending
+    }
+
+    fn allows(&self, candidate: &Scenario) -> bool {
+        match self.scope {
+            Scope::Script => true,
+            Scope::AllButServers if candidate.servers() != self.best.servers() => false,
+            _ => self.search.faults.admits(candidate) && !self.is_degenerate(candidate),
         }
-        true
     }
 
     /// The smallest failing scenario so far, with its explanation.
@@ -128,18 +232,19 @@ impl Shrinking {
         explanation::explain(&self.best, self.property)
     }
 
-    fn search_again(&mut self) -> bool {
+    fn search_again(&mut self) -> Poll<bool> {
         if std::mem::take(&mut self.may_search) {
             let (run, events) = self.origin;
             self.second = self.narrowed().map(|it| SecondSearch::new(it, run, events));
         }
-        let Some(outcome) = self.second.as_mut().and_then(Iterator::next) else {
-            return false;
+        let Some(second) = self.second.as_mut().filter(|it| !it.is_over()) else {
+            return Poll::Ready(false);
         };
-        if let Some(finding) = outcome {
-            *self = Self::new(&self.search, &finding).only_this_finding();
-        }
-        true
+        let Some(finding) = ready!(second.advance()) else {
+            return Poll::Ready(true);
+        };
+        *self = Self::start(&self.search, &finding).only_this_finding();
+        Poll::Pending
     }
 
     /// A narrower search, if a better counterexample may exist: one that violates a guaranteed
@@ -170,15 +275,10 @@ impl Shrinking {
     /// the violation; then removals, cosmetic changes, and finally the removals with other seeds.
     fn plan(&mut self, world: &dyn World) {
         let (best, given) = (&self.best, &self.search.scenario);
-        let mut all = without_complex_faults(best);
-        all.extend(without_actions(best));
-        all.extend(with_fewer_requests(best));
-        all.extend(without_nodes(best));
-        all.extend(as_given(best, given));
-        let removals = all.len();
-        all.extend(with_plainer_actions(best));
-        all.push(changed(best, |it| it.script.sort_by_key(|it| it.at)));
-        all.push(changed(best, |it| it.seed = given.seed));
+        let (mut all, removals) = match self.scope {
+            Scope::Script => (without_actions(best), 0),
+            Scope::Everything | Scope::AllButServers => simplifications(best, given),
+        };
         let mut statuses = world.properties().iter();
         let status = statuses.find(|it| it.promise.name == self.property.name);
         let violated = status.and_then(|it| it.witnesses.first()).map(|it| it.at);
@@ -200,6 +300,30 @@ impl Shrinking {
         all.push(changed(best, |it| it.until = end.min(it.until)));
         self.candidates = all;
     }
+}
+
+/// The label of a violation that theory allows in this scenario.
+pub(super) fn allowance_in(scenario: &Scenario) -> &'static str {
+    match removable::removed(&scenario.settings) {
+        Some(_) => t!(
+            "Theory allows this violation under these settings and faults, but with the rule in place this run avoids it."
+        ),
+        None => t!("Theory allows this violation under these settings and faults."),
+    }
+}
+
+/// All candidates but an earlier end, and how many of them, from the first, remove something.
+fn simplifications(best: &Scenario, given: &Scenario) -> (Vec<Scenario>, usize) {
+    let mut all = without_complex_faults(best);
+    all.extend(without_actions(best));
+    all.extend(with_fewer_requests(best));
+    all.extend(without_nodes(best));
+    all.extend(as_given(best, given));
+    let removals = all.len();
+    all.extend(with_plainer_actions(best));
+    all.push(changed(best, |it| it.script.sort_by_key(|it| it.at)));
+    all.push(changed(best, |it| it.seed = given.seed));
+    (all, removals)
 }
 
 fn changed(scenario: &Scenario, change: impl FnOnce(&mut Scenario)) -> Scenario {

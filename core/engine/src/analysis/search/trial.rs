@@ -4,10 +4,10 @@
 use super::aimed::Aimed;
 use super::moves::{self, Move, Placement};
 use super::rng::TrialRng;
+use super::sliced_run::SlicedRun;
 use super::triggers::{Trigger, Triggers};
 use super::{
-    Coverage, FaultClass, FaultModel, Finding, MAX_STEPS, Search, classify, elections, execute,
-    programs,
+    Coverage, FaultClass, FaultModel, Finding, MAX_STEPS, Search, classify, elections, programs,
 };
 use crate::base::json::MAX_WHOLE;
 use crate::base::time::{MAX_MS, Span, Time};
@@ -20,6 +20,7 @@ use crate::network::latency::Latency;
 use crate::scenario::{Scenario, action_from_value};
 use crate::trace::event_log::RequestRecord;
 use crate::world::{World, issued_requests, open};
+use std::task::Poll;
 
 /// The number of runs in a trial: run `r` of a search belongs to trial `r / RUNS_PER_TRIAL`.
 pub const RUNS_PER_TRIAL: u64 = 16;
@@ -57,6 +58,16 @@ pub struct Trial {
     reached: Triggers,
     /// Per kind of event, a bit set of the event counts seen so far, bucketed by their logarithm.
     seen: Vec<u16>,
+    /// The run in progress.
+    running: Option<(SlicedRun, Plan)>,
+}
+
+/// Where the faults of a run come from.
+#[derive(Debug)]
+enum Plan {
+    /// A scenario whose faults are aimed at what earlier runs of a program have shown.
+    Aimed(Box<Scenario>),
+    Moves(Vec<AppliedMove>),
 }
 
 /// A move that was made.
@@ -135,6 +146,7 @@ impl Trial {
             moves: Vec::new(),
             reached: Triggers::default(),
             seen: Vec::new(),
+            running: None,
         }
     }
 
@@ -145,20 +157,41 @@ impl Trial {
 
     /// Makes its next run, and adds that to the coverage.
     pub fn step(&mut self, coverage: &mut Coverage) -> Option<Finding> {
+        loop {
+            if let Poll::Ready(finding) = self.advance(coverage) {
+                return finding;
+            }
+        }
+    }
+
+    /// Does a short slice of [`Self::step`], and returns its result once the run is over.
+    pub fn advance(&mut self, coverage: &mut Coverage) -> Poll<Option<Finding>> {
+        let (mut run, plan) = self.running.take().unwrap_or_else(|| {
+            let plan = self.next_plan();
+            let run = match &plan {
+                Plan::Aimed(scenario) => SlicedRun::new(scenario, true),
+                Plan::Moves(moves) => SlicedRun::new(&self.scenario(moves), true),
+            };
+            (run, plan)
+        });
+        if !run.advance() {
+            self.running = Some((run, plan));
+            return Poll::Pending;
+        }
+        Poll::Ready(match plan {
+            Plan::Aimed(scenario) => self.conclude_aimed(run.world(), *scenario, coverage),
+            Plan::Moves(moves) => self.conclude(run.world(), moves, coverage),
+        })
+    }
+
+    /// Counts the next run, and draws its faults.
+    fn next_plan(&mut self) -> Plan {
         let (run, mut moves) = (self.run, self.moves.clone());
         self.run += 1;
         let is_first = run % RUNS_PER_TRIAL == 0;
         let aimed = self.aimed.as_mut().filter(|_| !is_first);
-        if let Some((scenario, aimed)) = aimed.and_then(|it| Some((it.next()?, it))) {
-            let world = execute(&scenario, true);
-            aimed.observe(&*world);
-            coverage.record(&*world, &Triggers::of(&*world));
-            let (property, _) = classify::violation(&self.search, &*world)?;
-            return Some(Finding {
-                run,
-                scenario,
-                property,
-            });
+        if let Some(scenario) = aimed.and_then(|it| it.next()) {
+            return Plan::Aimed(Box::new(scenario));
         }
         let faults = self.elections.filter(|_| is_first || self.rng.one_in(2));
         let schedule =
@@ -186,10 +219,36 @@ impl Trial {
                 None => (moves, self.base.seed) = (self.moves.clone(), self.rng.between(1, 999)),
             }
         }
-        let scenario = self.scenario(&moves);
-        let world = execute(&scenario, true);
-        let reached = Triggers::of(&*world);
-        coverage.record(&*world, &reached);
+        Plan::Moves(moves)
+    }
+
+    /// Learns from the finished run of an aimed scenario, and judges it.
+    fn conclude_aimed(
+        &mut self,
+        world: &dyn World,
+        scenario: Scenario,
+        coverage: &mut Coverage,
+    ) -> Option<Finding> {
+        self.aimed.as_mut()?.observe(world);
+        coverage.record(world, &Triggers::of(world));
+        let (property, _) = classify::violation(&self.search, world)?;
+        Some(Finding {
+            run: self.run - 1,
+            scenario,
+            property,
+        })
+    }
+
+    /// Learns from a finished run with these moves, and judges it.
+    fn conclude(
+        &mut self,
+        world: &dyn World,
+        moves: Vec<AppliedMove>,
+        coverage: &mut Coverage,
+    ) -> Option<Finding> {
+        let (run, scenario) = (self.run - 1, self.scenario(&moves));
+        let reached = Triggers::of(world);
+        coverage.record(world, &reached);
         if self.is_new(&reached) || self.rng.one_in(2) {
             (self.moves, self.reached) = (moves, reached);
         }
@@ -206,7 +265,7 @@ impl Trial {
                 property,
             })
         };
-        finding(&*world).or_else(|| finding(&*self.prolonged(&*world)?))
+        finding(world).or_else(|| finding(&*self.prolonged(world)?))
     }
 
     /// Records a run's event counts; true if one falls into a logarithmic bucket new to this trial.
