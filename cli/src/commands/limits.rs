@@ -6,7 +6,7 @@ use std::fmt;
 use std::process::ExitCode;
 
 /// The exit status of a run that was refused or stopped.
-const STATUS: u8 = 3;
+pub(super) const STATUS: u8 = 3;
 
 /// Ends the process because the machine has no memory for a user's program. No command may go on,
 /// since its verdict would depend on the machine.

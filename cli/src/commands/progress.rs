@@ -51,3 +51,28 @@ impl Drop for Progress {
         }
     }
 }
+
+/// The speed of some runs in words. A slow one is given as the time for a run, and never as 0.
+pub(super) fn speed(runs: u64, time: Duration) -> String {
+    let rate = runs as f64 / time.as_secs_f64();
+    match runs {
+        0 => "no run has finished".into(),
+        _ if rate >= 10.0 => format!("{rate:.0} runs per second"),
+        _ if rate >= 1.0 => format!("{rate:.1} runs per second"),
+        _ => format!("{:.1} seconds per run", rate.recip()),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_slow_speed_is_not_rounded_to_zero() {
+        let in_ten_seconds = |runs| speed(runs, Duration::from_secs(10));
+        assert_eq!(in_ten_seconds(1234), "123 runs per second");
+        assert_eq!(in_ten_seconds(16), "1.6 runs per second");
+        assert_eq!(in_ten_seconds(4), "2.5 seconds per run");
+        assert_eq!(in_ten_seconds(0), "no run has finished");
+    }
+}

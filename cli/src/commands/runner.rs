@@ -15,6 +15,8 @@ use std::io::{self, IsTerminal};
 
 /// The most steps between two checks of the limits.
 const STEPS: u64 = 1 << 10;
+/// The same for a user's program, whose steps can take long.
+const PROGRAM_STEPS: u64 = 4;
 
 /// How scenarios are run.
 #[derive(Clone, Copy)]
@@ -110,9 +112,13 @@ impl Runner {
     ) -> Result<Box<dyn World>, Exceeded> {
         let mut progress = self.progress();
         let mut left = self.limits.of(Resource::Events);
+        let max_steps = match world.scenario().spec.is_programmable() {
+            true => PROGRAM_STEPS,
+            false => STEPS,
+        };
         loop {
             // One step may send a message to every node.
-            let steps = (left / world.nodes().max(1) as u64).clamp(1, STEPS);
+            let steps = (left / world.nodes().max(1) as u64).clamp(1, max_steps);
             let ended = world.run_until(Time::NEVER, steps);
             between(world.as_mut());
             let events = world.stats().events();

@@ -2,10 +2,10 @@
 
 use super::input::Input;
 use super::link::Page;
-use super::progress::Progress;
+use super::progress::{Progress, speed};
 use super::run::warnings::warn_of_ignored;
 use super::workers::Workers;
-use super::{Outcome, interrupt, print, style};
+use super::{Outcome, interrupt, limits, print, style};
 use crate::parallel::in_order;
 use crate::reference;
 use quorumscope_core::analysis::search::{
@@ -16,6 +16,8 @@ use quorumscope_core::systems::removable_rules;
 use serde_json::Value;
 use std::ops::ControlFlow;
 use std::process::ExitCode;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::task::Poll;
 use std::time::{Duration, Instant};
 
 /// The time limit if neither it nor a number of runs is given.
@@ -33,7 +35,7 @@ pub(crate) struct Args {
     /// Ignore the violations that theory allows under a run's settings and faults
     #[arg(long)]
     guaranteed_only: bool,
-    /// Stop after this time, not counting the last shrinking; 10 unless `--runs` is given
+    /// Stop searching after this time, and shrinking after as long again; without it and `--runs`, search for 10
     #[arg(long, value_name = "N", value_parser = seconds, conflicts_with = "shard")]
     seconds: Option<Duration>,
     /// Stop after this many runs; the result is then the same on any number of threads
@@ -109,7 +111,12 @@ impl Args {
         if self.explore(&search, &mut coverage)? {
             return Ok(status(1));
         }
-        let (runs, rate) = (coverage.runs, rate(&coverage, began));
+        let runs = coverage.runs;
+        // A shard may have no runs to make.
+        if runs == 0 && self.workers.shard.is_none() && !interrupt::requested() {
+            eprintln!("No run finished in the time, so nothing was checked: see --seconds.");
+            return Ok(limits::STATUS.into());
+        }
         let mut lines = vec![format!("Counterexamples: none in {runs} runs.")];
         lines.extend(coverage.describe(&search));
         // The outputs of shards are concatenated, so they hold counterexamples only.
@@ -117,7 +124,9 @@ impl Args {
             true => eprintln!("{}", lines.join("\n")),
             false => print(|out| writeln!(out, "{}", lines.join("\n")))?,
         }
-        eprintln!("{rate:.0} runs per second.");
+        if runs > 0 {
+            eprintln!("{}.", speed(runs, began.elapsed()));
+        }
         Ok(status(0))
     }
 
@@ -126,16 +135,18 @@ impl Args {
         let runs = self.runs.unwrap_or(MAX_RUNS);
         let time = self.seconds.or(self.runs.is_none().then_some(USUAL_TIME));
         let (began, document) = (Instant::now(), search.to_value());
-        let is_late = || interrupt::requested() || time.is_some_and(|time| began.elapsed() >= time);
+        let is_decided = AtomicBool::new(false);
+        let is_late = || time.is_some_and(|time| began.elapsed() >= time);
+        let must_stop = || interrupt::requested() || is_decided.load(Ordering::Relaxed);
+        // The first run of a built-in system is short, and is made however little time there is.
+        let spares_first = !search.scenario.spec.is_programmable();
         let worker = || {
             let search = Search::from_value(&document).ok();
             move |number: u64| {
-                let (mut trial, mut covered) =
-                    (Trial::new(search.as_ref()?, number), Coverage::default());
-                let steps = 0..RUNS_PER_TRIAL.min(runs - number * RUNS_PER_TRIAL);
-                let mut steps = steps.take_while(|step| number + step == 0 || !is_late());
-                let finding = steps.find_map(|_| trial.step(&mut covered));
-                Some((covered, finding.map(|it| it.to_value())))
+                let goes_on =
+                    |done: u64| spares_first && number + done == 0 || !must_stop() && !is_late();
+                let trial = Trial::new(search.as_ref().filter(|_| goes_on(0))?, number);
+                Some(make_runs(trial, runs - number * RUNS_PER_TRIAL, goes_on))
             }
         };
         let trials = self.workers.part(runs.div_ceil(RUNS_PER_TRIAL));
@@ -143,52 +154,81 @@ impl Args {
         let (mut progress, mut outcome) = (Progress::new(!self.all), Ok(false));
         let mut is_read = true;
         in_order(trials, self.workers.threads(), worker, |result| {
-            let (covered, finding) = result.unwrap_or_default();
+            // A trial without a result began after the time was up, and so did all later ones.
+            let Some((covered, finding)) = result else {
+                return ControlFlow::Break(());
+            };
             coverage.add(&covered);
             progress.show(|| {
                 let by_time = time.map_or(0.0, |time| began.elapsed().div_duration_f64(time));
-                let (runs, rate) = (coverage.runs, rate(coverage, began));
+                let (runs, speed) = (coverage.runs, speed(coverage.runs, began.elapsed()));
                 let part = by_time.max(runs as f64 / own_runs as f64);
-                (part, format!("{runs} runs, {rate:.0} per second"))
+                (part, format!("{runs} runs, {speed}"))
             });
             if let Some(finding) = finding {
                 progress = Progress::new(false);
+                is_decided.store(!self.all, Ordering::Relaxed);
                 outcome = self.report(search, &finding, &mut is_read).map(|()| true);
             }
-            // A trial without runs began after the time was up.
-            match covered.runs > 0
-                && (outcome == Ok(false) || self.all && is_read && outcome.is_ok() && !is_late())
+            if outcome == Ok(false)
+                || self.all && is_read && outcome.is_ok() && !is_late() && !must_stop()
             {
-                true => ControlFlow::Continue(()),
-                false => ControlFlow::Break(()),
+                return ControlFlow::Continue(());
             }
+            is_decided.store(true, Ordering::Relaxed);
+            ControlFlow::Break(())
         });
         outcome
+    }
+
+    /// Shrinks a finding until nothing is left to try, the time is up, or Ctrl-C. Also returns whether
+    /// it was the first of these.
+    fn shrink(&self, search: &Search, finding: &Finding) -> (Shrinking, bool) {
+        let mut shrinking = Shrinking::start(search, finding);
+        if self.all {
+            shrinking = shrinking.only_this_finding();
+        } else {
+            let (name, run) = (finding.property.name, finding.run + 1);
+            eprintln!(
+                "Found a violation of {name} in run {run}. Shrinking it; Ctrl-C prints the smallest so far."
+            );
+        }
+        let began = Instant::now();
+        while !interrupt::requested() && self.seconds.is_none_or(|time| began.elapsed() < time) {
+            if shrinking.advance(&mut |_| ()) == Poll::Ready(false) {
+                return (shrinking, true);
+            }
+        }
+        (shrinking, false)
     }
 
     /// Shrinks a finding, prints its scenario, and explains it on standard error. Clears `is_read`
     /// if standard output has been closed.
     fn report(&self, search: &Search, finding: &Value, is_read: &mut bool) -> Result<(), String> {
         let finding = Finding::from_value(finding).map_err(|problem| problem.to_string())?;
-        let mut shrinking = Shrinking::new(search, &finding);
-        if self.all {
-            shrinking = shrinking.only_this_finding();
-        }
-        while !interrupt::requested() && shrinking.step() {}
+        let (shrinking, is_minimal) = self.shrink(search, &finding);
         let rules = removable_rules(search.scenario.spec.name);
-        let example = shrinking.counterexample().explained(rules);
+        // The explanation takes one more run, for which a user who has pressed Ctrl-C may not wait.
+        let is_urgent = interrupt::requested() && search.scenario.spec.is_programmable();
+        let example = (!is_urgent).then(|| shrinking.counterexample().explained(rules));
+        let scenario = example
+            .as_ref()
+            .map_or_else(|| shrinking.best(), |it| &it.scenario);
         print(|out| {
-            let written = writeln!(out, "{}", example.scenario.canonical());
+            let written = writeln!(out, "{}", scenario.canonical());
             written
                 .and_then(|()| out.flush())
                 .inspect_err(|_| *is_read = false)
         })?;
-        let (name, run) = (example.property.name, shrinking.run() + 1);
+        let (name, run) = (shrinking.property().name, shrinking.run() + 1);
         eprintln!("Run {run} violates {name}.");
+        if !is_minimal {
+            eprintln!("Shrinking was cut short, so a smaller counterexample may exist.");
+        }
         if let Some(label) = shrinking.allowance() {
             eprintln!("{label}");
         }
-        if !self.all {
+        if let Some(example) = example.filter(|_| !self.all) {
             self.explain(&example);
         }
         Ok(())
@@ -226,6 +266,18 @@ fn status(finished: u8) -> ExitCode {
     finished.into()
 }
 
-fn rate(coverage: &Coverage, began: Instant) -> f64 {
-    coverage.runs as f64 / began.elapsed().as_secs_f64()
+/// Makes up to `runs` runs of a trial, while `goes_on` with the number made so far. Returns what they
+/// covered, and the first finding.
+fn make_runs(
+    mut trial: Trial,
+    runs: u64,
+    goes_on: impl Fn(u64) -> bool,
+) -> (Coverage, Option<Value>) {
+    let mut covered = Coverage::default();
+    while covered.runs < runs.min(RUNS_PER_TRIAL) && goes_on(covered.runs) {
+        if let Poll::Ready(Some(finding)) = trial.advance(&mut covered) {
+            return (covered, Some(finding.to_value()));
+        }
+    }
+    (covered, None)
 }

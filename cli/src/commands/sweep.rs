@@ -2,13 +2,13 @@
 
 use super::input::Input;
 use super::link::Page;
-use super::progress::Progress;
+use super::progress::{Progress, speed};
 use super::workers::Workers;
 use super::{Outcome, interrupt, print, style};
 use crate::parallel::in_order;
 use quorumscope_core::analysis::metric::Metric;
 use quorumscope_core::analysis::sweep::{
-    DEFAULT_SEEDS, MAX_EVENTS, Results, Row, Status, Sweep, written,
+    DEFAULT_SEEDS, Execution, MAX_EVENTS, Results, Row, Status, Sweep, written,
 };
 use quorumscope_core::engine::base::problem::Problem;
 use quorumscope_core::export::sweep::{Figure, csv_header, csv_line, link, usual_metric};
@@ -98,10 +98,12 @@ impl Args {
                 out.write_all(csv_header(sweep).as_bytes())?;
             }
             let mut flushed = Instant::now();
+            // After a run of a program, the next row may be long in coming.
+            let is_program = sweep.scenario().spec.is_programmable();
             // On a terminal the rows themselves show the progress.
             self.execute(sweep, !io::stdout().is_terminal(), |row| {
                 out.write_all(csv_line(sweep, &row).as_bytes())?;
-                if flushed.elapsed() >= FLUSH_EVERY {
+                if is_program || flushed.elapsed() >= FLUSH_EVERY {
                     flushed = Instant::now();
                     out.flush()?;
                 }
@@ -146,20 +148,20 @@ impl Args {
         let (document, runs) = (sweep.to_value(), self.workers.part(sweep.runs()));
         let worker = || {
             let sweep = Sweep::from_value(&document).ok();
-            move |run| Some(sweep.as_ref()?.run(run))
+            move |run| row_of(sweep.as_ref()?, run)
         };
         let (began, all) = (Instant::now(), runs.end - runs.start);
         let (mut progress, mut remarks) = (Progress::new(shows_progress), Remarks::default());
         let (mut done, mut outcome) = (0u64, Ok(()));
         in_order(runs, self.workers.threads(), worker, |row| {
-            outcome = row.map_or(Ok(()), |row| {
-                remarks.note(sweep, &row);
-                consume(row)
-            });
+            let Some(row) = row else {
+                return ControlFlow::Break(());
+            };
+            remarks.note(sweep, &row);
+            outcome = consume(row);
             done += 1;
             progress.show(|| {
-                let rate = done as f64 / began.elapsed().as_secs_f64();
-                let text = format!("{done} of {all} runs, {rate:.0} per second");
+                let text = format!("{done} of {all} runs, {}", speed(done, began.elapsed()));
                 (done as f64 / all as f64, text)
             });
             match outcome {
@@ -174,6 +176,20 @@ impl Args {
         }
         outcome
     }
+}
+
+/// Executes one run; `None` if Ctrl-C comes first.
+fn row_of(sweep: &Sweep, run: u64) -> Option<Row> {
+    let Ok(scenario) = sweep.scenario_of(run) else {
+        return Some(Row::rejected(sweep, run));
+    };
+    let mut execution = Execution::new(&scenario);
+    while !execution.advance() {
+        if interrupt::requested() {
+            return None;
+        }
+    }
+    Some(Row::measured(sweep, run, &execution))
 }
 
 /// Formats a sweep validation error, prefixed with the command-line flag that caused it.

@@ -5,6 +5,8 @@ mod commands;
 mod compatibility;
 mod describe;
 mod input;
+#[cfg(unix)]
+mod interrupt;
 mod lesson;
 mod run;
 mod search;
