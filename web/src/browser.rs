@@ -14,6 +14,7 @@ pub(crate) mod gzip;
 pub mod icons;
 pub mod image;
 pub(crate) mod js;
+pub(crate) mod lab_tests;
 pub mod language;
 pub(crate) mod lms;
 pub(crate) mod loader;

@@ -22,6 +22,8 @@ mod stored;
 pub(super) mod withholding;
 
 pub use accusation::{Accusation, Ruling};
+#[doc(hidden)]
+pub use evaluation::lab::task as lab_task;
 pub use evaluation::{Evaluation, MAX_EVENTS, Moment, Outcome, Verdict};
 pub use exhibit::Exhibit;
 pub use goal::{Goal, Score};

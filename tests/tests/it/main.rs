@@ -28,6 +28,7 @@ mod goldens;
 #[cfg(test)]
 mod ignored;
 mod intake;
+mod lab_tasks;
 mod labs;
 mod lessons;
 mod omissions;

@@ -37,6 +37,7 @@ mod view_model;
 pub use controller::{Controller, Signal};
 pub use effect::Effect;
 pub use environment::Environment;
+pub use lesson::lab::{TestInbox, TestOrder};
 pub use need::Need;
 
 use crate::action::Action;

@@ -71,6 +71,10 @@ pub struct StepRuns {
     pub rejection: Option<Rc<str>>,
     /// How many runs of a lab's tests have finished.
     pub tested: usize,
+    /// In a lab with a score, the stars of the program that the progress holds, once it is tested.
+    pub recorded_stars: Option<u8>,
+    /// Whether the lab's editor holds another program than the stage.
+    pub is_edited: bool,
     /// The number that the learner has typed, or their accusation as progress stores it.
     pub typed: Rc<str>,
     /// An error in the step itself.
@@ -229,6 +233,10 @@ pub enum CourseAction {
     SubmitEvent,
     /// Tests the current scenario against the step's goal.
     TestSetup,
+    /// Ends the tests of a lab, and shows the failing run if one is known.
+    StopTests,
+    /// Tells whether the lab's editor holds another program than the stage.
+    SetEdited(bool),
     /// Saves a free-text answer to the step with this index in the open lesson.
     Write(usize, Rc<str>),
     /// Sets the learner's name.
@@ -311,6 +319,12 @@ impl Study {
         self.curriculum.lessons.get(lesson)?.lesson.steps.get(step)
     }
 
+    /// Whether the program has passed its lab, but has been edited since.
+    #[must_use]
+    pub const fn is_pass_outdated(&self) -> bool {
+        self.runs.is_edited && matches!(self.phase, Phase::Reached(_))
+    }
+
     /// Whether the built-in labs are open.
     #[must_use]
     pub fn is_labs(&self) -> bool {
@@ -361,7 +375,7 @@ impl Study {
         let is_explained = matches!(self.phase, Phase::Explained(_) | Phase::Reached(_));
         let is_measured = !self.runs.changed || self.runs.attempt.is_some();
         self.shown_outcome()
-            .filter(|_| is_explained && is_measured)
+            .filter(|_| is_explained && is_measured && !self.runs.is_edited)
             .map_or(&[], |it| &it.exhibits)
     }
 

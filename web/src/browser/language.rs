@@ -54,10 +54,12 @@ pub(crate) async fn load_built_in_systems() {
     }
 }
 
-/// The main catalogue of the current language; `None` in English, or if it does not load.
-pub(super) async fn main_catalogue() -> Option<Uint8Array> {
+/// A catalogue of the current language; `None` in English, or if it does not load.
+pub(super) async fn catalogue(part: &str) -> Option<Uint8Array> {
     let code = Some(current()).filter(|code| code != ENGLISH)?;
-    Some(Uint8Array::new(&fetch(&code).await.ok()?))
+    Some(Uint8Array::new(
+        &fetch(&format!("{code}{part}")).await.ok()?,
+    ))
 }
 
 async fn fetch(name: &str) -> Result<JsValue, JsValue> {

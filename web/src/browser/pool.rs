@@ -8,7 +8,7 @@
 mod worker;
 
 use super::tasks::pause;
-use super::window;
+use super::{language, window};
 use gloo_timers::callback::Timeout;
 use js_sys::{Function, Promise};
 use quorumscope_core::analysis::task::{self, Job, Task};
@@ -44,11 +44,38 @@ fn engine_instances(document: &Value) -> usize {
     }
 }
 
+/// What a task needs of its workers.
+#[derive(Clone, Copy)]
+pub struct Staffing {
+    /// The most instances of the JavaScript engine that a job needs; 0 if it runs no user's code.
+    pub instances: usize,
+    /// The most workers. One is right for a task whose jobs continue each other.
+    pub max_workers: usize,
+    /// The most jobs that a worker is given at a time.
+    pub max_queued: usize,
+    /// The catalogues of the page's language with which the results are written.
+    pub catalogues: &'static [&'static str],
+}
+
+impl Staffing {
+    /// For short, independent jobs on the `scenario` of a document, whose results hold no text.
+    #[must_use]
+    pub fn of(document: &Value) -> Self {
+        Self {
+            instances: engine_instances(document),
+            max_workers: usize::MAX,
+            max_queued: MAX_QUEUED,
+            catalogues: &[],
+        }
+    }
+}
+
 /// A task in progress. Dropping it cancels the task and ends its workers.
 pub struct Pool {
     task: Task,
     /// Whether the jobs run the user's code.
     runs_code: bool,
+    max_queued: usize,
     /// Whether the workers' program is still loading.
     is_loading: bool,
     /// The jobs whose results have not been delivered.
@@ -83,10 +110,20 @@ impl Pool {
 
     /// Starts these jobs of a task that the caller has read, so that no other kind is linked.
     pub fn with_task(task: Task, kind: &'static str, document: &Value, jobs: Range<u64>) -> Self {
-        let instances = engine_instances(document);
+        Self::with_staffing(task, (kind, document), jobs, Staffing::of(document))
+    }
+
+    /// As [`Self::with_task`], with other workers than usual.
+    pub fn with_staffing(
+        task: Task,
+        (kind, document): (&'static str, &Value),
+        jobs: Range<u64>,
+        staffing: Staffing,
+    ) -> Self {
         let pool = Self {
             task,
-            runs_code: instances > 0,
+            runs_code: staffing.instances > 0,
+            max_queued: staffing.max_queued,
             is_loading: true,
             next_job: jobs.start,
             undelivered: jobs,
@@ -101,11 +138,15 @@ impl Pool {
         let wake: Rc<dyn Fn()> = Rc::new(pool.waker());
         spawn_local(async move {
             let program = Program::load().await.ok();
+            let mut catalogues = Vec::new();
+            for part in staffing.catalogues {
+                catalogues.extend(language::catalogue(part).await);
+            }
             if let Some(workers) = workers.upgrade() {
-                let start = |_| Worker::start(program.as_ref()?, (kind, &text), &wake).ok();
-                workers.set(Some(
-                    (0..worker::count(instances)).map_while(start).collect(),
-                ));
+                let start =
+                    |_| Worker::start(program.as_ref()?, (kind, &text), &catalogues, &wake).ok();
+                let count = worker::count(staffing.instances).min(staffing.max_workers);
+                workers.set(Some((0..count).map_while(start).collect()));
             }
         });
         pool
@@ -172,9 +213,9 @@ impl Pool {
 
     /// Fills the queues of the ready workers evenly. They take over the main thread's job.
     fn assign(&mut self) {
-        let mut workers = std::mem::take(&mut self.workers);
+        let (mut workers, max_queued) = (std::mem::take(&mut self.workers), self.max_queued);
         while let Some(worker) = (workers.iter_mut())
-            .filter(|it| it.is_ready() && it.jobs.len() < MAX_QUEUED)
+            .filter(|it| it.is_ready() && it.jobs.len() < max_queued)
             .min_by_key(|it| it.jobs.len())
         {
             let local_job = self.local_job.take().map(|(number, _)| number);

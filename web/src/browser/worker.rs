@@ -141,7 +141,7 @@ pub(crate) async fn import(text: &str, present: &Scenario) -> Result<Imported, I
 /// Passes the translation catalogue to the module, once, so that its errors are translated.
 async fn share_language() {
     if !HAS_LANGUAGE.get()
-        && let Some(catalogue) = language::main_catalogue().await
+        && let Some(catalogue) = language::catalogue("").await
     {
         let args = [language::current().into(), catalogue.into()];
         HAS_LANGUAGE.set(call("learn", &args).await.is_ok());

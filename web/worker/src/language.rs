@@ -1,4 +1,4 @@
-//! The page's language, for error messages. Exported files are always English.
+//! The page's language, for error messages and the verdicts of labs. Exported files are always English.
 
 use quorumscope_core::engine::text::language::{Translator, load_catalogue};
 use std::cell::RefCell;
@@ -8,7 +8,7 @@ thread_local! {
     static PAGE: RefCell<Translator> = const { RefCell::new(Translator::ENGLISH) };
 }
 
-/// Loads the catalogue of the page's language; false if it is invalid.
+/// Loads a catalogue of the page's language; false if it is invalid.
 #[wasm_bindgen]
 #[must_use]
 pub fn learn(code: &str, catalogue: Vec<u8>) -> bool {

@@ -1,6 +1,10 @@
-//! Runs the jobs of a counterexample search, parameter sweep or map of the bound in a Web Worker.
+//! Runs the jobs of a counterexample search, its shrinking, a parameter sweep, a map of the bound
+//! or the tests of a lab in a Web Worker.
 
+use crate::language::translated;
+use quorumscope_core::analysis::search::{SHRINK_KIND, shrink_task};
 use quorumscope_core::analysis::task::{self, Job, Task};
+use quorumscope_core::course::lesson::lab_task;
 use quorumscope_core::systems::bound_map::{self, BoundMap};
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -21,6 +25,8 @@ impl Jobs {
         let document = serde_json::from_str(document).map_err(|error| error.to_string())?;
         let task = match kind {
             bound_map::KIND => BoundMap::from_value(&document).map(BoundMap::into_task),
+            SHRINK_KIND => shrink_task(&document),
+            lab_task::FEEDBACK | lab_task::VERDICTS => lab_task::read(kind, &document),
             _ => task::read(kind, &document),
         };
         Ok(Self {
@@ -31,6 +37,12 @@ impl Jobs {
 
     /// Starts or continues a job for about `ms` milliseconds; returns its JSON result once it is done.
     pub fn work(&mut self, number: f64, ms: f64) -> Option<String> {
+        translated(|| self.continue_job(number, ms))
+    }
+}
+
+impl Jobs {
+    fn continue_job(&mut self, number: f64, ms: f64) -> Option<String> {
         let end = js_sys::Date::now() + ms;
         let start = || (self.task)(number as u64);
         let job = self.current.get_or_insert_with(start);

@@ -1,6 +1,6 @@
 //! Executes the runs of a step incrementally, and computes its figures, answer and verdict.
 
-mod lab;
+pub(super) mod lab;
 
 use super::prose::Figure;
 use super::query::{Scope, Value};
@@ -47,6 +47,9 @@ trait ProgramTests {
 
     /// How many runs have finished, those of the search included.
     fn finished_runs(&self) -> usize;
+
+    /// The lab, and its first run with the program.
+    fn program(&self) -> (&Rc<Step>, &Scenario);
 }
 
 /// What the runs of a step show.

@@ -75,7 +75,7 @@ pub(crate) struct NarrationState {
 pub(crate) struct LessonState {
     /// The address names a lesson, which has neither opened nor failed to.
     pub(crate) is_awaited: bool,
-    /// The running `Evaluation`. Its type is erased, so that its code loads only with the course.
+    /// The running `Evaluation`, or the tests of a lab. Its type is erased, so that its code loads only with the course.
     pub(crate) evaluation: Option<Box<dyn Any>>,
     /// The scenario that was last compared with the step's.
     pub(crate) last_checked: Option<Rc<Scenario>>,

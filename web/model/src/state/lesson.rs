@@ -1,7 +1,7 @@
 //! The open step of a lesson: its runs on stage, and the grading of answers.
 
 mod grading;
-mod lab;
+pub(super) mod lab;
 mod staging;
 
 use super::{Signal, State};

@@ -1,10 +1,10 @@
 //! One Web Worker of the pool: it runs the worker module, which has every system.
 
 use crate::browser::js::method;
-use crate::browser::loader;
 use crate::browser::window::{self, Deadline};
+use crate::browser::{language, loader};
 use gloo_events::EventListener;
-use js_sys::{Array, Function, JSON, Promise, Reflect, WebAssembly};
+use js_sys::{Array, Function, JSON, Promise, Reflect, Uint8Array, WebAssembly};
 use std::cell::{Cell, RefCell};
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -97,6 +97,7 @@ impl Worker {
     pub(super) fn start(
         program: &Program,
         (kind, task): (&str, &str),
+        catalogues: &[Uint8Array],
         wake: &Rc<dyn Fn()>,
     ) -> Result<Self, JsValue> {
         let class: Function = Reflect::get(&js_sys::global(), &"Worker".into())?.dyn_into()?;
@@ -121,6 +122,10 @@ impl Worker {
         };
         let init = Array::of4(&files.into(), &program.module, &kind.into(), &task.into());
         init.push(&quorumscope_browser_sandbox::engine());
+        init.push(&language::current().into());
+        for catalogue in catalogues {
+            init.push(catalogue);
+        }
         method(&worker.target, "postMessage", &[init.into()])?;
         Ok(worker)
     }

@@ -3,6 +3,7 @@
 use crate::widgets::PageContext;
 use crate::widgets::counterexample::searching::{Report, Stage};
 use crate::widgets::counterexample::story;
+use quorumscope_core::engine::text::language::decimal;
 use quorumscope_core::t;
 use quorumscope_model::edit::rules;
 use yew::prelude::*;
@@ -52,7 +53,12 @@ pub(super) fn details(context: &PageContext, report: &Report) -> Html {
 
 fn rate(report: &Report) -> Html {
     let (runs, workers) = (report.coverage.runs, report.workers as u64);
-    let rate = (runs as f64 / report.seconds.max(0.001)).round() as u64;
+    let rate = runs as f64 / report.seconds.max(0.001);
+    if runs == 0 {
+        return html! { <p class="hint rate">{ t!("The first runs have not finished.") }</p> };
+    }
+    // A slow program gets two significant digits.
+    let rate = decimal(rate, (1.0 - rate.log10().floor()).max(0.0) as usize);
     let text = match workers {
         0 => t!(
             "{runs:# run|# runs}, {rate} per second, on the main thread",

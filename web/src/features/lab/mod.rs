@@ -7,6 +7,7 @@ mod findings;
 mod input;
 mod search;
 mod store;
+mod testing;
 
 use crate::browser::icons::icon;
 use crate::browser::{sandbox, tasks};
@@ -22,6 +23,8 @@ use quorumscope_core::systems::own::{self, ProgramError};
 use quorumscope_core::{t, text};
 use quorumscope_model::action::{Change, Navigation};
 use quorumscope_model::edit::program_drafts::{Draft, Drafts, Files, fingerprint};
+use quorumscope_model::state::Controller;
+use quorumscope_model::study::CourseAction;
 use std::rc::Rc;
 use wasm_bindgen::JsValue;
 use yew::html::Scope;
@@ -30,6 +33,10 @@ use yew::prelude::*;
 pub(super) struct Entry;
 
 impl Feature for Entry {
+    fn controller(&self) -> Option<&'static dyn Controller> {
+        Some(&testing::Testing)
+    }
+
     fn style(&self) -> &'static str {
         include_str!("style.css")
     }
@@ -142,6 +149,15 @@ impl Component for Lab {
         if is_first {
             let loaded = ctx.link().callback(Message::Loaded);
             tasks::spawn(async move { loaded.emit(sandbox::editor().await) });
+        }
+        let (context, is_edited) = (ctx.props(), self.is_edited());
+        if let Some(study) = &context.view.ui.study
+            && study.runs.is_edited != is_edited
+            && study.step().is_some_and(|step| step.is_lab())
+        {
+            context
+                .act
+                .emit(Change::Study(CourseAction::SetEdited(is_edited)).into());
         }
     }
 

@@ -68,7 +68,21 @@ pub(super) fn SearchButton(props: &Props) -> Html {
         <>
             <button type="button" class="button" {onclick}>{ if is_busy { t!("Stop the search") } else { t!("Find a counterexample") } }</button>
             <p class="lab-status" role="status" aria-busy={is_busy.to_string()}>{ report.as_ref().map(status) }</p>
+            { report.as_ref().and_then(progress) }
         </>
+    }
+}
+
+/// The part of the time limit that a search has used; shrinking has no known end.
+fn progress(report: &Report) -> Option<Html> {
+    match report.stage {
+        Stage::Searching(part) => {
+            Some(html! { <progress value={part.to_string()} aria-label={t!("Time spent")} /> })
+        }
+        Stage::Shrinking(_) => Some(
+            html! { <div class="lab-shrinking"><progress aria-label={t!("Shrinking")} /></div> },
+        ),
+        _ => None,
     }
 }
 

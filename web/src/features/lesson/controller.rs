@@ -220,6 +220,10 @@ impl Course<'_> {
             CourseAction::Evidence => self.go_to_evidence(),
             CourseAction::SubmitEvent => self.submit_event(),
             CourseAction::TestSetup => self.test_setup(),
+            CourseAction::StopTests => self.stop_lab_tests(),
+            CourseAction::SetEdited(is_edited) => {
+                self.update_study(|it| it.runs.is_edited = *is_edited)
+            }
             CourseAction::Write(step, words) => self.save_free_text(*step, words),
             CourseAction::SetName(name) => self.rename_work(Some(name), None),
             CourseAction::SetKeyword(keyword) => self.rename_work(None, Some(keyword)),

@@ -74,7 +74,8 @@ pub(super) fn Reply(context: &PageContext) -> Html {
     };
     let study = page.study;
     let Verdict { good, text, detail } = verdict(&page, step);
-    let is_revealed = matches!(study.phase, Phase::Explained(_) | Phase::Reached(_));
+    let is_revealed =
+        matches!(study.phase, Phase::Explained(_) | Phase::Reached(_)) && !study.is_pass_outdated();
     let explained = is_revealed && !step.explanation.is_empty();
     let figures = study
         .shown_outcome()
@@ -113,14 +114,13 @@ pub(super) fn Reply(context: &PageContext) -> Html {
 }
 
 fn verdict(page: &Page<'_>, step: &Step) -> Verdict {
-    let phase = page.study.phase;
-    if let Some(failure) = page
-        .study
-        .runs
-        .attempt
-        .as_ref()
-        .and_then(|it| it.failure.clone())
-    {
+    let (phase, runs) = (page.study.phase, &page.study.runs);
+    // While a failing run is shrunk, its first description stays.
+    let failure = match phase {
+        Phase::Testing => runs.rejection.as_deref(),
+        _ => runs.attempt.as_ref().and_then(|it| it.failure.as_deref()),
+    };
+    if let Some(failure) = failure {
         return Verdict {
             detail: Some(html! { <p>{ failure }</p> }),
             ..Verdict::new(Some(false), t!("Not passed yet."))
@@ -160,6 +160,12 @@ fn verdict(page: &Page<'_>, step: &Step) -> Verdict {
             Verdict::new(None, t!("Your answer is saved."))
         }
         (Phase::Explained(_), Task::OwnWords) => Verdict::new(None, t!("Model answer")),
+        _ if page.study.is_pass_outdated() => Verdict::new(
+            None,
+            t!(
+                "The program has changed since it passed. Your result code holds the earlier version until this one passes too."
+            ),
+        ),
         (Phase::Reached(None), _) if step.is_lab() => Verdict::new(
             Some(true),
             t!("All tests pass. Your result code now holds this program."),

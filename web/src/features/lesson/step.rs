@@ -10,7 +10,7 @@ use quorumscope_core::course::lesson::{Goal, Node, Prose, Tag, Task};
 use quorumscope_core::export::link;
 use quorumscope_core::t;
 use quorumscope_model::action::Change;
-use quorumscope_model::study::{CourseAction, CoursePage, Phase};
+use quorumscope_model::study::{CourseAction, CoursePage, Phase, StepRuns};
 use yew::prelude::*;
 
 /// The step with this index.
@@ -30,7 +30,8 @@ pub(super) fn step(page: &Page<'_>, index: usize) -> Html {
             <button type="button" class="button strong" hidden={study.phase != Phase::Open} onclick={learn(context, CourseAction::Reveal)}>{ t!("Watch the run") }</button>
         },
     };
-    let done = matches!(study.phase, Phase::Explained(_) | Phase::Reached(_));
+    let done =
+        matches!(study.phase, Phase::Explained(_) | Phase::Reached(_)) && !study.is_pass_outdated();
     let introduction = &page.lesson.introduction;
     // The logs keep a place of their own when absent, so that the form and the reply stay mounted.
     html! {
@@ -123,7 +124,13 @@ fn goal_task(page: &Page<'_>, goal: &Goal, fixed_runs: usize) -> Html {
     });
     let (phase, runs) = (page.study.phase, &page.study.runs);
     let waits = phase == Phase::Testing || runs.outcome.is_none() && runs.problem.is_none();
-    let reached = matches!(phase, Phase::Reached(_));
+    let reached = matches!(phase, Phase::Reached(_)) && !page.study.is_pass_outdated();
+    let can_stop = goal.is_lab() && phase == Phase::Testing;
+    let (action, label) = match phase {
+        _ if can_stop => (CourseAction::StopTests, t!("Stop the tests")),
+        Phase::Testing => (CourseAction::TestSetup, t!("Testing…")),
+        _ => (CourseAction::TestSetup, t!("Test it")),
+    };
     html! {
         <>
             <p class="hint" hidden={reached || how.is_empty()}>{ how }{ " " }{ max }</p>
@@ -134,18 +141,32 @@ fn goal_task(page: &Page<'_>, goal: &Goal, fixed_runs: usize) -> Html {
                 <details class="goal-hint"><summary>{ t!("Show a hint") }</summary><p lang={page.lang()}>{ goal.hint.clone() }</p></details>
             }
             if goal.is_tested() {
-                <button type="button" class="button strong" hidden={reached} disabled={waits}
-                    data-needs-program={goal.is_lab().then_some("true")} onclick={learn(page.context, CourseAction::TestSetup)}>
-                    { if phase == Phase::Testing { t!("Testing…") } else { t!("Test it") } }
-                </button>
+                <button type="button" class={classes!("button", (!can_stop).then_some("strong"))} hidden={reached} disabled={waits && !can_stop}
+                    data-needs-program={(goal.is_lab() && !can_stop).then_some("true")} onclick={learn(page.context, action)}>{ label }</button>
             }
-            if goal.is_lab() && phase == Phase::Testing {
-                <p class="overall">
-                    <progress value={runs.tested.to_string()} max={(fixed_runs + goal.search_runs() as usize).to_string()} aria-label={t!("Progress")}></progress>
-                </p>
-            }
+            if can_stop { { test_progress(runs, fixed_runs + goal.search_runs() as usize) } }
             if goal.is_lab() && !reached { { saved_program(page) } }
         </>
+    }
+}
+
+/// Which of a lab's `all` tests is running, or that a failing run is being shrunk.
+fn test_progress(runs: &StepRuns, all: usize) -> Html {
+    let text = match runs.attempt {
+        Some(_) => t!("Shrinking the failing run…").into(),
+        None => t!(
+            "Test {number} of {all}",
+            number = all.min(runs.tested + 1),
+            all
+        ),
+    };
+    html! {
+        <p class="overall test-progress">
+            if runs.attempt.is_none() {
+                <progress value={runs.tested.to_string()} max={all.to_string()} aria-label={t!("Progress")}></progress>
+            }
+            <span>{ text }</span>
+        </p>
     }
 }
 

@@ -2,6 +2,7 @@
 
 use super::ids::Ids;
 use super::lessons;
+use super::programs::Programs;
 use super::report::Report;
 use super::sources::{Source, SourceContents};
 use crate::browser::window::{Deadline, deadline, document};
@@ -10,7 +11,7 @@ use quorumscope_core::course::code::Marker;
 use quorumscope_core::course::curriculum::Curriculum;
 use quorumscope_core::course::gradebook::{Gradebook, Marking, UnknownLesson};
 use quorumscope_core::course::intake::{Content, Submission};
-use quorumscope_core::course::lesson::{Evaluation, Step, Task};
+use quorumscope_core::course::lesson::{Step, Task};
 use quorumscope_core::engine::text::language::Translator;
 use quorumscope_core::export::link::missing_systems;
 use quorumscope_model::study::OwnLessons;
@@ -37,6 +38,8 @@ pub(super) struct Job {
 #[derive(Clone, Copy)]
 pub(super) enum Stage {
     Reading(usize, usize),
+    /// Counts distinct programs of labs.
+    Testing(usize, usize),
     Marking(usize, usize),
 }
 
@@ -118,21 +121,16 @@ impl Job {
         let all = submissions.len();
         // Report the new stage at once: the first submission may wait for a download.
         slicer.slice = deadline(0.0);
+        let mut programs = Programs::default();
+        for submission in &submissions {
+            slicer.maybe_yield(Stage::Marking(0, all)).await?;
+            systems.load(submission).await.then_some(())?;
+            programs.collect(&mut marking, submission).await;
+        }
+        programs.test(slicer).await?;
         for (done, submission) in submissions.into_iter().enumerate() {
             slicer.maybe_yield(Stage::Marking(done, all)).await?;
-            systems.load(&submission).await.then_some(())?;
-            let mut goes_on = true;
-            let drive = async |evaluation: &mut Evaluation| {
-                while goes_on && evaluation.result().is_none() {
-                    evaluation.go_on(&mut || !slicer.slice.passed());
-                    goes_on = slicer
-                        .maybe_yield(Stage::Marking(done, all))
-                        .await
-                        .is_some();
-                }
-            };
-            marking.test_programs(&submission, drive).await;
-            goes_on.then_some(())?;
+            programs.report(&mut marking, &submission).await;
             in_english(|| marking.add(submission));
         }
         slicer.slice = deadline(0.0);

@@ -5,6 +5,7 @@ mod form;
 mod ids;
 mod job;
 mod lessons;
+mod programs;
 mod report;
 mod results;
 mod sources;

@@ -54,6 +54,7 @@ fn status(state: &State) -> String {
     match state {
         State::Empty => t!("Add files or paste codes to see the marks.").into(),
         State::Working(Stage::Reading(..)) => t!("Reading the files…").into(),
+        State::Working(Stage::Testing(..)) => t!("Testing the programs…").into(),
         State::Working(Stage::Marking(..)) => t!("Checking the codes…").into(),
         State::Cancelled => t!("The check was cancelled.").into(),
         State::Failed => window::with_cause(t!(
@@ -78,7 +79,7 @@ fn status(state: &State) -> String {
 }
 
 fn progress(stage: Stage, link: &Scope<Checker>) -> Html {
-    let (Stage::Reading(done, all) | Stage::Marking(done, all)) = stage;
+    let (Stage::Reading(done, all) | Stage::Testing(done, all) | Stage::Marking(done, all)) = stage;
     html! {
         <div class="checker-row checker-progress">
             <progress max={all.max(1).to_string()} value={done.to_string()} aria-label={t!("Progress")}></progress>

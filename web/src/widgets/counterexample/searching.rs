@@ -1,13 +1,15 @@
-//! Searches for a counterexample on the worker pool, shrinks it in time slices, and reports
-//! progress.
+//! Searches for a counterexample and shrinks it, both on the worker pool, and reports progress.
 
 use super::form::SearchForm;
 use super::story::{FOUND, described};
-use crate::browser::pool::Pool;
+use crate::browser::pool::{Pool, Staffing};
 use crate::browser::tasks::pause;
 use crate::browser::window::deadline;
 use js_sys::Date;
-use quorumscope_core::analysis::search::{Counterexample, Coverage, Finding, Search, Shrinking};
+use quorumscope_core::analysis::search::{
+    Counterexample, Coverage, Explaining, Finding, SHRINK_KIND, Search, Shrunk, shrink_document,
+    shrink_task,
+};
 use quorumscope_core::engine::base::problem::Problem;
 use quorumscope_core::systems::removable_rules;
 use std::cell::Cell;
@@ -15,9 +17,9 @@ use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use yew::UseStateSetter;
 
-/// More trials than any search makes.
-const MAX_TRIALS: u64 = 1 << 40;
-/// How many milliseconds pass between two reports, and how many are spent on shrinking at a time.
+/// More jobs than any search or shrinking has.
+const MAX_JOBS: u64 = 1 << 40;
+/// How many milliseconds pass between two reports, and how many are spent on a replay at a time.
 const REPORT_EVERY: f64 = 100.0;
 const SLICE: f64 = 16.0;
 
@@ -157,25 +159,44 @@ impl Run {
             let is_cancelled = self.control.get() != Control::Continue;
             return Ok(Stage::NotFound { is_cancelled });
         };
-        let (mut shrinking, mut tries) = (Shrinking::new(&self.report.search, &finding), 0);
-        let mut has_more = true;
-        self.last_report = 0.0;
-        while has_more && self.report_progress(Stage::Shrinking(tries)) {
-            pause().await;
-            let stop = deadline(SLICE);
-            while has_more && !stop.passed() {
-                (has_more, tries) = (shrinking.step(), tries + 1);
+        let rules = removable_rules(finding.scenario.spec.name);
+        let shrunk = self.shrink(finding).await?;
+        self.report.allowance = shrunk.allowance;
+        let (mut replay, mut stop) = (Explaining::new(shrunk.best), deadline(SLICE));
+        while self.control.get() != Control::Discard {
+            if replay.advance() {
+                return Ok(Stage::Found(described(replay.counterexample(rules), FOUND)));
+            }
+            if stop.passed() {
+                pause().await;
+                stop = deadline(SLICE);
             }
         }
-        self.report.allowance = shrinking.allowance();
-        let rules = removable_rules(finding.scenario.spec.name);
-        let example = shrinking.counterexample().explained(rules);
-        Ok(Stage::Found(described(example, FOUND)))
+        Ok(Stage::NotFound { is_cancelled: true })
+    }
+
+    /// Announces a finding, and shrinks it until nothing is left to try or the user stops.
+    async fn shrink(&mut self, finding: Finding) -> Result<Shrunk, Problem> {
+        let document = shrink_document(&self.report.search, &finding);
+        let staffing = Staffing {
+            max_workers: 1,
+            ..Staffing::of(&document)
+        };
+        let task = shrink_task(&document)?;
+        let mut pool = Pool::with_staffing(task, (SHRINK_KIND, &document), 0..MAX_JOBS, staffing);
+        let mut shrunk = Shrunk::new(finding);
+        self.last_report = 0.0;
+        while !shrunk.is_final && self.report_progress(Stage::Shrinking(shrunk.tries)) {
+            if let Some(result) = pool.results().await.unwrap_or_default().last() {
+                shrunk = Shrunk::from_value(result)?;
+            }
+        }
+        Ok(shrunk)
     }
 
     /// The finding with the lowest run number, if there is one within `limit` seconds.
     async fn search(&mut self, limit: f64) -> Result<Option<Finding>, Problem> {
-        let trials = self.report.trials..MAX_TRIALS;
+        let trials = self.report.trials..MAX_JOBS;
         let mut pool = Pool::start("search", &self.report.search.to_value(), trials)?;
         let (began, before, mut spent) = (Date::now(), self.report.seconds, 0.0);
         while spent < limit && self.report_progress(Stage::Searching(spent / limit)) {

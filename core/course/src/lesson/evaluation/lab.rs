@@ -4,17 +4,20 @@
 //! The tests end at the first run that fails.
 
 mod judge;
+mod report;
+pub mod task;
 
 use super::{Evaluation, MAX_EVENTS, Outcome, ProgramTests, Verdict, is_read, outcome, run_slice};
 use crate::lesson::{Goal, Query, Run, Step};
 use judge::{Cause, Exercised, first_violation, judge};
-use quorumscope_engine::analysis::search::{RUNS_PER_TRIAL, Search, Trial};
+use quorumscope_engine::analysis::search::{Finding, RUNS_PER_TRIAL, Search, Trial};
 use quorumscope_engine::check::property::Property;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
 use quorumscope_engine::world::{World, open};
 use quorumscope_export::source::SourceError;
 use std::rc::Rc;
+use std::task::Poll;
 
 /// The state of a lab's tests.
 struct Tests {
@@ -33,7 +36,7 @@ struct Tests {
     searched: u64,
     exercised: Exercised,
     /// The counterexample, and the replay that finds its witness.
-    found: Option<(Scenario, Box<dyn World>)>,
+    found: Option<(Finding, Box<dyn World>)>,
 }
 
 /// A run that a program fails.
@@ -70,6 +73,10 @@ impl ProgramTests for Tests {
 
     fn finished_runs(&self) -> usize {
         self.ended + self.searched as usize
+    }
+
+    fn program(&self) -> (&Rc<Step>, &Scenario) {
+        (&self.step, &self.fixed[0])
     }
 }
 
@@ -187,9 +194,9 @@ impl Tests {
         }
     }
 
-    /// Makes one run of the search, or continues the replay of its counterexample.
+    /// Continues a run of the search, or the replay of its counterexample.
     fn continue_search(&mut self) -> Option<Failure> {
-        if let Some((scenario, world)) = &mut self.found {
+        if let Some((finding, world)) = &mut self.found {
             let is_over = run_slice(&mut **world);
             let at_end = || Cause {
                 at: world.now(),
@@ -197,18 +204,18 @@ impl Tests {
             };
             return Some(Failure {
                 cause: first_violation(&**world).or_else(|| is_over.then(at_end))?,
-                scenario: scenario.clone(),
+                scenario: finding.scenario.clone(),
                 heading: t!("The fixed tests pass, but the search has found a counterexample.")
                     .into(),
             });
         }
-        self.found = self
-            .trial
-            .step(&mut self.exercised.searched)
-            .map(|finding| {
-                let replay = open(&finding.scenario);
-                (finding.scenario, replay)
-            });
+        let Poll::Ready(finding) = self.trial.advance(&mut self.exercised.searched) else {
+            return None;
+        };
+        self.found = finding.map(|finding| {
+            let replay = open(&finding.scenario);
+            (finding, replay)
+        });
         self.searched += 1;
         if self.searched.is_multiple_of(RUNS_PER_TRIAL) {
             self.trial = Trial::new(&self.search, self.searched / RUNS_PER_TRIAL);

@@ -1,18 +1,18 @@
 //! Grades answers, selected events and goals against a step's runs, which execute in the
 //! background.
 
+use super::lab::TestRequest;
 use crate::action::Navigation;
 use crate::narration::narrator::Narrator;
 use crate::state::State;
 use crate::study::{Answer, Phase, Shared, Study};
 use crate::ui::{Panel, Target};
-use quorumscope_core::course::code::{Finding, Marker};
 use quorumscope_core::course::lesson::{Accusation, Evaluation, Outcome, Step, Task, Verdict};
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::engine::trace::event_log::{EventLog, NoEffectActions};
 use quorumscope_core::engine::trace::{EventId, EventKind};
-use quorumscope_core::export::link::{ENGINE, LinkExtras, encode};
+use quorumscope_core::export::link::{ENGINE, LinkExtras, decode, encode};
 use quorumscope_core::t;
 use std::rc::Rc;
 
@@ -44,11 +44,24 @@ fn describe_failed_test(scenario: &Scenario) -> String {
     )
 }
 
+/// The solution of a step that the learner's progress holds.
+pub(super) fn recorded_run(study: &Study, step: &Step) -> Option<Scenario> {
+    let run = study.progress.steps.get(&step.name)?.run.as_ref()?;
+    Some(decode(run).ok()?.0)
+}
+
 /// The star rating of a step's recorded solution, if it still reproduces.
 fn recorded_stars(study: &Study, step: &Rc<Step>) -> Option<u8> {
-    let record = study.progress.steps.get(&step.name)?;
-    match Marker::default().check_step(step, &study.progress, &step.name, record, ENGINE) {
-        Finding::Reproduced(stars) => stars,
+    if step.is_lab() {
+        return study.runs.recorded_stars;
+    }
+    let (progress, run) = (&study.progress, recorded_run(study, step)?);
+    let is_personal = step.has_personal_seed() && progress.seed(&step.name).is_some();
+    let outcome = Evaluation::of_changed_run(step, &run).ok()?.finish().ok()?;
+    match outcome.verdict? {
+        Verdict::Reached(stars) if !is_personal || progress.owns_seed(&step.name, run.seed) => {
+            stars
+        }
         _ => None,
     }
 }
@@ -111,7 +124,6 @@ impl State {
             return;
         };
         evaluation.go_on(more);
-        study.runs.tested = evaluation.finished_runs();
         let Some(result) = evaluation.result().cloned() else {
             return;
         };
@@ -175,7 +187,7 @@ impl State {
     }
 
     fn evaluate_attempt(&mut self, step: &Rc<Step>) {
-        match Evaluation::of_attempt(step, &self.track.scenario) {
+        match Evaluation::of_changed_run(step, &self.track.scenario) {
             Ok(evaluation) => self.lesson.evaluation = Some(Box::new(evaluation)),
             Err(error) => self.update_study(|it| it.runs.problem = Some(error.to_string().into())),
         }
@@ -331,7 +343,10 @@ impl State {
             (study.phase, study.runs.attempt, study.runs.rejection) = (Phase::Testing, None, None);
             study.runs.tested = 0;
         });
-        self.evaluate_attempt(&step);
+        match step.is_lab() {
+            true => self.lesson.evaluation = Some(Box::new(TestRequest)),
+            false => self.evaluate_attempt(&step),
+        }
     }
 
     fn report_test_result(&mut self, step: &Rc<Step>, study: &Study) {
@@ -354,7 +369,7 @@ impl State {
             Some((_, Verdict::NotAllowed(rejection))) => {
                 (Phase::Open, Some(rejection.as_str().into()))
             }
-            _ => (Phase::Open, None),
+            _ => (Phase::Open, study.runs.rejection.clone()),
         };
         self.update_study(|study| (study.phase, study.runs.rejection) = (phase, rejection));
     }

@@ -1,16 +1,97 @@
-//! What follows the tests of a lab: the failed run on stage, or the program in the result code.
+//! The tests of a lab, and what follows them: the failed run on stage, or the program in the result
+//! code.
+//!
+//! The lesson only requests the tests. The lab's editor carries them out, so that only its download
+//! has their code.
 
+use super::grading::recorded_run;
 use crate::action::Navigation;
 use crate::state::State;
-use crate::study::Phase;
+use crate::study::{Phase, Shared};
 use crate::ui::Panel;
 use quorumscope_core::course::code;
 use quorumscope_core::course::lesson::Step;
+use quorumscope_core::course::lesson::lab_task::{Program, Report};
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::t;
+use std::cell::RefCell;
+use std::rc::{Rc, Weak};
+
+/// Stands for tests that the learner has asked for, until [`State::advance_lab_tests`] starts them.
+pub(super) struct TestRequest;
+
+/// What the tests have found so far. They end when the state drops it.
+#[derive(Default)]
+pub struct TestInbox {
+    /// The reports that the state has not read.
+    pub reports: Vec<Report>,
+    /// The stars of [`TestOrder::recorded`], before the last report.
+    pub recorded_stars: Option<u8>,
+}
+
+/// Tests to carry out.
+pub struct TestOrder {
+    /// The program on stage.
+    pub program: Program,
+    /// In a lab with a score, the program that the progress holds. It stays there if it is better.
+    pub recorded: Option<Program>,
+    /// Where the results go.
+    pub inbox: Weak<RefCell<TestInbox>>,
+}
 
 impl State {
+    /// Takes the reports of a lab's tests. Returns an order if they are still to be started.
+    pub fn advance_lab_tests(&mut self) -> Option<TestOrder> {
+        let (running, study) = (self.lesson.evaluation.as_mut()?, self.ui.study.as_mut()?);
+        if running.is::<TestRequest>() {
+            let (step, inbox) = (study.step()?, Rc::<RefCell<TestInbox>>::default());
+            let recorded = step
+                .goal()?
+                .score
+                .as_ref()
+                .and_then(|_| recorded_run(study, step));
+            let order = TestOrder {
+                program: Program::new(step, &self.track.scenario),
+                recorded: recorded.map(|run| Program::new(step, &run)),
+                inbox: Rc::downgrade(&inbox),
+            };
+            *running = Box::new(inbox);
+            return Some(order);
+        }
+        let inbox = running.downcast_ref::<Rc<RefCell<TestInbox>>>()?.take();
+        for report in inbox.reports {
+            let runs = &mut study.runs;
+            (runs.tested, runs.recorded_stars) = (report.finished_runs, inbox.recorded_stars);
+            match report.result {
+                Some(Ok(outcome)) => {
+                    // The first failure is announced once, and stands until shrinking has ended.
+                    let failure = outcome.failure.as_deref().map(Rc::from);
+                    runs.rejection = runs.rejection.take().or(failure);
+                    runs.attempt = Some(Shared::new(outcome));
+                }
+                Some(Err(error)) => runs.problem = Some(error.to_string().into()),
+                None => {}
+            }
+            if report.is_final {
+                self.lesson.evaluation = None;
+            }
+        }
+        None
+    }
+
+    /// Ends a lab's tests. If one has failed, the smallest failing run so far is their result.
+    pub fn stop_lab_tests(&mut self) {
+        let study = self.ui.study.as_mut();
+        if let Some(study) = study.filter(|it| it.phase == Phase::Testing) {
+            self.lesson.evaluation = None;
+            if study.runs.attempt.is_none() {
+                study.runs.rejection = Some(t!("The tests were stopped before a verdict.").into());
+            }
+            self.advance_step();
+        }
+    }
+
     /// In a lab, the step's first run with the program that is on stage.
     pub(crate) fn submitted_program(&self, step: &Step) -> Option<Scenario> {
         let given = self.ui.study.as_ref()?.runs.given.as_ref();

@@ -74,7 +74,8 @@ impl State {
             let fallback = BottomPanel::default_visible(first, &self.ui.mode.hidden, no_chart);
             self.show_bottom_panel(panel.unwrap_or(fallback));
         }
-        self.lesson.evaluation = Some(Box::new(Evaluation::new(step, scenarios)));
+        let evaluation = Evaluation::new(step, scenarios).without_unread_runs();
+        self.lesson.evaluation = Some(Box::new(evaluation));
         let stop = self.deadline(OPENING_MS);
         self.evaluate(step, &mut || !stop.passed());
     }

@@ -1,0 +1,111 @@
+//! The state of a lab's tests, as it passes from a worker to the page.
+
+use crate::lesson::prose::Figure;
+use crate::lesson::{Exhibit, Figures, Outcome, Verdict};
+use quorumscope_engine::base::problem::Problem;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_export::source::SourceError;
+use serde_json::{Value, json};
+
+/// How far the tests of a program are. Its texts are in the language of the thread that made it.
+#[derive(Clone, Debug, Default, PartialEq)]
+#[non_exhaustive]
+pub struct Report {
+    /// How many runs have finished, those of the search included.
+    pub finished_runs: usize,
+    /// The verdict, once it is known, or what is wrong with the lesson. It refers to no events.
+    pub result: Option<Result<Outcome, SourceError>>,
+    /// Whether nothing follows. Until then, a failing run may still become smaller.
+    pub is_final: bool,
+}
+
+impl Report {
+    /// The report of tests that cannot start.
+    #[must_use]
+    pub fn of_error(problem: Problem) -> Self {
+        Self {
+            finished_runs: 0,
+            result: Some(Err(problem.into())),
+            is_final: true,
+        }
+    }
+
+    pub(super) fn to_value(&self) -> Value {
+        let mut report = json!({ "finished_runs": self.finished_runs, "is_final": self.is_final });
+        match &self.result {
+            Some(Ok(outcome)) => report["outcome"] = write_outcome(outcome),
+            Some(Err(error)) => report["error"] = error.to_string().into(),
+            None => {}
+        }
+        report
+    }
+
+    /// Reads the result of a job.
+    #[must_use]
+    pub fn from_value(report: &Value) -> Self {
+        let error = report["error"].as_str();
+        let result = match error {
+            Some(error) => Some(Err(Problem::new("", error))),
+            None => report.get("outcome").map(read_outcome),
+        };
+        Self {
+            finished_runs: report["finished_runs"].as_u64().unwrap_or(0) as usize,
+            result: result.map(|it| it.map_err(SourceError::from)),
+            is_final: report["is_final"] == true,
+        }
+    }
+}
+
+fn write_outcome(outcome: &Outcome) -> Value {
+    let figures = outcome
+        .figures
+        .0
+        .iter()
+        .map(|(query, figure)| match figure {
+            Figure::Number(number) => (query.clone(), json!(number)),
+            Figure::Text(text) => (query.clone(), json!(text)),
+        });
+    let exhibits = outcome.exhibits.iter().map(|it| {
+        json!({ "label": it.label, "run": it.run, "value": it.value, "unit": it.unit,
+            "number": it.number })
+    });
+    let mut written = json!({ "failure": outcome.failure, "stop": outcome.stop.0,
+        "figures": figures.collect::<Value>(), "exhibits": exhibits.collect::<Value>() });
+    match &outcome.verdict {
+        Some(Verdict::Reached(stars)) => written["stars"] = json!(stars),
+        Some(Verdict::FailedTest(run)) => written["failed_run"] = run.canonical(),
+        _ => {}
+    }
+    written
+}
+
+fn read_outcome(written: &Value) -> Result<Outcome, Problem> {
+    let text = |value: &Value| value.as_str().map(String::from);
+    let verdict = match (written.get("failed_run"), written.get("stars")) {
+        (Some(run), _) => Some(Verdict::FailedTest(Box::new(Scenario::from_value(run)?))),
+        (_, stars) => stars.map(|it| Verdict::Reached(it.as_u64().map(|it| it as u8))),
+    };
+    let figures = written["figures"].as_object().into_iter().flatten();
+    let figures = figures.filter_map(|(query, value)| {
+        let figure = value.as_f64().map(Figure::Number);
+        Some((query.clone(), figure.or(text(value).map(Figure::Text))?))
+    });
+    let exhibits = written["exhibits"].as_array().into_iter().flatten();
+    let exhibits = exhibits.map(|it| Exhibit {
+        label: text(&it["label"]).unwrap_or_default(),
+        run: it["run"].as_u64().map(|run| run as usize),
+        value: text(&it["value"]),
+        unit: text(&it["unit"]).unwrap_or_default(),
+        number: it["number"].as_f64(),
+        ..Exhibit::default()
+    });
+    Ok(Outcome {
+        verdict,
+        failure: text(&written["failure"]),
+        stop: Time(written["stop"].as_u64().unwrap_or(0)),
+        figures: Figures(figures.collect()),
+        exhibits: exhibits.collect(),
+        ..Outcome::default()
+    })
+}

@@ -1,0 +1,66 @@
+//! Tests programs against their labs on the worker pool.
+
+use super::pool::{Pool, Staffing};
+use quorumscope_core::course::lesson::lab_task::{self, FEEDBACK, Program, Report, VERDICTS};
+use quorumscope_core::engine::base::problem::Problem;
+
+/// The catalogues that hold the sentences of a failed test.
+const CATALOGUES: &[&str] = &["", "-course", "-own"];
+/// More reports than the tests of any program make.
+const MAX_REPORTS: u64 = 1 << 40;
+
+/// Tests in progress. Dropping it ends their workers, even within a run.
+pub(crate) struct LabTests(Pool);
+
+impl LabTests {
+    /// Tests one program, with a report after each run, and shrinks a run that fails.
+    pub(crate) fn with_feedback(program: Program) -> Result<Self, Problem> {
+        let instances = program.engine_instances();
+        let document = lab_task::document(&[program]);
+        let staffing = Staffing {
+            instances,
+            max_workers: 1,
+            catalogues: CATALOGUES,
+            ..Staffing::of(&document)
+        };
+        let (task, jobs) = (lab_task::read(FEEDBACK, &document)?, 0..MAX_REPORTS);
+        Ok(Self(Pool::with_staffing(
+            task,
+            (FEEDBACK, &document),
+            jobs,
+            staffing,
+        )))
+    }
+
+    /// Tests at least one program on all cores, with one report for each, in order.
+    pub(crate) fn with_verdicts(programs: &[Program]) -> Result<Self, Problem> {
+        let document = lab_task::document(programs);
+        let staffing = Staffing {
+            instances: programs
+                .iter()
+                .map(Program::engine_instances)
+                .max()
+                .unwrap_or(1),
+            max_workers: programs.len(),
+            // A job takes seconds, so none should wait behind another while a worker is idle.
+            max_queued: 1,
+            catalogues: &[],
+        };
+        let (task, jobs) = (
+            lab_task::read(VERDICTS, &document)?,
+            0..programs.len() as u64,
+        );
+        Ok(Self(Pool::with_staffing(
+            task,
+            (VERDICTS, &document),
+            jobs,
+            staffing,
+        )))
+    }
+
+    /// The new reports, within about a tenth of a second; `None` after the last program's.
+    pub(crate) async fn reports(&mut self) -> Option<Vec<Report>> {
+        let results = self.0.results().await?;
+        Some(results.iter().map(Report::from_value).collect())
+    }
+}

@@ -1,0 +1,59 @@
+//! Tests the programs of all submissions on the worker pool, before any is marked.
+
+use super::job::{Stage, TimeSlicer};
+use crate::browser::lab_tests::LabTests;
+use quorumscope_core::course::gradebook::Marking;
+use quorumscope_core::course::intake::Submission;
+use quorumscope_core::course::lesson::Evaluation;
+use quorumscope_core::course::lesson::lab_task::{Program, Report};
+use std::collections::BTreeMap;
+
+/// The distinct programs that a marking needs, and their verdicts, by [`Program::key`].
+#[derive(Default)]
+pub(super) struct Programs {
+    untested: BTreeMap<String, Program>,
+    reports: BTreeMap<String, Report>,
+}
+
+impl Programs {
+    /// Notes the programs of a submission.
+    pub(super) async fn collect(&mut self, marking: &mut Marking, submission: &Submission) {
+        let note = async |evaluation: &mut Evaluation| {
+            self.untested
+                .extend(evaluation.program().map(|it| (it.key(), it)));
+        };
+        marking.test_programs(submission, note).await;
+    }
+
+    /// Tests them all; `None` if the job was cancelled.
+    pub(super) async fn test(&mut self, slicer: &mut TimeSlicer<'_>) -> Option<()> {
+        let (keys, programs): (Vec<_>, Vec<_>) =
+            std::mem::take(&mut self.untested).into_iter().unzip();
+        // This fails if there is no program. Marking tests any that has no report itself.
+        let Ok(mut tests) = LabTests::with_verdicts(&programs) else {
+            return Some(());
+        };
+        let mut keys = keys.into_iter();
+        while let Some(reports) = tests.reports().await {
+            self.reports
+                .extend(keys.by_ref().take(reports.len()).zip(reports));
+            slicer
+                .maybe_yield(Stage::Testing(self.reports.len(), programs.len()))
+                .await?;
+        }
+        Some(())
+    }
+
+    /// Tells the marking the verdicts on a submission's programs.
+    pub(super) async fn report(&self, marking: &mut Marking, submission: &Submission) {
+        let adopt = async |evaluation: &mut Evaluation| {
+            if let Some(report) = evaluation
+                .program()
+                .and_then(|it| self.reports.get(&it.key()))
+            {
+                evaluation.adopt(report);
+            }
+        };
+        marking.test_programs(submission, adopt).await;
+    }
+}
