@@ -17,7 +17,7 @@ use tactics::{Plan, Scale, Seen};
 use traffic::Traffic;
 
 /// The number of keys in every second aimed trial.
-const SEVERAL_KEYS: i64 = 4;
+const SEVERAL_KEYS: i64 = 12;
 
 /// The aimed runs of one trial.
 #[derive(Debug)]
