@@ -83,7 +83,7 @@ fn main() {
     // A `Criterion` cannot move to another thread.
     let run = |name, host: fn() -> _| {
         on_host(host, || {
-            measure(&mut Criterion::default().configure_from_args(), name)
+            measure(&mut Criterion::default().configure_from_args(), name);
         });
     };
     #[cfg(feature = "jit")]

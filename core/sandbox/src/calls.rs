@@ -45,7 +45,7 @@ fn without_literals(source: &[char]) -> Vec<char> {
             }
             (None, '/') if source.get(index + 1) == Some(&'/') => end = Some('\n'),
             (None, _) => continue,
-            (Some(end), '\n') if end == '`' => {}
+            (Some('`'), '\n') => {}
             _ if character == '\n' || end == Some(character) && !is_escaped => end = None,
             _ => {}
         }

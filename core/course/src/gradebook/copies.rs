@@ -4,6 +4,7 @@ use super::{Flag, Student, flag, tokens};
 use crate::code::Marker;
 use crate::lesson::Step;
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::scenario::code::Code;
 use quorumscope_export::link;
 use std::collections::BTreeMap;
 
@@ -143,7 +144,7 @@ fn is_nearly_starter(step: &Step, run: &Scenario) -> bool {
 /// The tokens of each file of a run's program that has any, whatever the files are called.
 fn program(run: &Scenario) -> Vec<Vec<String>> {
     let code = run.code();
-    let files = code.iter().flat_map(|code| code.files());
+    let files = code.iter().flat_map(Code::files);
     let split = |(_, text): &(String, String)| -> Vec<String> {
         let text = text.replace("\r\n", "\n");
         tokens::of(&text).into_iter().map(Into::into).collect()

@@ -222,7 +222,7 @@ impl Course<'_> {
             CourseAction::TestSetup => self.test_setup(),
             CourseAction::StopTests => self.stop_lab_tests(),
             CourseAction::SetEdited(is_edited) => {
-                self.update_study(|it| it.runs.is_edited = *is_edited)
+                self.update_study(|it| it.runs.is_edited = *is_edited);
             }
             CourseAction::Write(step, words) => self.save_free_text(*step, words),
             CourseAction::SetName(name) => self.rename_work(Some(name), None),

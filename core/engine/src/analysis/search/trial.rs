@@ -190,7 +190,7 @@ impl Trial {
         self.run += 1;
         let is_first = run % RUNS_PER_TRIAL == 0;
         let aimed = self.aimed.as_mut().filter(|_| !is_first);
-        if let Some(scenario) = aimed.and_then(|it| it.next()) {
+        if let Some(scenario) = aimed.and_then(Aimed::next) {
             return Plan::Aimed(Box::new(scenario));
         }
         let faults = self.elections.filter(|_| is_first || self.rng.one_in(2));

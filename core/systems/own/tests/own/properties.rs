@@ -157,6 +157,30 @@ fn a_read_checks_nothing_before_an_update() {
 }
 
 #[test]
+fn a_violation_names_the_request_that_it_contradicts() {
+    let write = |at_ms, client, value| {
+        let body = json!({ "type": "write", "key": 0, "value": value });
+        call(at_ms, client, body, json!({}))
+    };
+    let read = |at_ms, value| get(at_ms, json!({ "value": value }));
+    for (script, expected) in [
+        (
+            vec![write(10, 0, 1), write(50, 2, 2), read(100, 1)],
+            "n2 had acknowledged “write key=0 value=2” at 70 ms",
+        ),
+        (
+            vec![write(10, 0, 1), write(15, 2, 2), read(50, 1), read(100, 2)],
+            "n1 had answered “read_ok value=1” at 70 ms",
+        ),
+    ] {
+        let world = run(&quorumscope_testkit::read(&scripted("lin-kv", &script)));
+        let mut witnesses = world.properties().iter().flat_map(|it| &it.witnesses);
+        let says = &witnesses.next().unwrap().says;
+        assert!(says.ends_with(expected), "{says}");
+    }
+}
+
+#[test]
 fn errors_20_and_22_are_observations_of_the_key() {
     let write = |key, reply| {
         call(

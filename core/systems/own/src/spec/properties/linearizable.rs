@@ -79,30 +79,71 @@ impl Key {
         let since = latest.map_or(Time::ZERO, |update| update.at);
         let matters =
             |other: &&Operation| other.ended >= since || other.outcome() == Outcome::Unknown;
-        let (server, request) = (last.server_address(), summary(&last.request));
-        let reply = last.reply.as_deref().map(summary).unwrap_or_default();
-        let description = match latest {
-            Some(latest) => t!(
-                "{server} answered “{request}” with “{reply}”, which no order of the requests explains: {other} had acknowledged “{update}” at {at}",
-                server,
-                request,
-                reply,
-                other = latest.server_address(),
-                update = summary(&latest.request),
-                at = latest.ended
-            ),
-            None => t!(
-                "{server} answered “{request}” with “{reply}”, which no order of the requests explains",
-                server,
-                request,
-                reply
-            ),
-        };
+        let ended_before = |read: &&Operation| read.ended <= last.at && read.ended >= since;
+        let reads = self.reads.iter().rev().filter(ended_before);
+        let contradicted = latest
+            .into_iter()
+            .chain(reads)
+            .find(|it| contradicts(last, it));
+        let description = describe(last, contradicted);
         Finding::violation(
             description,
             last,
             self.reads.iter().chain(&self.updates).filter(matters),
         )
+    }
+}
+
+/// Whether `last` has observed another value than the one that an `earlier` success left.
+fn contradicts(last: &Operation, earlier: &Operation) -> bool {
+    let workload = Workload::LinKv;
+    let left = (earlier.result(workload)).or_else(|| workload.argument(&earlier.request));
+    let Some(left) = left.filter(|_| earlier.outcome() == Outcome::Ok) else {
+        return false;
+    };
+    let expected = last.request.get("from");
+    match last.error_code() {
+        Some(PRECONDITION_FAILED) => expected == Some(left),
+        Some(_) => true,
+        None => last.result(workload).or(expected) != Some(left),
+    }
+}
+
+fn describe(last: &Operation, contradicted: Option<&Operation>) -> String {
+    let reply_of = |it: &Operation| it.reply.as_deref().map(summary).unwrap_or_default();
+    let (server, request, reply) = (
+        last.server_address(),
+        summary(&last.request),
+        reply_of(last),
+    );
+    let Some(earlier) = contradicted else {
+        return t!(
+            "{server} answered “{request}” with “{reply}”, which no order of the requests explains",
+            server,
+            request,
+            reply
+        );
+    };
+    let (other, at) = (earlier.server_address(), earlier.ended);
+    match earlier.request_type() {
+        "read" => t!(
+            "{server} answered “{request}” with “{reply}”, which no order of the requests explains: {other} had answered “{answer}” at {at}",
+            server,
+            request,
+            reply,
+            other,
+            answer = reply_of(earlier),
+            at
+        ),
+        _ => t!(
+            "{server} answered “{request}” with “{reply}”, which no order of the requests explains: {other} had acknowledged “{update}” at {at}",
+            server,
+            request,
+            reply,
+            other,
+            update = summary(&earlier.request),
+            at
+        ),
     }
 }
 
