@@ -23,6 +23,12 @@ const TICKS_PER_OUTPUT_BYTE: u64 = 8;
 /// The most message types that are told apart in a storm.
 const MAX_TYPES: usize = 64;
 
+/// An amount that grows in proportion to a step limit above the default.
+fn scaled(limits: Limits, amount: u64) -> u64 {
+    let usual = Limits::default().million_ticks;
+    amount * u64::from(limits.million_ticks.max(usual)) / u64::from(usual)
+}
+
 /// One limit.
 #[derive(Clone, Debug)]
 struct Bucket {
@@ -34,11 +40,9 @@ struct Bucket {
 }
 
 impl Bucket {
-    /// A full bucket, with amounts that grow in proportion to a step limit above the default.
+    /// A full bucket.
     fn new(limits: Limits, amounts: [u64; 3]) -> Self {
-        let usual = u64::from(Limits::default().million_ticks);
-        let scale = u64::from(limits.million_ticks).max(usual);
-        let [burst, per_second, per_request] = amounts.map(|amount| amount * scale / usual);
+        let [burst, per_second, per_request] = amounts.map(|amount| scaled(limits, amount));
         Self {
             burst,
             per_second,
@@ -71,6 +75,7 @@ impl Bucket {
 /// The limits of one run.
 #[derive(Clone, Debug)]
 pub(crate) struct Rates {
+    limits: Limits,
     messages: Bucket,
     timers: Bucket,
     ticks: Bucket,
@@ -86,6 +91,7 @@ impl Rates {
         let pairs = servers * servers;
         let per_request = 20 + 3 * pairs;
         Self {
+            limits,
             messages: Bucket::new(limits, [4000, 1500 + 15 * pairs, per_request]),
             timers: Bucket::new(limits, [4000, 1200 * servers, per_request]),
             ticks: Bucket::new(limits, [25_000_000, (10 + servers) * 1_000_000, 500_000]),
@@ -122,7 +128,7 @@ impl Rates {
             Input::Start(_) => FREE_START_TICKS,
             _ => FREE_TICKS,
         };
-        let ticks = work(step).saturating_sub(free + FREE_TICKS * sent);
+        let ticks = work(step).saturating_sub(scaled(self.limits, free + FREE_TICKS * sent));
         (!self.ticks.take(ticks)).then(|| too_busy(input))
     }
 

@@ -111,3 +111,13 @@ fn a_higher_step_limit_raises_the_rates() {
     assert_stopped(code, &fields(10), "steps", "faster than the limit");
     assert_allowed(code, &fields(30));
 }
+
+#[test]
+#[ignore = "slow tier"]
+fn a_higher_step_limit_lets_many_servers_have_an_expensive_start() {
+    let fields = json!({ "nodes": 25, "clients": 0, "settings": { "step_limit": 100 } });
+    assert_allowed(
+        "for (let i = 0; i < 190; i++) new ArrayBuffer(3e6);",
+        &fields,
+    );
+}
