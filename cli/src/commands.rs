@@ -141,7 +141,7 @@ pub fn definition() -> clap::Command {
 /// `allocated` returns the bytes in use on the heap, which only the binary's allocator can count.
 #[must_use]
 pub fn run(allocated: fn() -> usize) -> ExitCode {
-    quorumscope_core::systems::own::on_shortage(limits::exit_without_memory);
+    quorumscope_core::on_memory_shortage(limits::exit_without_memory);
     let outcome = match Cli::try_parse() {
         Ok(cli) => cli.command.perform(allocated),
         Err(error) => match error.kind() {

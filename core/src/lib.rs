@@ -236,3 +236,6 @@ pub use quorumscope_systems::for_each_system;
 pub use {
     quorumscope_course as course, quorumscope_export as export, quorumscope_systems as systems,
 };
+
+#[doc(hidden)]
+pub use quorumscope_sandbox::on_shortage as on_memory_shortage;

@@ -34,7 +34,7 @@ pub enum Finding {
     OtherVersion,
     /// A prediction, or a goal without its run: it cannot be verified.
     Claimed,
-    /// This course has no such step.
+    /// This course has no such step, or this machine cannot test its program.
     Unknown,
 }
 
@@ -186,6 +186,7 @@ impl Marker {
         match replayed {
             Some(Finding::Reproduced(_)) if !theirs => Finding::OtherSeed,
             Some(Finding::Reproduced(stars)) => Finding::Reproduced(stars),
+            Some(Finding::Unknown) => Finding::Unknown,
             _ if is_older || engine != ENGINE => Finding::OtherVersion,
             _ => Finding::NotReproduced,
         }
@@ -252,12 +253,13 @@ impl Marker {
     }
 }
 
-pub(crate) const fn finding_of(result: &Result<Outcome, SourceError>) -> Finding {
+pub(crate) fn finding_of(result: &Result<Outcome, SourceError>) -> Finding {
     match result {
         Ok(Outcome {
             verdict: Some(Verdict::Reached(stars)),
             ..
         }) => Finding::Reproduced(*stars),
+        Err(error) if crate::lesson::is_shortage(error) => Finding::Unknown,
         _ => Finding::NotReproduced,
     }
 }

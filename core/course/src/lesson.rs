@@ -18,6 +18,7 @@ mod prose;
 mod query;
 mod run;
 mod segments;
+mod shortage;
 mod stored;
 pub(super) mod withholding;
 
@@ -33,6 +34,8 @@ pub use prose::unbroken;
 pub use prose::{Figures, Node, Placeholder, Prose, Tag};
 pub use query::Query;
 pub use run::Run;
+#[doc(hidden)]
+pub use shortage::is_shortage;
 
 use crate::glossary;
 use quorumscope_engine::model::protocol::NodeId;

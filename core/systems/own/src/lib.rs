@@ -20,8 +20,6 @@ mod stage;
 mod topology;
 
 use quorumscope_engine::registry::{Extras, System};
-#[doc(hidden)]
-pub use quorumscope_sandbox::{on_shortage, shortages};
 pub use spec::SPEC;
 #[doc(hidden)]
 pub use stage::console::request_time;

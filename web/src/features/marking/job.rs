@@ -34,6 +34,13 @@ pub(super) struct Job {
     pub(super) own: Option<Rc<OwnLessons>>,
 }
 
+/// Why a job marks nobody.
+pub(super) enum Refusal {
+    Lesson(UnknownLesson),
+    /// The device had no memory for a program, which must not cost its author a point.
+    Memory,
+}
+
 /// A job's progress, as (done, total).
 #[derive(Clone, Copy)]
 pub(super) enum Stage {
@@ -76,7 +83,7 @@ impl Job {
     pub(super) async fn run(
         self,
         on_progress: &dyn Fn(Stage) -> bool,
-    ) -> Option<Result<Report, UnknownLesson>> {
+    ) -> Option<Result<Report, Refusal>> {
         let slice = deadline(0.0);
         let mut slicer = TimeSlicer { slice, on_progress };
         let mut all = Vec::new();
@@ -95,11 +102,14 @@ impl Job {
         bundles.extend(lessons::assemble(&files));
         let (courses, _) = in_english(|| lessons::open(&bundles));
         if let Err(unknown) = Marking::new(&courses, None).select(&self.only) {
-            return Some(Err(unknown));
+            return Some(Err(Refusal::Lesson(unknown)));
         }
         let mut submissions: Vec<_> = all.iter().flat_map(|it| it.submissions.clone()).collect();
         let ids = Ids::apply(&mut submissions, self.id_column.as_deref());
-        let book = self.mark(&courses, submissions, &mut slicer).await?;
+        let book = match self.mark(&courses, submissions, &mut slicer).await? {
+            Ok(book) => book,
+            Err(refusal) => return Some(Err(refusal)),
+        };
 
         let (courses, mut problems) = lessons::open(&bundles);
         problems.extend(all.iter().flat_map(|it| &it.problems).cloned());
@@ -111,7 +121,7 @@ impl Job {
         courses: &[Curriculum],
         submissions: Vec<Submission>,
         slicer: &mut TimeSlicer<'_>,
-    ) -> Option<Gradebook> {
+    ) -> Option<Result<Gradebook, Refusal>> {
         let mut marking = Marking::new(courses, self.keyword.as_deref());
         in_english(|| marking.select(&self.only)).ok()?;
         let mut systems = Systems::default();
@@ -128,6 +138,9 @@ impl Job {
             programs.collect(&mut marking, submission).await;
         }
         programs.test(slicer).await?;
+        if programs.lacked_memory() {
+            return Some(Err(Refusal::Memory));
+        }
         for (done, submission) in submissions.into_iter().enumerate() {
             slicer.maybe_yield(Stage::Marking(done, all)).await?;
             programs.report(&mut marking, &submission).await;
@@ -135,7 +148,7 @@ impl Job {
         }
         slicer.slice = deadline(0.0);
         slicer.maybe_yield(Stage::Marking(all, all)).await?;
-        Some(in_english(|| marking.finish()))
+        Some(Ok(in_english(|| marking.finish())))
     }
 }
 

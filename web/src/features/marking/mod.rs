@@ -90,6 +90,8 @@ enum State {
     Cancelled,
     /// A system that a run needs could not be loaded.
     Failed,
+    /// The device had no memory for a program.
+    OutOfMemory,
     /// Something that is to be marked does not exist.
     Refused(UnknownLesson),
     Done(Shared<Report>),
@@ -252,7 +254,8 @@ impl Checker {
             };
             let state = match job.run(&on_progress).await {
                 Some(Ok(report)) => State::Done(Shared::new(report)),
-                Some(Err(unknown)) => State::Refused(unknown),
+                Some(Err(job::Refusal::Lesson(unknown))) => State::Refused(unknown),
+                Some(Err(job::Refusal::Memory)) => State::OutOfMemory,
                 None => State::Failed,
             };
             Message::Reached(this, state)

@@ -4,8 +4,8 @@ use super::job::{Stage, TimeSlicer};
 use crate::browser::lab_tests::LabTests;
 use quorumscope_core::course::gradebook::Marking;
 use quorumscope_core::course::intake::Submission;
-use quorumscope_core::course::lesson::Evaluation;
 use quorumscope_core::course::lesson::lab_task::{Program, Report};
+use quorumscope_core::course::lesson::{Evaluation, is_shortage};
 use std::collections::BTreeMap;
 
 /// The distinct programs that a marking needs, and their verdicts, by [`Program::key`].
@@ -42,6 +42,12 @@ impl Programs {
                 .await?;
         }
         Some(())
+    }
+
+    /// Whether the device had no memory for one of the tests.
+    pub(super) fn lacked_memory(&self) -> bool {
+        let mut results = self.reports.values().filter_map(|it| it.result.as_ref());
+        results.any(|result| result.as_ref().is_err_and(is_shortage))
     }
 
     /// Tells the marking the verdicts on a submission's programs.

@@ -31,7 +31,7 @@ pub(super) fn results(checker: &Checker, link: &Scope<Checker>) -> Html {
     html! {
         <section class="checker-results" aria-label={t!("Marks")}>
             <div class="checker-bar">
-                <p role="status" class={classes!(matches!(state, State::Failed | State::Refused(_)).then_some("warning bad"))}>{ status(state) }</p>
+                <p role="status" class={classes!(matches!(state, State::Failed | State::OutOfMemory | State::Refused(_)).then_some("warning bad"))}>{ status(state) }</p>
                 { beside }
             </div>
             { super::ids::chooser(checker, link) }
@@ -60,6 +60,10 @@ fn status(state: &State) -> String {
         State::Failed => window::with_cause(t!(
             "Nobody was marked, because a system that the runs need could not be loaded. Check the codes again."
         )),
+        State::OutOfMemory => t!(
+            "Nobody was marked, because this device ran out of memory. Close other tabs or applications, and check the codes again."
+        )
+        .into(),
         State::Refused(unknown) => unknown.to_string(),
         State::Done(report) => {
             let students = &report.book.students;

@@ -8,6 +8,7 @@ mod report;
 pub mod task;
 
 use super::{Evaluation, MAX_EVENTS, Outcome, ProgramTests, Verdict, is_read, outcome, run_slice};
+use crate::lesson::shortage::unless_short;
 use crate::lesson::{Goal, Query, Run, Step};
 use judge::{Cause, Exercised, first_violation, judge};
 use quorumscope_engine::analysis::search::{Finding, RUNS_PER_TRIAL, Search, Trial};
@@ -142,6 +143,10 @@ impl Tests {
 
     /// Does one slice of work, unless the tests [have passed](Self::have_passed).
     fn find_failure(&mut self) -> Result<Option<Failure>, SourceError> {
+        unless_short(|| self.continue_tests())
+    }
+
+    fn continue_tests(&mut self) -> Result<Option<Failure>, SourceError> {
         let is_due = !self.compares_runs || self.ended == self.fixed.len();
         if self.passed < self.ended && is_due {
             self.judge_next()
