@@ -166,7 +166,7 @@ fn a_violation_names_the_request_that_it_contradicts() {
     for (script, expected) in [
         (
             vec![write(10, 0, 1), write(50, 2, 2), read(100, 1)],
-            "n2 had acknowledged “write key=0 value=2” at 70 ms",
+            "n2 had acknowledged “write key=0 reply={} value=2” at 70 ms",
         ),
         (
             vec![write(10, 0, 1), write(15, 2, 2), read(50, 1), read(100, 2)],
