@@ -18,9 +18,7 @@ impl Controller for Testing {
                 let last = test(&order)
                     .await
                     .unwrap_or_else(|it| Some(Report::of_error(it)));
-                if let Some(inbox) = order.inbox.upgrade() {
-                    inbox.borrow_mut().reports.extend(last);
-                }
+                order.deliver(|inbox| inbox.reports.extend(last));
             });
         }
     }
@@ -31,9 +29,8 @@ async fn test(order: &TestOrder) -> Result<Option<Report>, Problem> {
     let last = follow(LabTests::with_feedback(order.program.clone())?, order).await;
     if let (Some(..3), Some(recorded)) = (last.as_ref().and_then(stars), &order.recorded) {
         let tests = LabTests::with_verdicts(std::slice::from_ref(recorded))?;
-        if let (Some(report), Some(inbox)) = (follow(tests, order).await, order.inbox.upgrade()) {
-            inbox.borrow_mut().recorded_stars = stars(&report);
-        }
+        let report = follow(tests, order).await;
+        order.deliver(|inbox| inbox.recorded_stars = report.as_ref().and_then(stars));
     }
     Ok(last)
 }
@@ -41,14 +38,14 @@ async fn test(order: &TestOrder) -> Result<Option<Report>, Problem> {
 /// Delivers all reports but the last, and returns that; `None` once nobody waits for it.
 async fn follow(mut tests: LabTests, order: &TestOrder) -> Option<Report> {
     loop {
-        let reports = tests.reports().await?;
-        let inbox = order.inbox.upgrade()?;
-        for report in reports {
-            if report.is_final {
-                return Some(report);
-            }
-            inbox.borrow_mut().reports.push(report);
+        let mut reports = tests.reports().await?;
+        if let Some(last) = reports.iter().position(|it| it.is_final) {
+            let last = reports.drain(last..).next();
+            return order
+                .deliver(|inbox| inbox.reports.extend(reports))
+                .and(last);
         }
+        order.deliver(|inbox| inbox.reports.extend(reports))?;
     }
 }
 

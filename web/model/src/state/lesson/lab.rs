@@ -10,12 +10,12 @@ use crate::state::State;
 use crate::study::{Phase, Shared};
 use crate::ui::Panel;
 use quorumscope_core::course::code;
-use quorumscope_core::course::lesson::Step;
 use quorumscope_core::course::lesson::lab_task::{Program, Report};
+use quorumscope_core::course::lesson::{Step, is_shortage};
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::t;
-use std::cell::RefCell;
+use std::cell::Cell;
 use std::rc::{Rc, Weak};
 
 /// Stands for tests that the learner has asked for, until [`State::advance_lab_tests`] starts them.
@@ -37,7 +37,18 @@ pub struct TestOrder {
     /// In a lab with a score, the program that the progress holds. It stays there if it is better.
     pub recorded: Option<Program>,
     /// Where the results go.
-    pub inbox: Weak<RefCell<TestInbox>>,
+    inbox: Weak<Cell<TestInbox>>,
+}
+
+impl TestOrder {
+    /// Changes the inbox; `None` if the tests have been stopped.
+    pub fn deliver(&self, change: impl FnOnce(&mut TestInbox)) -> Option<()> {
+        let shared = self.inbox.upgrade()?;
+        let mut inbox = shared.take();
+        change(&mut inbox);
+        shared.set(inbox);
+        Some(())
+    }
 }
 
 impl State {
@@ -45,7 +56,7 @@ impl State {
     pub fn advance_lab_tests(&mut self) -> Option<TestOrder> {
         let (running, study) = (self.lesson.evaluation.as_mut()?, self.ui.study.as_mut()?);
         if running.is::<TestRequest>() {
-            let (step, inbox) = (study.step()?, Rc::<RefCell<TestInbox>>::default());
+            let (step, inbox) = (study.step()?, Rc::<Cell<TestInbox>>::default());
             let recorded = step
                 .goal()?
                 .score
@@ -59,7 +70,7 @@ impl State {
             *running = Box::new(inbox);
             return Some(order);
         }
-        let inbox = running.downcast_ref::<Rc<RefCell<TestInbox>>>()?.take();
+        let inbox = running.downcast_ref::<Rc<Cell<TestInbox>>>()?.take();
         for report in inbox.reports {
             let runs = &mut study.runs;
             (runs.tested, runs.recorded_stars) = (report.finished_runs, inbox.recorded_stars);
@@ -69,6 +80,9 @@ impl State {
                     let failure = outcome.failure.as_deref().map(Rc::from);
                     runs.rejection = runs.rejection.take().or(failure);
                     runs.attempt = Some(Shared::new(outcome));
+                }
+                Some(Err(error)) if is_shortage(&error) => {
+                    runs.rejection = Some(error.to_string().into());
                 }
                 Some(Err(error)) => runs.problem = Some(error.to_string().into()),
                 None => {}
