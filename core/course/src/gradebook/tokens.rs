@@ -4,8 +4,22 @@
 //! without a parser. A wrong guess affects only a flag.
 
 /// The keywords that an expression may follow.
-const BEFORE_EXPRESSION: &str =
-    "await case delete do else in instanceof new of return throw typeof void yield";
+const BEFORE_EXPRESSION: &[&str] = &[
+    "await",
+    "case",
+    "delete",
+    "do",
+    "else",
+    "in",
+    "instanceof",
+    "new",
+    "of",
+    "return",
+    "throw",
+    "typeof",
+    "void",
+    "yield",
+];
 
 /// The tokens of a program. A string, a regular expression and each text part of a template
 /// literal are one token; so is every sign of an operator.
@@ -60,9 +74,7 @@ fn is_in_word(sign: char) -> bool {
 fn expects_value(tokens: &[&str]) -> bool {
     match tokens {
         [.., "+", "+"] | [.., "-", "-"] | [.., ")" | "]"] => false,
-        [.., last] if last.starts_with(is_in_word) => {
-            BEFORE_EXPRESSION.split(' ').any(|it| it == *last)
-        }
+        [.., last] if last.starts_with(is_in_word) => BEFORE_EXPRESSION.contains(last),
         [.., last] => last.len() == 1 || last.ends_with("${"),
         [] => true,
     }

@@ -187,15 +187,15 @@ fn timer_storm(step: &Step) -> Failure {
 
 fn too_busy(input: &Input) -> Failure {
     let cause = match input {
-        Input::Start(_) => "a start".into(),
-        Input::Timer(_) => "a timer".into(),
+        Input::Start(_) => "start".into(),
+        Input::Timer(_) => "timer".into(),
         Input::Message { body, .. } => {
             let kind = clipped(parsed(body)["type"].as_str().unwrap_or_default());
-            format!("a message \"{kind}\"")
+            format!("message \"{kind}\"")
         }
     };
     let message = format!(
-        "The servers compute faster than the limit allows, most recently for {cause}. Perhaps each step repeats work, or copies a list that keeps growing."
+        "The servers compute faster than the limit allows, most recently for a {cause}. Perhaps each step repeats work, or copies a list that keeps growing."
     );
     Failure::new(FailureKind::Steps, message)
 }
