@@ -49,6 +49,7 @@ impl Aimed {
             fault_ms: ms(programs::settling_time(&base)) / 2 + ms(programs::PROBE_INTERVAL),
             busy_ms: ms(programs::busy_period(&base)),
             may_restart: faults.limit(FaultClass::Crashes) > 0,
+            has_several_keys: base.workload.number(KEYS.name) > Some(1),
             choice: (number % u64::from(base.servers())) as u16,
         };
         Some(Self {

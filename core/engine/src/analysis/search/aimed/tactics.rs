@@ -21,6 +21,7 @@ pub(super) struct Scale {
     /// How long the scenario's own workload lasts.
     pub(super) busy_ms: u64,
     pub(super) may_restart: bool,
+    pub(super) has_several_keys: bool,
     /// Decides between servers that are equally good targets.
     pub(super) choice: u16,
 }
@@ -86,8 +87,14 @@ impl Seen {
     /// plan so far, that time, the server that was cut off, and the busiest of the others.
     fn reconnected(&self, scale: Scale) -> Option<(Plan, u64, u16, u16)> {
         let (node, start) = self.plan.isolated?;
-        let end = self.traffic.after_update(start + IN_FLIGHT_MS, &[node]);
-        let end = end.filter(|end| *end < start + scale.fault_ms)?;
+        let next_update = |after| {
+            let at = self.traffic.after_update(after + IN_FLIGHT_MS, &[node]);
+            at.filter(|at| *at < start + scale.fault_ms)
+        };
+        let first = next_update(start)?;
+        // With several keys, each further update is another that can be seen to be lost.
+        let second = next_update(first).filter(|_| scale.has_several_keys);
+        let end = second.unwrap_or(first);
         let mut plan = Plan::of(self.plan.actions.clone());
         for action in &mut plan.actions {
             if action["until_ms"].as_u64().is_some_and(|until| until > end) {
@@ -135,10 +142,17 @@ fn duplicate(start: u64, end: u64) -> Value {
 }
 
 /// A leader that is cut off must neither acknowledge an update nor serve a read.
-fn cut_off_busiest(seen: &Seen, _: Scale) -> Option<Plan> {
+fn cut_off_busiest(seen: &Seen, scale: Scale) -> Option<Plan> {
     let (at, node) = seen.steady()?;
     let client = seen.traffic.client_of(node);
-    let update = |index| Some(json!({ "at_ms": at + index, "do": "write", "client": client? }));
+    let update = |index| {
+        let mut action = json!({ "at_ms": at + index, "do": "write", "client": client? });
+        if scale.has_several_keys {
+            // An update of unknown outcome could explain a wrong value of its key.
+            action["key"] = 0.into();
+        }
+        Some(action)
+    };
     Some(Plan {
         isolated: Some((node, at)),
         ..Plan::of((1..=BURST).filter_map(update).collect())
