@@ -169,7 +169,7 @@ fn a_violation_names_the_request_that_it_contradicts() {
             "n2 had acknowledged “write key=0 reply={} value=2” at 70 ms",
         ),
         (
-            vec![write(10, 0, 1), write(15, 2, 2), read(50, 1), read(100, 2)],
+            vec![write(10, 0, 1), write(15, 2, 2), read(50, 1), read(60, 2)],
             "n1 had answered “read_ok value=1” at 70 ms",
         ),
     ] {

@@ -79,8 +79,7 @@ impl Key {
         let since = latest.map_or(Time::ZERO, |update| update.at);
         let matters =
             |other: &&Operation| other.ended >= since || other.outcome() == Outcome::Unknown;
-        let ended_before = |read: &&Operation| read.ended <= last.at && read.ended >= since;
-        let reads = self.reads.iter().rev().filter(ended_before);
+        let reads = self.reads.iter().rev().filter(|read| read.ended >= since);
         let contradicted = latest
             .into_iter()
             .chain(reads)
