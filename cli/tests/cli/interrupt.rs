@@ -7,6 +7,13 @@ use std::process::{Child, Command, Output, Stdio};
 const ECHO: &str = "const node = require('quorumscope');
 node.on('echo', (msg) => node.reply(msg, { echo: msg.body.echo }));";
 
+/// Sends the signal of Ctrl-C.
+pub(crate) fn press_ctrl_c(child: &Child) {
+    let kill = format!("kill -INT {}", child.id());
+    let status = Command::new("sh").args(["-c", &kill]).status();
+    assert!(status.expect("there is a shell").success());
+}
+
 /// A correct program in a run that would take hours.
 fn endless() -> Value {
     let code = [
@@ -46,11 +53,7 @@ fn interrupt_after(mut child: Child, beginning: &str) -> Output {
     let errors = BufReader::new(child.stderr.as_mut().expect("it is piped"));
     let mut lines = errors.lines().map_while(Result::ok);
     assert!(lines.any(|line| line.starts_with(beginning)), "{beginning}");
-    let kill = format!("kill -INT {}", child.id());
-    Command::new("sh")
-        .args(["-c", &kill])
-        .status()
-        .expect("there is a shell");
+    press_ctrl_c(&child);
     child.wait_with_output().expect("it ends")
 }
 
@@ -99,7 +102,6 @@ fn ctrl_c_ends_a_sweep_within_a_run() {
     let mut child = start(arguments, &endless());
     let mut lines = BufReader::new(child.stdout.take().unwrap()).lines();
     assert!(lines.any(|line| line.unwrap().ends_with(",complete")));
-    let kill = format!("kill -INT {}", child.id());
-    Command::new("sh").args(["-c", &kill]).status().unwrap();
+    press_ctrl_c(&child);
     assert_eq!(child.wait().unwrap().code(), Some(130));
 }

@@ -119,8 +119,7 @@ fn started(arguments: &[&str]) -> Child {
 #[test]
 fn ctrl_c_prints_the_coverage_so_far() {
     let child = started(&["?protocol=raft"]);
-    let kill = format!("kill -INT {}", child.id());
-    Command::new("sh").args(["-c", &kill]).status().unwrap();
+    crate::interrupt::press_ctrl_c(&child);
     let output = child.wait_with_output().unwrap();
     assert_eq!(output.status.code(), Some(130));
     assert!(output.stdout.starts_with(b"Counterexamples: none in "));

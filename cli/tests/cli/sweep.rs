@@ -402,14 +402,7 @@ fn ctrl_c_prints_the_rows_so_far() {
         .unwrap();
     // Output shows that the handler is installed.
     child.stdout.as_mut().unwrap().read_exact(&mut [0]).unwrap();
-    let kill = format!("kill -INT {}", child.id());
-    assert!(
-        Command::new("sh")
-            .args(["-c", &kill])
-            .status()
-            .unwrap()
-            .success()
-    );
+    crate::interrupt::press_ctrl_c(&child);
     let output = child.wait_with_output().unwrap();
     assert_eq!(output.status.code(), Some(130));
     let [table, errors] = [output.stdout, output.stderr].map(|it| String::from_utf8(it).unwrap());

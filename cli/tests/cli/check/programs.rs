@@ -177,14 +177,7 @@ fn ctrl_c_ends_the_tests_and_leaves_no_zero() {
     while !folder.join("out").exists() && child.try_wait().unwrap().is_none() {
         std::thread::sleep(Duration::from_millis(10));
     }
-    let kill = format!("kill -INT {}", child.id());
-    assert!(
-        Command::new("sh")
-            .args(["-c", &kill])
-            .status()
-            .unwrap()
-            .success()
-    );
+    crate::interrupt::press_ctrl_c(&child);
     let output = child.wait_with_output().unwrap();
     let [table, errors] = [output.stdout, output.stderr].map(|it| String::from_utf8(it).unwrap());
     assert_eq!(output.status.code(), Some(130), "{errors}");
