@@ -13,7 +13,7 @@ const OTHERS = /replica|primary|backup|prepare(?!d run)|commit|checkpoint|view \
 /** What the page says, without the menu of systems. */
 const said = (page) => page.evaluate(() => {
   const copy = document.body.cloneNode(true);
-  for (const hidden of copy.querySelectorAll('select, [role=group][aria-label="Filter by system"], script, style, [hidden]')) hidden.remove();
+  for (const hidden of copy.querySelectorAll('select, script, style, [hidden]')) hidden.remove();
   const labels = [...copy.querySelectorAll('[aria-label], [title]')].map((e) => `${e.ariaLabel ?? ''} ${e.title}`);
   return [copy.textContent, ...labels].join('\n');
 });

@@ -4,7 +4,7 @@ mod picture;
 
 use crate::browser::{parts, sandbox, tasks};
 use crate::features::{Feature, Slot};
-use crate::widgets::PageContext;
+use crate::widgets::{Choice, PageContext};
 use picture::Picture;
 use quorumscope_core::analysis::preset::Preset;
 use quorumscope_core::course::search::{self, Entry as Found};
@@ -62,7 +62,7 @@ fn Gallery(context: &PageContext) -> Html {
     html! {
         <>
             <div class="tools"><input type="search" aria-label={t!("Search scenarios")} placeholder={t!("Search: quorum, crash, 2f+1")} value={filter.query.clone()} {oninput} /></div>
-            { system_buttons(&filter, system) }
+            { system_choice(&filter, system) }
             <p class="lead" role="status" hidden={!runs.is_empty()}>{ empty_message(&filter, system) }</p>
             { for chapters }
         </>
@@ -115,21 +115,24 @@ fn fetch(chosen: Option<&'static str>, all: bool, rerender: UseForceUpdateHandle
     });
 }
 
-/// The buttons that filter by system; hidden during a search.
-fn system_buttons(filter: &UseStateHandle<PresetFilter>, system: &str) -> Html {
+/// The dropdown that filters by system; absent during a search.
+fn system_choice(filter: &UseStateHandle<PresetFilter>, system: &'static str) -> Html {
     let titles = systems::titles();
-    let one = |(name, title): &(&'static str, &'static str)| {
-        let (name, state) = (*name, filter.clone());
-        let onclick = Callback::from(move |_: MouseEvent| {
-            state.set(PresetFilter {
-                system: Some(name),
-                ..(*state).clone()
-            });
+    if titles.len() < 2 || !filter.query.trim().is_empty() {
+        return Html::default();
+    }
+    let options = titles
+        .iter()
+        .map(|(name, title)| ((*name).into(), t(title).into()));
+    let options: Rc<[(AttrValue, AttrValue)]> = options.collect();
+    let filter = filter.clone();
+    let change = Callback::from(move |chosen: String| {
+        filter.set(PresetFilter {
+            system: systems::names().into_iter().find(|name| *name == chosen),
+            ..(*filter).clone()
         });
-        html! { <button key={name} type="button" class="button" aria-pressed={(name == system).to_string()} {onclick}>{ t(title) }</button> }
-    };
-    let hidden = titles.len() < 2 || !filter.query.trim().is_empty();
-    html! { <div class="menu" role="group" aria-label={t!("Filter by system")} {hidden}>{ for titles.iter().map(one) }</div> }
+    });
+    html! { <Choice id="gallery-system" label={t!("Scenarios of")} {options} value={system} {change} /> }
 }
 
 fn chapter(
