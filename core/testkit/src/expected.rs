@@ -59,6 +59,11 @@ pub struct Expected {
     pub reserved_terms: Vec<String>,
     /// Whether some preset goes without news for so long that the caption shows a finer level.
     pub needs_finer_captions: bool,
+    /// For each experiment that its opening run does not lead to, a preset that offers it.
+    pub experiment_presets: BTreeMap<String, String>,
+    /// What the caption says at rest, if not how many requests were answered: pairs of a condition
+    /// and a phrase. Both are about the finished run, and the phrase has its queries in `{{ }}`.
+    pub conclusions: Vec<(String, String)>,
     /// A phrase from the legend of its illustration, if it has one.
     pub legend: Option<String>,
     /// Its load in the benchmark `scaling`.

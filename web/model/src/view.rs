@@ -24,6 +24,7 @@ use crate::ui::{BottomPanel, Level, Notice, Panel, Target};
 use quorumscope_core::analysis::adversary::SearchOutcome;
 use quorumscope_core::analysis::chart::{Chart, Plot};
 use quorumscope_core::analysis::forecast::Forecast;
+use quorumscope_core::analysis::opening::Opening;
 use quorumscope_core::analysis::operations::Operations;
 use quorumscope_core::analysis::preset::Preset;
 use quorumscope_core::engine::base::problem::Problem;
@@ -35,7 +36,7 @@ use quorumscope_core::engine::scenario::{OwnedNote, Scenario};
 use quorumscope_core::engine::text::language::decimal;
 use quorumscope_core::engine::trace::{Event, EventId, Transit};
 use quorumscope_core::engine::world::Awaited;
-use quorumscope_core::systems::charts_of;
+use quorumscope_core::systems::{charts_of, presets_of};
 use quorumscope_core::{t, text};
 use std::rc::Rc;
 
@@ -117,7 +118,7 @@ pub struct View {
     pub action_error: Option<Problem>,
     /// The rate-limited announcement for screen readers.
     pub announcement: Rc<str>,
-    /// The caption.
+    /// The caption: the latest event, or at rest the outcome, which has no `members`.
     pub caption: Option<Rc<Line>>,
     /// The author's notes, in order of time.
     pub notes: Rc<[OwnedNote]>,
@@ -275,6 +276,15 @@ impl View {
             && ui.study.is_none()
             && self.is_global_view()
             && !self.has_commentary()
+    }
+
+    /// Whether *Undo* belongs beside the experiments: not if the change only opened a system.
+    #[must_use]
+    pub fn can_undo_experiment(&self) -> bool {
+        let system = self.scenario.spec.name;
+        let first = || presets_of(system).first().map(|it| it.name);
+        let is_opening = |it: &Preset| Some(it.name) == Opening::of(system).preset.or_else(first);
+        self.can_undo && !self.preset.is_some_and(is_opening)
     }
 
     /// The positions of the nodes on the stage.

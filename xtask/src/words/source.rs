@@ -44,7 +44,7 @@ pub(super) const CONTEXT_END: char = '\u{4}';
 /// The function and macros that mark a text as translatable.
 const MARKERS: [&str; 3] = ["t", "t!", "text!"];
 /// Functions and macros whose string arguments are not user-facing.
-const IGNORED_CALLS: [&str; 22] = [
+const IGNORED_CALLS: [&str; 23] = [
     "assert",
     "assert_eq",
     "concat",
@@ -59,6 +59,7 @@ const IGNORED_CALLS: [&str; 22] = [
     "is",
     "json",
     "panic",
+    "promises",
     "replace",
     "split",
     "starts_with",

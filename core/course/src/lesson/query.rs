@@ -15,6 +15,7 @@ pub(super) use value::Value;
 
 use quorumscope_engine::base::json::{clipped, quoted};
 use quorumscope_engine::t;
+use quorumscope_engine::world::World;
 use quorumscope_export::source::{Position, SourceError};
 use std::rc::Rc;
 use syntax::Expression;
@@ -36,6 +37,34 @@ impl Query {
             text: text.into(),
             at,
         })
+    }
+
+    /// Whether a condition holds, outside a lesson. The first of the named runs is the default.
+    ///
+    /// # Errors
+    /// Describes why the query is invalid.
+    #[doc(hidden)]
+    pub fn holds(
+        text: &str,
+        runs: &[(&str, &dyn World)],
+        figures: &[(&str, f64)],
+    ) -> Result<bool, SourceError> {
+        let parse = |text: &str| Self::parse(text, Position::START);
+        let mut named = Vec::new();
+        for (name, value) in figures {
+            named.push(((*name).to_owned(), parse(&value.to_string())?));
+        }
+        Scope::new(runs.to_vec(), &named)?.read(&parse(text)?, Value::truth)
+    }
+
+    /// The value of a query on one run, as text.
+    ///
+    /// # Errors
+    /// Describes why the query is invalid.
+    #[doc(hidden)]
+    pub fn shown(text: &str, world: &dyn World) -> Result<String, SourceError> {
+        let query = Self::parse(text, Position::START)?;
+        Scope::new(vec![("", world)], &[])?.read(&query, |value| Ok(value.shown()))
     }
 
     /// The query as it was written.

@@ -1,9 +1,12 @@
 //! One-click experiments: a fault to inject, or a variant of the scenario to run.
+//!
+//! Each states its outcome as a query, which a test evaluates wherever the page offers it.
 
 use crate::model::protocol::NodeId;
+use crate::model::workload::REQUESTS;
 use crate::scenario::{Scenario, action_from_value};
 use crate::text;
-use crate::world::World;
+use crate::world::{World, issued_requests};
 use serde_json::{Value, json};
 
 /// A one-click change to the displayed run.
@@ -14,6 +17,8 @@ pub struct Experiment {
     /// Whether a run is in a state in which the fault can be injected.
     pub ready: fn(&dyn World) -> bool,
     change: Change,
+    target: fn(&dyn World) -> Option<NodeId>,
+    promise: &'static str,
 }
 
 /// How an experiment is written.
@@ -42,6 +47,8 @@ impl Experiment {
             title,
             ready: |_| true,
             change,
+            target: |_| None,
+            promise: "",
         }
     }
 
@@ -67,6 +74,38 @@ impl Experiment {
     #[must_use]
     pub const fn when(self, ready: fn(&dyn World) -> bool) -> Self {
         Self { ready, ..self }
+    }
+
+    /// Injects the action at the node that `target` picks in the run, if it picks one.
+    #[must_use]
+    pub const fn aimed_at(self, target: fn(&dyn World) -> Option<NodeId>) -> Self {
+        Self { target, ..self }
+    }
+
+    /// States its outcome, in the query language of lessons. Only tests evaluate it, so a wasm build
+    /// leaves the text out.
+    ///
+    /// `before` names the run without the experiment. `at_ms` is the time of an injected action, and
+    /// `target` its node.
+    #[must_use]
+    pub const fn promises(self, query: &'static str) -> Self {
+        let is_wasm = cfg!(target_family = "wasm");
+        Self {
+            promise: if is_wasm { "" } else { query },
+            ..self
+        }
+    }
+
+    /// The query that states its outcome; empty if it has none.
+    #[must_use]
+    pub const fn promise(&self) -> &'static str {
+        self.promise
+    }
+
+    /// The node that takes the place of the one in the planned action, if any.
+    #[must_use]
+    pub fn target(&self, world: &dyn World) -> Option<NodeId> {
+        (self.target)(world)
     }
 
     /// What it does to a scenario; `None` if that would be invalid or change nothing.
@@ -124,12 +163,14 @@ pub const RECOVERIES: &[Experiment] = &[
         (scenario.script.last()?.fault.name == "crash")
             .then(|| json!({ "do": "restart", "node": "crashed" }))
     })
-    .when(last_action_began),
+    .when(last_action_began)
+    .promises("down == before.down - 1"),
     Experiment::inject(text!("Heal the network"), |scenario| {
         let last = scenario.script.last().filter(|it| it.until.is_none())?;
         matches!(last.fault.name, "partition" | "isolate" | "cut").then(|| json!({ "do": "heal" }))
     })
-    .when(last_action_began),
+    .when(last_action_began)
+    .promises("blocked_links == 0"),
 ];
 
 fn last_action_began(world: &dyn World) -> bool {
@@ -144,20 +185,67 @@ pub fn has_leader(world: &dyn World) -> bool {
     servers.any(|node| world.node_status(node).up && world.sketch(node).leads)
 }
 
+/// Whether at least a fifth of the planned requests are still to be issued.
+#[doc(hidden)]
+#[must_use]
+pub fn has_requests_left(world: &dyn World) -> bool {
+    let scenario = world.scenario();
+    let each = scenario.workload.number(REQUESTS.name).unwrap_or(0) as usize;
+    let scripted = scenario
+        .script
+        .iter()
+        .filter(|it| it.fault.name == "request");
+    let planned = (each.saturating_mul(scenario.clients().into())).saturating_add(scripted.count());
+    planned == 0 || issued_requests(world).count() <= planned - planned.div_ceil(5)
+}
+
+/// Whether at least a third of the time limit is left.
+#[doc(hidden)]
+#[must_use]
+pub fn has_time_left(world: &dyn World) -> bool {
+    world.now().0 <= world.scenario().until.0 / 3 * 2
+}
+
+/// Whether a message of this kind is in flight to the node that [`on_spare`] picks in a role.
+#[doc(hidden)]
+#[must_use]
+pub fn spare_awaits(world: &dyn World, role: usize, kind: &str) -> bool {
+    let (node, mut found) = (spare(world.scenario(), role), false);
+    world.in_flight(&mut |it| {
+        found |= Some(it.transit.to.0) == node
+            && world.kinds()[usize::from(it.transit.kind)].name == kind;
+    });
+    found
+}
+
+/// Whether the script applies the action `name` to a node of a role.
+#[doc(hidden)]
+#[must_use]
+pub fn is_scripted(scenario: &Scenario, name: &str, role: usize) -> bool {
+    let nodes = scenario.cast.nodes_of(role);
+    scenario.script.iter().any(|it| {
+        it.fault.name == name && (it.args.node("node")).is_some_and(|it| nodes.contains(&it.0))
+    })
+}
+
 /// The action `name` on the last node of a role that the script does not name yet.
 #[must_use]
 pub fn on_spare(scenario: &Scenario, name: &str, role: usize) -> Option<Value> {
-    let is_named = |node: u16| {
-        scenario
-            .script
-            .iter()
-            .any(|it| it.args.node("node") == Some(NodeId(node)))
-    };
-    let node = scenario
-        .cast
-        .nodes_of(role)
-        .rfind(|node| !is_named(*node))?;
-    Some(json!({ "do": name, "node": node }))
+    Some(json!({ "do": name, "node": spare(scenario, role)? }))
+}
+
+/// The last node of a role that the script does not name.
+fn spare(scenario: &Scenario, role: usize) -> Option<u16> {
+    let mut nodes = scenario.cast.nodes_of(role);
+    nodes.rfind(|node| !is_named(scenario, NodeId(*node)))
+}
+
+/// Whether an action of the script is about this node.
+#[doc(hidden)]
+#[must_use]
+pub fn is_named(scenario: &Scenario, node: NodeId) -> bool {
+    let mut script = scenario.script.iter();
+    script.any(|it| it.args.node("node") == Some(node))
 }
 
 /// A script in which the first `count` nodes are Byzantine, and nothing else fails.

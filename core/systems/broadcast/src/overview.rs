@@ -1,20 +1,33 @@
 //! What the page's first screen says about this system, and the experiments that it offers.
 
-use quorumscope_engine::analysis::experiment::{Experiment, on_spare};
+use quorumscope_engine::analysis::experiment::{Experiment, is_scripted, on_spare, spare_awaits};
 use quorumscope_engine::analysis::overview::{Overview, Topic};
+use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::text;
 use serde_json::json;
 
 pub(super) const OVERVIEW: Overview = Overview::of(Topic::Time);
 
 pub(super) const EXPERIMENTS: &[Experiment] = &[
-    Experiment::rerun(text!("Deliver without waiting"), |_| {
-        Some(json!({ "settings": { "algorithm": "best-effort", "also_check": "causal-order" } }))
-    }),
+    Experiment::rerun(text!("Deliver without waiting"), |scenario| {
+        let settings = json!({ "algorithm": "best-effort", "also_check": "causal-order" });
+        (!is_scripted(scenario, "crash", 0)).then(|| json!({ "settings": settings }))
+    })
+    .promises("violated(causal-order)"),
     Experiment::inject(text!("Broadcast a message"), |scenario| {
-        Some(json!({ "do": "broadcast", "node": scenario.servers() - 1 }))
-    }),
+        let is_alive = |node: &u16| {
+            let mut crashes = scenario.script.iter().filter(|it| it.fault.name == "crash");
+            !crashes.any(|it| it.args.node("node") == Some(NodeId(*node)))
+        };
+        Some(json!({ "do": "broadcast", "node": (0..scenario.servers()).rfind(is_alive)? }))
+    })
+    .promises(
+        "broadcasts == before.broadcasts + 1 \
+            and deliveries >= before.deliveries + servers - down",
+    ),
     Experiment::inject(text!("Crash a node"), |scenario| {
         on_spare(scenario, "crash", 0)
-    }),
+    })
+    .when(|world| spare_awaits(world, 0, "data"))
+    .promises("lost(to = target, reason = crashed) and deliveries < before.deliveries"),
 ];

@@ -1,6 +1,8 @@
 //! What the page's first screen says about this system, and the experiments that it offers.
 
-use quorumscope_engine::analysis::experiment::{Experiment, on_spare};
+use quorumscope_engine::analysis::experiment::{
+    Experiment, has_requests_left, is_scripted, on_spare,
+};
 use quorumscope_engine::analysis::overview::{Overview, Topic};
 use quorumscope_engine::text;
 use serde_json::json;
@@ -11,11 +13,22 @@ pub(super) const OVERVIEW: Overview = Overview {
 };
 
 pub(super) const EXPERIMENTS: &[Experiment] = &[
-    Experiment::inject(text!("Send a write"), |_| Some(json!({ "do": "write" }))),
+    Experiment::inject(text!("Send a write"), |_| Some(json!({ "do": "write" }))).promises(
+        "asked > before.asked and (response(read = false, time_ms > at_ms) or down > 0 \
+            and failure(read = false))",
+    ),
     Experiment::inject(text!("Crash an edge cache"), |scenario| {
-        on_spare(scenario, "crash", crate::EDGES)
-    }),
+        // Without the origin, requests fail anyway.
+        on_spare(scenario, "crash", crate::EDGES).filter(|_| !is_scripted(scenario, "crash", 0))
+    })
+    .when(has_requests_left)
+    .promises(
+        "lost(kind = get, to = target) \
+            and count(rule(name = next)) > before.count(rule(name = next))",
+    ),
     Experiment::inject(text!("Crash the origin"), |scenario| {
         on_spare(scenario, "crash", 0)
-    }),
+    })
+    .when(has_requests_left)
+    .promises("lost(kind = fetch, to = target) and failed > before.failed"),
 ];

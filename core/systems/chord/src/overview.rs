@@ -22,23 +22,23 @@ pub(super) const EXPERIMENTS: &[Experiment] = &[
         Some(
             json!({ "do": "lookup", "node": turn * 7 % i64::from(scenario.servers()), "key": turn * 37 % size }),
         )
-    }),
+    }).promises("answered == before.answered + 1"),
     Experiment::rerun(text!("Crash a node"), |scenario| {
         let node = distant_node(scenario);
         let mut script = scenario.to_value()["script"].take();
         let actions = script.as_array_mut()?;
-        if actions.iter().any(|it| it["do"] == "crash") {
+        if actions.iter().any(|it| it["do"] == "crash" || it["do"] == "join") {
             return None;
         }
         actions.insert(0, json!({ "do": "crash", "node": node }));
         Some(json!({ "script": script }))
-    }),
+    }).promises("rule(name = dead-node) and answered == before.answered"),
     Experiment::rerun(text!("Let a node join"), |scenario| {
         let node = distant_node(scenario);
         Some(
             json!({ "settings": { "outside": [node], "stabilize_ms": 500 }, "script": [{ "do": "join", "node": node }] }),
         )
-    }),
+    }).promises("rule(name = join) and rule(name = closer-successor) and holds(ideal-ring)"),
 ];
 
 /// A node two thirds of the way through the node numbers; the opening lookup passes it.

@@ -1,6 +1,6 @@
 //! What the page's first screen says about this system, and the experiments that it offers.
 
-use quorumscope_engine::analysis::experiment::{Experiment, on_spare};
+use quorumscope_engine::analysis::experiment::{Experiment, has_time_left, is_scripted, on_spare};
 use quorumscope_engine::analysis::overview::{Overview, Topic};
 use quorumscope_engine::text;
 use serde_json::json;
@@ -14,14 +14,23 @@ pub(super) const OVERVIEW: Overview = Overview {
 };
 
 pub(super) const EXPERIMENTS: &[Experiment] = &[
-    Experiment::inject(text!("Delay one direction"), |_| {
-        Some(json!({ "do": "slow", "from": 0, "extra_ms": 200 }))
-    }),
+    Experiment::inject(text!("Delay one direction"), |scenario| {
+        (!is_scripted(scenario, "crash", 0))
+            .then(|| json!({ "do": "slow", "from": 0, "extra_ms": 200 }))
+    })
+    .when(has_time_left)
+    .promises("last(clock_set).error_ms < -50 and last(clock_set).time_ms > at_ms"),
     Experiment::inject(text!("Crash a time server"), |scenario| {
         on_spare(scenario, "crash", 0)
-    }),
+    })
+    .when(has_time_left)
+    .promises("not clock_set(time_ms > at_ms + 300) and apart_ms > before.apart_ms"),
     Experiment::inject(text!("Make a clock run fast"), |scenario| {
         let node = scenario.cast.nodes_of(1).next()?;
         Some(json!({ "do": "drift", "node": node, "ppm": 200_000 }))
-    }),
+    })
+    .when(has_time_left)
+    .promises(
+        "report(\"nodes.0.state.offset_ms\") > before.report(\"nodes.0.state.offset_ms\") + 50",
+    ),
 ];

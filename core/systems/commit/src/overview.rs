@@ -29,17 +29,26 @@ pub(super) const OVERVIEW: Overview = Overview {
 pub(super) const EXPERIMENTS: &[Experiment] = &[
     Experiment::rerun(text!("Remove all faults"), |_| {
         Some(json!({ "script": [] }))
-    }),
+    })
+    .promises("committed > 0 and aborted == 0 and in_doubt == 0"),
     Experiment::inject(text!("Crash the coordinator"), |scenario| {
         on_spare(scenario, "crash", 0)
     })
-    .when(votes_in_flight),
+    .when(votes_in_flight)
+    .promises(
+        "lost(kind = vote-yes) \
+            and (in_doubt > 0 or sent(kind = vote-no) or rule(name = take-over))",
+    ),
     Experiment::rerun(text!("Let a participant vote no"), |_| {
         Some(json!({ "script": [], "settings": { "vote_no": [1] } }))
-    }),
-    Experiment::rerun(text!("Use three-phase commit"), |_| {
-        Some(json!({ "settings": { "phases": 3 } }))
-    }),
+    })
+    .promises("rule(name = veto) and aborted > 0 and committed == 0"),
+    Experiment::rerun(text!("Use three-phase commit"), |scenario| {
+        // After a no vote, the third phase would never begin.
+        (scenario.settings.number("phases") != Some(3))
+            .then(|| json!({ "settings": { "phases": 3, "vote_no": null } }))
+    })
+    .promises("in_doubt == 0 and (sent(kind = precommit) or rule(name = take-over))"),
 ];
 
 /// Whether a yes vote is in flight: a crash of the coordinator then leaves its sender in doubt.

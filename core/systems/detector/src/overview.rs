@@ -1,6 +1,6 @@
 //! What the page's first screen says about this system, and the experiments that it offers.
 
-use quorumscope_engine::analysis::experiment::{Experiment, on_spare};
+use quorumscope_engine::analysis::experiment::{Experiment, has_time_left, on_spare};
 use quorumscope_engine::analysis::overview::{Overview, Topic};
 use quorumscope_engine::text;
 use serde_json::json;
@@ -16,11 +16,20 @@ pub(super) const OVERVIEW: Overview = Overview {
 pub(super) const EXPERIMENTS: &[Experiment] = &[
     Experiment::inject(text!("Crash a node"), |scenario| {
         on_spare(scenario, "crash", 0)
-    }),
-    Experiment::inject(text!("Delay all messages"), |_| {
-        Some(json!({ "do": "slow", "extra_ms": 400 }))
-    }),
+    })
+    .when(has_time_left)
+    .promises(
+        "last(suspected(peer = target)).time_ms > at_ms \
+            and not trusted(peer = target, id > last(suspected(peer = target)).id)",
+    ),
+    Experiment::inject(text!("Delay all messages"), |scenario| {
+        let extra = scenario.settings.span("timeout_ms")?.ms() + 150.0;
+        Some(json!({ "do": "slow", "extra_ms": extra }))
+    })
+    .when(has_time_left)
+    .promises("mistakes > before.mistakes"),
     Experiment::rerun(text!("Wait longer before suspecting"), |_| {
         Some(json!({ "settings": { "timeout_ms": 800 } }))
-    }),
+    })
+    .promises("mistakes < before.mistakes and detection_mean_ms > before.detection_mean_ms"),
 ];

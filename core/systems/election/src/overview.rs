@@ -1,11 +1,13 @@
 //! What the page's first screen shows of this system, and the experiments that it offers.
 
-use quorumscope_engine::analysis::experiment::{Experiment, has_leader};
+use quorumscope_engine::analysis::experiment::Experiment;
 use quorumscope_engine::analysis::opening::{Opening, Panel};
 use quorumscope_engine::analysis::overview::{Overview, Topic};
+use quorumscope_engine::base::time::Span;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::text;
+use quorumscope_engine::world::World;
 use serde_json::{Value, json};
 
 pub(super) const OPENING: Opening = Opening {
@@ -28,23 +30,48 @@ pub(super) const EXPERIMENTS: &[Experiment] = &[
     Experiment::inject(text!("Crash the leader"), |scenario| {
         has_probes(scenario).then(|| json!({ "do": "crash", "node": "leader" }))
     })
-    .when(has_leader),
+    .when(has_settled)
+    .promises(
+        "lost(to = target, reason = crashed) \
+            and rule(name = ok-timeout, node = target - 1, time_ms > at_ms)",
+    ),
     Experiment::inject(text!("Partition the network"), |scenario| {
         let (half, all) = (scenario.servers() / 2, scenario.servers());
         let groups = [0..half, half..all].map(Value::from_iter);
         has_probes(scenario).then(|| json!({ "do": "partition", "groups": groups }))
-    }),
+    })
+    .when(has_settled)
+    .promises("leaders == 2"),
     Experiment::rerun(text!("Let all nodes start"), |scenario| {
         Some(json!({ "settings": { "starters": scenario.servers() } }))
-    }),
+    })
+    .promises("distinct(sent(kind = election, time_ms == 0).from) >= servers - 1"),
     Experiment::inject(text!("Start another election"), |_| {
         Some(json!({ "do": "elect", "node": 0 }))
     })
-    .when(|world| world.sketch(NodeId(0)).phase == "idle"),
+    .when(|world| {
+        let node = world.sketch(NodeId(0));
+        node.phase == "idle" && node.leader.is_some()
+    })
+    .promises(
+        "sent(kind = election, from = 0, time_ms >= at_ms) \
+            and protocol_messages > before.protocol_messages",
+    ),
     Experiment::rerun(text!("Probe the leader"), |scenario| {
         (!has_probes(scenario)).then(|| json!({ "settings": { "probe_ms": 300 } }))
-    }),
+    })
+    .promises("delivered(kind = pong)"),
 ];
+
+/// Whether all live nodes know a live leader, and no crash is about to happen.
+fn has_settled(world: &dyn World) -> bool {
+    let scenario = world.scenario();
+    let is_up = |node: NodeId| world.node_status(node).up;
+    let mut live = (0..scenario.servers()).map(NodeId).filter(|it| is_up(*it));
+    let mut crashes = scenario.script.iter().filter(|it| it.fault.name == "crash");
+    live.all(|node| world.sketch(node).leader.is_some_and(is_up))
+        && crashes.all(|it| it.at < world.now() || it.at > world.now() + Span(1))
+}
 
 /// Without probes, no node notices that its leader has become unreachable.
 fn has_probes(scenario: &Scenario) -> bool {

@@ -18,18 +18,19 @@ pub(super) const OVERVIEW: Overview = Overview {
 pub(super) const EXPERIMENTS: &[Experiment] = &[
     Experiment::edit(text!("Make the commander lie"), |scenario| {
         Some(ATTACKS.with_only_traitors(scenario, 1, "split"))
-    }),
+    }).promises("distinct(delivered(from = 0).kind) == 2"),
     Experiment::edit(text!("Try three generals"), |scenario| {
         let mut changed = ATTACKS.with_only_traitors(scenario, 1, "flip");
         changed.settings = changed.spec.with(&changed.settings, "m", None);
         Some(ATTACKS.with_count(&changed, (0, 3), &[]))
-    }),
+    }).promises("servers == 3 and holds == (scenario(\"settings.algorithm\") == \"sm\")"),
     Experiment::rerun(text!("Sign the messages"), |_| {
         Some(json!({ "settings": { "algorithm": "sm" } }))
-    }),
+    }).promises("holds \
+            and (rule(name = expose) or count(delivered(lie = true)) < before.count(delivered(lie = true)))"),
     Experiment::edit(text!("Play a Byzantine node"), |scenario| {
         Some(ATTACKS.with_only_traitors(scenario, 1, "puppet"))
-    }),
+    }).promises("awaited > 0"),
 ];
 
 /// The algorithm's bound on traitors, unless a setting voids it.

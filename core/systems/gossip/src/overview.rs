@@ -1,6 +1,6 @@
 //! What the page's first screen shows of this system, and the experiments that it offers.
 
-use quorumscope_engine::analysis::experiment::Experiment;
+use quorumscope_engine::analysis::experiment::{Experiment, has_time_left};
 use quorumscope_engine::analysis::opening::{Opening, Panel};
 use quorumscope_engine::analysis::overview::{Overview, Topic};
 use quorumscope_engine::scenario::Scenario;
@@ -28,26 +28,35 @@ pub(super) const OVERVIEW: Overview = Overview {
 pub(super) const EXPERIMENTS: &[Experiment] = &[
     Experiment::inject(text!("Make another update"), |scenario| {
         Some(json!({ "do": "update", "node": scenario.servers() - 1 }))
-    }),
+    })
+    .when(has_time_left)
+    .promises(
+        "sum(report(\"nodes.*.state.seen\")) > before.sum(report(\"nodes.*.state.seen\")) + 1",
+    ),
     Experiment::rerun(text!("Partition the network"), |scenario| {
         let (half, all) = (scenario.servers() / 2, scenario.servers());
         let groups = [0..half, half..all].map(Value::from_iter);
         (has_rounds(scenario) && scenario.script.is_empty())
             .then(|| json!({ "script": [{ "do": "partition", "groups": groups }] }))
-    }),
+    })
+    .promises("residue >= 0.5"),
     Experiment::rerun(text!("Let nodes lose interest"), |scenario| {
         has_rounds(scenario).then(|| json!({ "settings": { "spread": "rumour", "k": 1 } }))
-    }),
+    })
+    .promises("rule(name = lose-interest) and residue > 0 and traffic < before.traffic"),
     Experiment::rerun(text!("Use 1,000 nodes"), |scenario| {
         (has_rounds(scenario) && scenario.script.is_empty()).then(|| json!({ "nodes": 1000 }))
-    }),
+    })
+    .promises("servers == 1000 and (rounds < 2 * before.rounds or rule(name = lose-interest))"),
     Experiment::inject(text!("Make another call"), |scenario| {
         (!has_rounds(scenario))
             .then(|| json!({ "do": "gossip", "node": scenario.servers() - 1, "to": 0 }))
-    }),
+    })
+    .promises("count(delivered(to = 0)) > before.count(delivered(to = 0))"),
     Experiment::rerun(text!("Gossip in rounds"), |scenario| {
         (!has_rounds(scenario)).then(|| json!({ "settings": { "period_ms": 200 } }))
-    }),
+    })
+    .promises("rule(name = random-call) and residue == 0"),
 ];
 
 fn has_rounds(scenario: &Scenario) -> bool {

@@ -1,8 +1,12 @@
 //! What the page's first screen says about this system, and the experiments that it offers.
 
-use quorumscope_engine::analysis::experiment::{Experiment, on_spare};
+use quorumscope_engine::analysis::experiment::{Experiment, is_named, is_scripted, on_spare};
 use quorumscope_engine::analysis::overview::{Overview, Topic};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::text;
+use quorumscope_engine::world::World;
+use serde_json::Value;
 
 pub(super) const OVERVIEW: Overview = Overview {
     violations: &[
@@ -16,14 +20,42 @@ pub(super) const OVERVIEW: Overview = Overview {
 
 pub(super) const EXPERIMENTS: &[Experiment] = &[
     Experiment::inject(text!("Crash a DataNode"), |scenario| {
-        on_spare(scenario, "crash", crate::DATANODES)
-    }),
+        on_datanode(scenario, "crash")
+    })
+    .when(|world| busy_datanode(world).is_some())
+    .aimed_at(busy_datanode)
+    .promises(
+        "attempts_again > before.attempts_again or violated(readable) \
+            and before.holds(readable)",
+    ),
     Experiment::inject(text!("Slow down a DataNode"), |scenario| {
-        let mut action = on_spare(scenario, "weaken", crate::DATANODES)?;
+        let mut action = on_datanode(scenario, "weaken")?;
         action["per_mille"] = 200.into();
         Some(action)
-    }),
+    })
+    .when(|world| mapping_datanode(world).is_some())
+    .aimed_at(mapping_datanode)
+    .promises("finished_ms > before.finished_ms"),
     Experiment::inject(text!("Crash the NameNode"), |scenario| {
         on_spare(scenario, "crash", 0)
-    }),
+    })
+    .when(|world| busy_datanode(world).is_some() || world.sketch(NodeId(0)).done == 0)
+    .promises("answered < before.answered"),
 ];
+
+/// An action on a DataNode, unless a crash of the NameNode would hide its effect.
+fn on_datanode(scenario: &Scenario, name: &str) -> Option<Value> {
+    on_spare(scenario, name, crate::DATANODES).filter(|_| !is_scripted(scenario, "crash", 0))
+}
+
+/// A DataNode that is running a task, and that the script leaves alone.
+fn busy_datanode(world: &dyn World) -> Option<NodeId> {
+    let scenario = world.scenario();
+    let mut all = scenario.cast.nodes_of(crate::DATANODES).map(NodeId);
+    all.rfind(|node| world.sketch(*node).waiting > 0 && !is_named(scenario, *node))
+}
+
+/// Such a DataNode in a map task: late in a reduce task, a slowdown would not delay the job.
+fn mapping_datanode(world: &dyn World) -> Option<NodeId> {
+    busy_datanode(world).filter(|node| world.sketch(*node).phase == "mapping")
+}

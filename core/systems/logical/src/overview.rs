@@ -1,9 +1,12 @@
 //! What the page's first screen says about this system, and the experiments that it offers.
 
 use quorumscope_engine::analysis::attack::{Attacks, Occasion, Traitors};
-use quorumscope_engine::analysis::experiment::Experiment;
+use quorumscope_engine::analysis::experiment::{Experiment, is_scripted};
 use quorumscope_engine::analysis::overview::{Overview, Topic};
+use quorumscope_engine::fault::FaultInjection;
+use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::text;
+use quorumscope_engine::world::World;
 use serde_json::json;
 
 pub(super) const OVERVIEW: Overview = Overview::of(Topic::Time);
@@ -21,11 +24,29 @@ pub(super) const ATTACKS: Attacks = Attacks {
 pub(super) const EXPERIMENTS: &[Experiment] = &[
     Experiment::inject(text!("Add a local event"), |_| {
         Some(json!({ "do": "event", "node": 0 }))
-    }),
+    })
+    .promises(
+        "count(local(node = 0)) > before.count(local(node = 0)) \
+            and events == before.events + 1",
+    ),
     Experiment::inject(text!("Send a message"), |scenario| {
-        Some(json!({ "do": "event", "node": scenario.servers() - 1, "to": 0 }))
-    }),
+        let send = json!({ "do": "event", "node": scenario.servers() - 1, "to": 0 });
+        (!is_scripted(scenario, "isolate", 0)).then_some(send)
+    })
+    .promises("count(delivered(to = 0)) == before.count(delivered(to = 0)) + 1"),
     Experiment::inject(text!("Isolate a node"), |_| {
         Some(json!({ "do": "isolate", "node": 0 }))
-    }),
+    })
+    .when(has_message_left)
+    .promises("lost(reason = partition) and events < before.events"),
 ];
+
+/// Whether node 0 is still to send or receive a message, or the nodes send at random.
+fn has_message_left(world: &dyn World) -> bool {
+    let script = &world.scenario().script;
+    let is_left = |it: &FaultInjection| {
+        let ends = [it.args.node("node"), it.args.node("to")];
+        it.at > world.now() && ends[1].is_some() && ends.contains(&Some(NodeId(0)))
+    };
+    script.is_empty() || script.iter().any(is_left)
+}

@@ -2,7 +2,7 @@
 
 use crate::spec::settings::{Settings, attackers_miner};
 use quorumscope_engine::analysis::attack::{Attacks, Occasion, Traitors};
-use quorumscope_engine::analysis::experiment::Experiment;
+use quorumscope_engine::analysis::experiment::{Experiment, has_time_left};
 use quorumscope_engine::analysis::opening::{Opening, Panel};
 use quorumscope_engine::analysis::overview::{Bound, Overview, Topic};
 use quorumscope_engine::base::time::Span;
@@ -48,19 +48,33 @@ const OWN_BLOCK: &str = text!("It must find a block before it can withhold one."
 
 pub(super) const EXPERIMENTS: &[Experiment] = &[
     Experiment::rerun(text!("Double-spend with 45 %"), |it| {
-        Some(attack(it, "double-spend", 45))
-    }),
+        let mut fields = attack(it, "double-spend", 45);
+        // An attacker that keeps a hopeless branch spends the whole run on one attempt.
+        fields["script"][0]["give_up"] = 3.into();
+        Some(fields)
+    })
+    .promises("double_spends > 0 and violated(finality)"),
     Experiment::rerun(text!("Mine selfishly with 40 %"), |it| {
         Some(attack(it, "selfish", 40))
-    }),
+    })
+    .promises(
+        "rule(name = publish-branch) \
+            and attacker_share > count(reached(name = found, node = 0)) / blocks",
+    ),
     Experiment::inject(text!("Partition the network"), |scenario| {
         let (half, all) = (scenario.servers().div_ceil(2), scenario.servers());
         let groups = [0..half, half..all].map(Value::from_iter);
         Some(json!({ "do": "partition", "groups": groups }))
-    }),
+    })
+    .when(has_time_left)
+    .promises(
+        "lost(reason = partition) and height < before.height \
+            and stale_rate > before.stale_rate",
+    ),
     Experiment::rerun(text!("Mine five times as fast"), |scenario| {
         Some(json!({ "settings": { "block_ms": scenario.settings.span("block_ms")?.ms() / 5.0 } }))
-    }),
+    })
+    .promises("blocks > 3 * before.blocks and stale_rate > before.stale_rate"),
 ];
 
 /// The fields of a run with random mining, whose only fault is this attacker.

@@ -1,8 +1,9 @@
 //! What the page's first screen says about this system, and the experiments that it offers.
 
 use crate::quorums::Quorums;
+use crate::spec::properties::Agreement;
 use crate::spec::{ACCEPTORS, PROPOSERS};
-use quorumscope_engine::analysis::experiment::{Experiment, on_spare};
+use quorumscope_engine::analysis::experiment::{Experiment, on_spare, spare_awaits};
 use quorumscope_engine::analysis::overview::{Overview, Phase, Topic};
 use quorumscope_engine::text;
 use serde_json::json;
@@ -23,12 +24,28 @@ pub(super) const OVERVIEW: Overview = Overview {
 pub(super) const EXPERIMENTS: &[Experiment] = &[
     Experiment::inject(text!("Propose another value"), |scenario| {
         let proposer = scenario.cast.nodes_of(PROPOSERS).next_back()?;
-        Some(json!({ "do": "propose", "node": proposer, "value": "Z" }))
-    }),
+        let mut action = json!({ "do": "propose", "node": proposer, "value": "Z" });
+        // The proposer knows nothing of the script's ballots, and a lower one would be rejected.
+        let ballots = scenario
+            .script
+            .iter()
+            .filter_map(|it| it.args.number("ballot"));
+        if let Some(highest) = ballots.max() {
+            action["ballot"] = (highest + 1).into();
+        }
+        let document = scenario.to_value();
+        let mut script = document["script"].as_array()?.iter();
+        script.all(|it| it["value"] != "Z").then_some(action)
+    })
+    .when(|world| world.checker::<Agreement>().is_some_and(|it| it.chosen > 0))
+    .promises("chosen == 1 and (rule(name = adopt, node = target) or before.chosen == 0)"),
     Experiment::inject(text!("Crash an acceptor"), |scenario| {
         on_spare(scenario, "crash", ACCEPTORS)
-    }),
+    })
+    .when(|world| spare_awaits(world, ACCEPTORS, "prepare"))
+    .promises("lost(kind = prepare, to = target, reason = crashed) and holds(agreement)"),
     Experiment::rerun(text!("Let two proposers compete"), |_| {
         Some(json!({ "script": [], "settings": { "starters": 2, "retry_ms": 200 } }))
-    }),
+    })
+    .promises("distinct(sent(kind = prepare, time_ms == 0).from) == 2 and chosen == 1"),
 ];

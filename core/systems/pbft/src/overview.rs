@@ -3,10 +3,12 @@
 mod attacks;
 
 pub(super) use attacks::ATTACKS;
-use quorumscope_engine::analysis::experiment::{Experiment, has_leader};
+use quorumscope_engine::analysis::experiment::{Experiment, has_leader, has_requests_left};
 use quorumscope_engine::analysis::overview::{
     Bound, Occurs, Overview, Phase, Topic, byzantine_count,
 };
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::text;
 use serde_json::json;
 
@@ -28,6 +30,7 @@ pub(super) const OVERVIEW: Overview = Overview {
             "prepared-uniqueness",
             text!("Conflicting prepared requests"),
         ),
+        ("committed-local", text!("Unsafe commit")),
         ("exactly-once", text!("Duplicate execution")),
         ("answer", text!("Wrong reply")),
     ],
@@ -37,20 +40,30 @@ pub(super) const EXPERIMENTS: &[Experiment] = &[
     Experiment::inject(text!("Crash the primary"), |_| {
         Some(json!({ "do": "crash", "node": "primary" }))
     })
-    .when(has_leader),
+    .when(|world| has_leader(world) && has_requests_left(world))
+    .promises(
+        "down == before.down + 1 and lost(to = target, reason = crashed) \
+            and (byzantine + down > 1 or elected(time_ms > at_ms) and all_answered)",
+    ),
     Experiment::edit(text!("Let the primary lie"), |scenario| {
-        Some(ATTACKS.with_only_traitors(scenario, 1, "two-faced"))
-    }),
+        let behaviour = scenario.behaviour_of(NodeId(0), Time::ZERO);
+        let lies = matches!(behaviour, Some("two-faced" | "equivocate"));
+        (!lies).then(|| ATTACKS.with_only_traitors(scenario, 1, "two-faced"))
+    })
+    .promises("count(sent(kind = pre-prepare, from = 0, sequence = 1)) > 1 and holds(agreement)"),
     Experiment::edit(text!("Add too many traitors"), |scenario| {
         let overlap = scenario.votes().overlap().max(1);
         Some(ATTACKS.with_only_traitors(scenario, overlap as usize, "two-faced"))
-    }),
+    })
+    .promises("violated(agreement)"),
     Experiment::edit(text!("Add enough replicas"), |scenario| {
         let needed = u16::try_from(3 * byzantine_count(scenario) + 1).ok()?;
         let fits = needed > scenario.servers() && needed <= scenario.spec.roles[0].bounds.1;
         fits.then(|| ATTACKS.with_count(scenario, (0, needed), &[]))
-    }),
+    })
+    .promises("byzantine == before.byzantine and holds and all_answered"),
     Experiment::edit(text!("Play a Byzantine node"), |scenario| {
         Some(ATTACKS.with_only_traitors(scenario, 1, "puppet"))
-    }),
+    })
+    .promises("awaited > 0"),
 ];

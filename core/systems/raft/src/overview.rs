@@ -3,9 +3,11 @@
 mod attacks;
 
 pub(super) use attacks::ATTACKS;
-use quorumscope_engine::analysis::experiment::{Experiment, has_leader};
+use quorumscope_engine::analysis::experiment::Experiment;
 use quorumscope_engine::analysis::overview::{Bound, Occurs, Overview, Phase, Topic};
+use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::text;
+use quorumscope_engine::world::World;
 use serde_json::json;
 
 pub(super) const OVERVIEW: Overview = Overview {
@@ -34,12 +36,35 @@ pub(super) const EXPERIMENTS: &[Experiment] = &[
     Experiment::inject(text!("Crash the leader"), |_| {
         Some(json!({ "do": "crash", "node": "leader" }))
     })
-    .when(has_leader),
+    .when(has_unharmed_leader)
+    .promises(
+        "elected(time_ms > at_ms, node != target) and count(elected) > before.count(elected)",
+    ),
     Experiment::inject(text!("Isolate the leader"), |_| {
         Some(json!({ "do": "isolate", "node": "leader" }))
     })
-    .when(has_leader),
+    .when(has_unharmed_leader)
+    .promises(
+        "elected(time_ms > at_ms, node != target) and count(elected) > before.count(elected)",
+    ),
     Experiment::inject(text!("Send a request"), |_| {
         Some(json!({ "do": "request" }))
-    }),
+    })
+    .promises("answered == before.answered + 1"),
 ];
+
+/// Whether a server leads that the script neither has isolated, nor is going to crash or isolate.
+fn has_unharmed_leader(world: &dyn World) -> bool {
+    let scenario = world.scenario();
+    (0..scenario.servers()).map(NodeId).any(|node| {
+        let is_doomed = scenario.script.iter().any(|it| {
+            matches!(it.fault.name, "crash" | "isolate")
+                && it.at >= world.now()
+                && it.args.node("node") == Some(node)
+        });
+        let status = world.node_status(node);
+        let reached = (0..scenario.servers()).filter(|to| !world.severed(node, NodeId(*to)));
+        let is_cut_off = 2 * reached.count() <= scenario.servers().into();
+        status.up && world.sketch(node).leads && !is_doomed && !is_cut_off
+    })
+}

@@ -1,7 +1,9 @@
 //! This system's overview on the start page, and its suggested experiments.
 
 use crate::{BALANCERS, SERVERS};
-use quorumscope_engine::analysis::experiment::{Experiment, on_spare};
+use quorumscope_engine::analysis::experiment::{
+    Experiment, has_requests_left, is_scripted, on_spare,
+};
 use quorumscope_engine::analysis::opening::Opening;
 use quorumscope_engine::analysis::overview::{Overview, Topic};
 use quorumscope_engine::scenario::Scenario;
@@ -41,23 +43,36 @@ fn retried(scenario: &Scenario, procedure: &str, table: &str) -> Option<Value> {
 pub(super) const EXPERIMENTS: &[Experiment] = &[
     Experiment::rerun(text!("Retry without a table"), |it| {
         retried(it, "add", "none")
-    }),
+    })
+    .promises("retries > 0 and violated(done-once)"),
     Experiment::rerun(text!("Retry an idempotent call"), |it| {
         retried(it, "set", "none")
-    }),
+    })
+    .promises("count(work) > 1 and all_answered and report(\"servers.0.state.balance\") == 10"),
     Experiment::rerun(text!("Keep a table in memory"), |it| {
         retried(it, "add", "memory")
-    }),
+    })
+    .promises("rule(name = resend-reply) and count(work) == 1 and all_answered"),
     Experiment::rerun(text!("Keep a table on disk"), |it| {
         retried(it, "add", "disk")
-    }),
+    })
+    .promises("crashes > 0 and rule(name = resend-reply) and holds(done-once)"),
     Experiment::inject(text!("Crash a server"), |scenario| {
-        on_spare(scenario, "crash", SERVERS)
-    }),
+        on_spare(scenario, "crash", SERVERS).filter(|_| !is_scripted(scenario, "crash", BALANCERS))
+    })
+    .when(has_requests_left)
+    .promises("lost(kind = dispatch, to = target) and not sent(from = target, time_ms > at_ms)"),
     Experiment::inject(text!("Triple the load"), |_| {
         Some(json!({ "do": "surge", "per_mille": 3000 }))
-    }),
+    })
+    .when(has_requests_left)
+    .promises(
+        "count(request(time_ms > at_ms, time_ms < at_ms + 500)) \
+            > 2 * before.count(request(time_ms > at_ms, time_ms < at_ms + 500))",
+    ),
     Experiment::inject(text!("Crash the load balancer"), |scenario| {
         on_spare(scenario, "crash", BALANCERS)
-    }),
+    })
+    .when(has_requests_left)
+    .promises("answered < before.answered and not response(time_ms > at_ms + 100)"),
 ];

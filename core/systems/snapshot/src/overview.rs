@@ -16,11 +16,17 @@ pub(super) const OVERVIEW: Overview = Overview {
 pub(super) const EXPERIMENTS: &[Experiment] = &[
     Experiment::rerun(text!("Leave out the markers"), |_| {
         Some(json!({ "settings": { "algorithm": "naive" } }))
-    }),
+    })
+    .promises("violated(conservation)"),
     Experiment::inject(text!("Transfer money"), |_| {
         Some(json!({ "do": "transfer", "node": 0, "to": 1, "amount": 5 }))
-    }),
+    })
+    .promises("count(delivered(kind = transfer)) == before.count(delivered(kind = transfer)) + 1"),
     Experiment::inject(text!("Take another snapshot"), |scenario| {
-        Some(json!({ "do": "snapshot", "node": scenario.servers() - 1 }))
-    }),
+        // With a number that is in use, the node would only join that snapshot.
+        let ids = scenario.script.iter().filter_map(|it| it.args.number("id"));
+        let id = ids.max().unwrap_or(1) + 1;
+        Some(json!({ "do": "snapshot", "node": scenario.servers() - 1, "id": id }))
+    })
+    .promises("snapshots == before.snapshots + 1"),
 ];

@@ -1,10 +1,12 @@
 //! The store's overview on the page's first screen, and its suggested experiments.
 
-use quorumscope_engine::analysis::experiment::{Experiment, on_spare};
+use quorumscope_engine::analysis::experiment::{Experiment, has_requests_left, is_named, on_spare};
 use quorumscope_engine::analysis::overview::{Bound, Overview, Topic};
 use quorumscope_engine::base::quorum::ReadWrite;
 use quorumscope_engine::model::knob::Value;
+use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::world::World;
 use quorumscope_engine::{t, text};
 use serde_json::json;
 
@@ -20,13 +22,38 @@ pub(super) const OVERVIEW: Overview = Overview {
 pub(super) const EXPERIMENTS: &[Experiment] = &[
     Experiment::inject(text!("Crash a replica"), |scenario| {
         on_spare(scenario, "crash", 0)
-    }),
+    })
+    .when(|world| has_requests_left(world) && asked_replica(world).is_some())
+    .aimed_at(asked_replica)
+    .promises(
+        "lost(to = target, reason = crashed) \
+            and (all_answered or down > 1 or scenario(\"settings.ask\") == \"exact\")",
+    ),
     Experiment::rerun(text!("Read and write one replica only"), |_| {
         Some(json!({ "settings": { "r": 1, "w": 1, "ask": "exact" } }))
-    }),
-    Experiment::inject(text!("Send a read"), |_| Some(json!({ "do": "read" }))),
-    Experiment::inject(text!("Send a write"), |_| Some(json!({ "do": "write" }))),
+    })
+    .promises("max(response.replies) == 1 and messages < before.messages"),
+    Experiment::inject(text!("Send a read"), |_| Some(json!({ "do": "read" }))).promises(
+        "count(response(read = true)) > before.count(response(read = true)) or down > 0 \
+            and failed > before.failed",
+    ),
+    Experiment::inject(text!("Send a write"), |_| Some(json!({ "do": "write" }))).promises(
+        "count(response(read = false)) > before.count(response(read = false)) or down > 0 \
+            and failed > before.failed",
+    ),
 ];
+
+/// The last replica to which a message is in flight, of those that the script leaves alone.
+fn asked_replica(world: &dyn World) -> Option<NodeId> {
+    let (scenario, mut last) = (world.scenario(), None);
+    world.in_flight(&mut |it| {
+        let to = it.transit.to;
+        if to.0 < scenario.servers() && !is_named(scenario, to) {
+            last = last.max(Some(to));
+        }
+    });
+    last
+}
 
 /// Whether read and write quorums intersect; primary-backup replication has neither.
 fn bound(scenario: &Scenario) -> Option<Bound> {

@@ -23,11 +23,15 @@ pub(super) const OVERVIEW: Overview = Overview {
 pub(super) const EXPERIMENTS: &[Experiment] = &[
     Experiment::rerun(text!("Break ties with a coin"), |_| {
         Some(json!({ "settings": { "coin": true } }))
-    }),
+    })
+    .promises("rule(name = toss) and decided >= servers - down"),
     Experiment::rerun(text!("Remove all faults"), |_| {
         Some(json!({ "script": [] }))
-    }),
+    })
+    .promises("max(delivered.latency_ms) == min(delivered.latency_ms) and decided == servers"),
     Experiment::inject(text!("Crash a process"), |scenario| {
         on_spare(scenario, "crash", 0)
-    }),
+    })
+    .when(|world| world.in_flight_count() > 0)
+    .promises("lost(to = target, reason = crashed) and holds(agreement)"),
 ];

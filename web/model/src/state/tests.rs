@@ -2,6 +2,7 @@
 
 mod audit;
 mod editing;
+mod experiments;
 mod lesson;
 mod links;
 mod loading;

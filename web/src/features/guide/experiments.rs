@@ -31,7 +31,7 @@ pub(crate) fn Experiments(context: &PageContext) -> Html {
     html! {
         <section class="experiments" aria-labelledby="experiments" hidden={offered.is_empty()}>
             <h2 id="experiments">{ t!("Try this") }</h2>
-            <button type="button" class="button bare" hidden={!view.can_undo || view.preset.is_some()} onclick={context.on(History::Undo)}>{ icon("undo") }{ t!("Undo") }</button>
+            <button type="button" class="button bare" hidden={!view.can_undo_experiment()} onclick={context.on(History::Undo)}>{ icon("undo") }{ t!("Undo") }</button>
             <div>{ for offered.iter().copied().map(button) }{ game }</div>
         </section>
     }

@@ -57,6 +57,19 @@ pub(super) const ALL: &[Function] = &[
     function("servers", 0..=0, |call| {
         Ok(f64::from(call.world()?.scenario().servers()).into())
     }),
+    function("down", 0..=0, |call| {
+        let world = call.world()?;
+        let down = nodes(world).filter(|node| !world.node_status(*node).up);
+        Ok(Value::count(down.count()))
+    }),
+    function("blocked_links", 0..=0, |call| {
+        let world = call.world()?;
+        let blocked = |from| nodes(world).filter(|to| world.severed(from, *to)).count();
+        Ok(Value::count(nodes(world).map(blocked).sum()))
+    }),
+    function("awaited", 0..=0, |call| {
+        Ok(Value::count(call.world()?.awaited().len()))
+    }),
     function("end_ms", 0..=0, |call| Ok(call.world()?.now().ms().into())),
     function("all_answered", 0..=0, |call| {
         let world = call.world()?;
@@ -101,6 +114,11 @@ pub(super) const ALL: &[Function] = &[
         at_path(&without_outcome(call.world()?), call.word(0)?)
     }),
 ];
+
+/// All nodes of a run, clients included.
+fn nodes(world: &dyn World) -> impl Iterator<Item = NodeId> {
+    (0..world.scenario().total_nodes()).map(NodeId)
+}
 
 /// The events that violate some properties; the last event for one that is judged at the end.
 fn violations<'a>(call: &Context<'_, 'a>) -> Result<Value<'a>, String> {

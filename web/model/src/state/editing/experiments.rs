@@ -1,12 +1,10 @@
 //! Runs a one-click experiment.
 
-use crate::action::Navigation;
 use crate::state::State;
 use quorumscope_core::analysis::experiment::{Experiment, Plan};
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::trace::EventKind;
 use quorumscope_core::engine::world::World;
-use serde_json::Value;
 
 impl State {
     /// Applies an experiment, and plays the run up to the violation that it causes, if any.
@@ -16,17 +14,13 @@ impl State {
                 self.open_and_play(&scenario);
                 self.player.pause_at = self.track.session.reader().with_world(worst_violation_time);
             }
-            Some(Plan::Inject(action)) => {
+            Some(Plan::Inject(mut action)) => {
                 self.track.session.advance_until(experiment.ready);
-                match self
-                    .track
-                    .session
-                    .reader()
-                    .with_world(|world| scripted_time(world, &action))
-                {
-                    Some(at) => self.navigate(&Navigation::Seek(at)),
-                    None => self.inject(&[action]),
+                let reader = self.track.session.reader();
+                if let Some(node) = reader.with_world(|world| experiment.target(world)) {
+                    action["node"] = node.0.into();
                 }
+                self.inject(&[action]);
                 self.playback
                     .set_playing(!self.ui.preferences.reduced_motion);
             }
@@ -50,21 +44,4 @@ fn worst_violation_time(world: &dyn World) -> Option<Time> {
             _ => None,
         });
     Some(violations.max_by_key(|(severity, _)| *severity)?.1)
-}
-
-/// The future time, if any, at which the script already applies this action to the current leader.
-/// Injecting it again would have no effect.
-fn scripted_time(world: &dyn World, action: &Value) -> Option<Time> {
-    let scenario = world.scenario();
-    let is_for_leader = matches!(action["node"].as_str(), Some("leader" | "primary"));
-    let mut same = scenario
-        .script
-        .iter()
-        .filter(|it| is_for_leader && it.at > world.now() && action["do"] == it.fault.name);
-    let found = same.find(|it| {
-        it.args
-            .node("node")
-            .is_some_and(|node| node.0 < scenario.servers() && world.sketch(node).leads)
-    });
-    Some(found?.at)
 }

@@ -1,0 +1,160 @@
+//! Every experiment keeps its promise, whenever it is pressed.
+
+use super::*;
+use crate::action::Navigation;
+use crate::edit::experiments::fitting;
+use quorumscope_core::analysis::experiment::{Experiment, Plan, RECOVERIES};
+use quorumscope_core::analysis::opening::Opening;
+use quorumscope_core::analysis::preset::Preset;
+use quorumscope_core::course::lesson::Query;
+use quorumscope_core::engine::check::no_effect::warning;
+use quorumscope_core::engine::world::{World, open};
+use quorumscope_core::systems::{self, presets};
+use quorumscope_testkit::expected::expected;
+use std::collections::BTreeSet;
+
+/// When a button is pressed, in percent of the run's length.
+const MOMENTS: [u64; 4] = [0, 50, 90, 100];
+
+/// The experiments that were played, and the promises that they broke.
+#[derive(Default)]
+struct Findings {
+    played: BTreeSet<&'static str>,
+    broken: Vec<String>,
+}
+
+/// A paused page that has simulated this scenario to its end.
+pub(super) fn paused(scenario: &Scenario) -> Page {
+    let mut page = Page::open("?autoplay=0");
+    page.act(Change::OpenAt(Rc::new(scenario.clone()), Time::ZERO));
+    page.settle();
+    page
+}
+
+/// The whole run of a scenario, with its events.
+pub(super) fn finished(scenario: &Scenario) -> Box<dyn World> {
+    let mut world = open(scenario);
+    world.record(true);
+    world.run_until(Time::NEVER, u64::MAX);
+    world
+}
+
+/// Presses a button, and goes to the time limit.
+fn press(page: &mut Page, experiment: &'static Experiment, percent: u64) {
+    page.finish(Navigation::PauseAt(Time::ZERO));
+    let length = page.state.view.clock.horizon.0;
+    page.finish(Navigation::Seek(Time(length * percent / 100)));
+    page.act(Change::Experiment(experiment));
+    page.finish(Navigation::PauseAt(page.state.view.scenario.until));
+}
+
+/// Why the run on the page does not show what an experiment promises, if it does not.
+fn breach(page: &Page, experiment: &Experiment, before: &dyn World) -> Option<String> {
+    let is_injected = matches!(experiment.plan(before.scenario()), Some(Plan::Inject(_)));
+    page.state.view.reader.with_world(|world| {
+        let script = &world.scenario().script;
+        let action = script.last().filter(|_| is_injected);
+        let target = action.and_then(|it| it.args.node("node"));
+        let figures = [
+            ("at_ms", action.map_or(0.0, |it| it.at.ms())),
+            ("target", target.map_or(-1.0, |it| it.0.into())),
+        ];
+        let promise = experiment.promise();
+        let holds = |run| Query::holds(promise, &[("", run), ("before", before)], &figures);
+        let reason = match (holds(world), holds(before)) {
+            (Err(error), _) | (_, Err(error)) => error.to_string(),
+            (Ok(false), _) => "the promise is false".into(),
+            (_, Ok(true)) => "the promise is true without the experiment".into(),
+            _ if !page.state.view.can_undo_experiment() => "it cannot be undone".into(),
+            _ => action.and_then(|_| warning(world, script.len() as u32 - 1))?,
+        };
+        Some(format!("{reason} in {}", world.scenario().to_value()))
+    })
+}
+
+/// Plays each experiment that the page offers, and `depth` - 1 more after it.
+fn play_all(page: &mut Page, (percent, depth): (u64, u32), path: &str, findings: &mut Findings) {
+    let scenario = Rc::clone(&page.state.view.scenario);
+    let before = finished(&scenario);
+    for experiment in fitting(&scenario) {
+        let path = format!("{path} > {}", experiment.title);
+        press(page, experiment, percent);
+        findings.played.insert(experiment.title);
+        let breach = breach(page, experiment, before.as_ref());
+        (findings.broken).extend(breach.map(|it| format!("{path}: {it}")));
+        if depth > 1 {
+            play_all(page, (percent, depth - 1), &path, findings);
+        }
+        page.finish(crate::action::History::Undo);
+        assert_eq!(page.state.view.scenario, scenario, "{path}: Undo");
+    }
+}
+
+/// The scenario with which the page opens a system.
+pub(super) fn opening(system: &str) -> Scenario {
+    let preset = Opening::of(system).preset.and_then(presets::find);
+    preset.map_or_else(Scenario::default, Preset::scenario)
+}
+
+/// Plays the experiments of all opening runs.
+fn play_openings(depth: u32) -> Vec<(&'static str, Findings)> {
+    let play = |name: &'static str| {
+        let (mut page, mut findings) = (paused(&opening(name)), Findings::default());
+        assert_eq!(fitting(&page.state.view.scenario).len(), 3, "{name}");
+        for percent in MOMENTS {
+            let path = format!("{name} at {percent} %");
+            play_all(&mut page, (percent, depth), &path, &mut findings);
+        }
+        (name, findings)
+    };
+    systems::LISTED.iter().map(|it| play(it.name)).collect()
+}
+
+#[test]
+fn every_experiment_promises_more_than_its_own_action() {
+    let own = systems::LISTED
+        .iter()
+        .map(|it| systems::experiments(it.name));
+    for experiment in own.flatten().chain(RECOVERIES) {
+        let mut names = (experiment.promise()).split(|it: char| !it.is_alphabetic());
+        assert!(!experiment.promise().is_empty(), "{}", experiment.title);
+        let reads_script = names.any(|it| matches!(it, "fault" | "faults" | "actions"));
+        assert!(!reads_script, "{}", experiment.title);
+    }
+}
+
+#[test]
+#[ignore = "slow tier"]
+fn every_experiment_keeps_its_promise_at_any_time_and_after_another() {
+    let (mut broken, mut recoveries) = (Vec::new(), BTreeSet::new());
+    for (name, mut findings) in play_openings(2) {
+        let starts = expected(name).experiment_presets;
+        for experiment in systems::experiments(name) {
+            let path = format!("{name} > {}", experiment.title);
+            let Some(preset) = starts.get(experiment.title) else {
+                let is_played = findings.played.contains(experiment.title);
+                broken.extend((!is_played).then(|| format!("{path}: no preset is named for it")));
+                continue;
+            };
+            let scenario = presets::find(preset).expect(preset).scenario();
+            let mut offered = fitting(&scenario).into_iter();
+            assert!(offered.any(|it| it.title == experiment.title), "{path}");
+            for percent in MOMENTS {
+                let mut page = paused(&scenario);
+                press(&mut page, experiment, percent);
+                let breach = breach(&page, experiment, finished(&scenario).as_ref());
+                broken.extend(breach.map(|it| format!("{path} at {percent} %: {it}")));
+            }
+        }
+        broken.append(&mut findings.broken);
+        recoveries.append(&mut findings.played);
+    }
+    assert!(broken.is_empty(), "{}", broken.join("\n"));
+    assert!(RECOVERIES.iter().all(|it| recoveries.contains(it.title)));
+}
+
+#[test]
+fn the_first_experiments_keep_their_promises_at_any_time() {
+    let broken = play_openings(1).into_iter().flat_map(|(_, it)| it.broken);
+    assert_eq!(broken.collect::<Vec<_>>(), [""; 0]);
+}
