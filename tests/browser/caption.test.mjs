@@ -15,6 +15,14 @@ test('before the first timeout, the caption claims no messages', async () => {
 test('a late event has its time in seconds, like the clock', async () => {
   const page = await openPage({ calm: true, path: linkTo({ until_ms: 30_000, script: [{ at_ms: 20_000, do: 'crash', node: 3 }] }) });
   await page.keyboard.press('End');
-  await page.locator('.caption', { hasText: 'crashes' }).waitFor();
+  await becomes(() => page.locator('.caption .says').innerText(), '5 of 5 requests completed.');
   assert.equal(await page.locator('.caption .when').innerText(), '20.00 s');
+});
+
+test('on a phone, the caption of a violation is whole', async () => {
+  const page = await openPage({ calm: true, path: '?autoplay=0&preset=two-of-four', width: 320, height: 640 });
+  await page.keyboard.press('End');
+  await page.getByRole('button', { name: /^Agreement violated at/ }).click();
+  await page.locator('.caption.bad').getByText(/executed request m\d/).waitFor();
+  assert.ok(await page.locator('.caption .says').evaluate((says) => says.scrollHeight <= says.clientHeight + 1));
 });

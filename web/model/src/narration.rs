@@ -3,6 +3,7 @@
 //! This layer may depend on `run` and `edit`. It neither draws nor modifies a run.
 
 pub mod comparison;
+pub mod conclusion;
 pub mod lessons;
 pub mod narrator;
 pub mod ongoing;

@@ -24,6 +24,8 @@ enum Form {
     Full,
     /// In a cell or a batch: `x = 7`, `C5 req. 3`.
     Compact,
+    /// As on a stage that numbers the requests of all clients: `request m3`.
+    Numbered,
 }
 
 /// Names the operations of one run. It is cheap to create and allocates nothing itself.
@@ -128,6 +130,16 @@ impl<'a> Operations<'a> {
         }))
     }
 
+    /// Like `witness`, but with the names that requests have on the stage.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn witness_on_stage(&self, witness: &Witness) -> String {
+        match self.spec.extensions().numbers_requests {
+            true => self.replace(&witness.says, |_| Form::Numbered),
+            false => self.witness(witness),
+        }
+    }
+
     /// Replaces key numbers in a text with their display names: `key x` for `key 0`.
     #[must_use]
     pub fn with_keys(&self, text: String) -> String {
@@ -155,12 +167,16 @@ impl<'a> Operations<'a> {
             0 => String::new(),
             other => char::from(b'a' + other.min(25)).into(),
         };
+        if form == Form::Numbered {
+            let number = format!("m{}{variant}", self.value(op.client, op.number));
+            return t!("request {number}", number);
+        }
         if let Some(issued) = self.keyed(op) {
             let (key, value) = (key_name(issued.key), self.written(op.client, op.number));
             return match (issued.read, form) {
                 (true, _) => format!("get {key}"),
                 (false, Form::Full) => format!("put {key} = {value}{variant}"),
-                (false, Form::Compact) => format!("{key} = {value}{variant}"),
+                (false, _) => format!("{key} = {value}{variant}"),
             };
         }
         let (client, number) = (
@@ -169,9 +185,9 @@ impl<'a> Operations<'a> {
         );
         match (self.spec.extensions().jobs, form) {
             (true, Form::Full) => t!("job {number} of {client}", number, client),
-            (true, Form::Compact) => t!("{client} job {number}", client, number),
+            (true, _) => t!("{client} job {number}", client, number),
             (false, Form::Full) => t!("request {number} of {client}", number, client),
-            (false, Form::Compact) => t!("{client} req. {number}", client, number),
+            (false, _) => t!("{client} req. {number}", client, number),
         }
     }
 
@@ -195,7 +211,8 @@ impl<'a> Operations<'a> {
             }
             let name = match batch.len() {
                 1 => self.named(op, form(op)),
-                _ => self.batch(&batch),
+                _ if form(op) == Form::Numbered => self.batch(&batch, Form::Numbered),
+                _ => self.batch(&batch, Form::Compact),
             };
             // An identifier at the start of a sentence has a capital.
             resolved.push_str(&if letter == 'C' { capital(&name) } else { name });
@@ -203,11 +220,8 @@ impl<'a> Operations<'a> {
         resolved
     }
 
-    fn batch(&self, ops: &[Op]) -> String {
-        let names: Vec<String> = ops
-            .iter()
-            .map(|op| self.named(*op, Form::Compact))
-            .collect();
+    fn batch(&self, ops: &[Op], form: Form) -> String {
+        let names: Vec<String> = ops.iter().map(|op| self.named(*op, form)).collect();
         format!("[{}]", names.join(", "))
     }
 

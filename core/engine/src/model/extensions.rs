@@ -85,6 +85,10 @@ pub struct Extensions {
     pub applied_no_op: Option<&'static str>,
     /// Whether sentences call its requests jobs.
     pub jobs: bool,
+    /// Whether its stage numbers the requests across all clients, as `m3`.
+    pub numbers_requests: bool,
+    /// Whether a label with the digest 0 names a position in a log, rather than a no-op.
+    pub labels_positions: bool,
     /// How sentences word a parameter of its behaviours, such as `every {value}`, or a choice.
     pub phrases: &'static [(&'static str, &'static str)],
     /// The optional choices of its actions that a search always draws.
@@ -124,6 +128,8 @@ impl Extensions {
         elected: None,
         applied_no_op: None,
         jobs: false,
+        numbers_requests: false,
+        labels_positions: false,
         phrases: &[],
         varied_choices: &[],
         conflicting_choices: &[],
@@ -182,6 +188,8 @@ impl Extensions {
         elected: Option<&'static str>,
         applied_no_op: Option<&'static str>,
         jobs: bool,
+        numbers_requests: bool,
+        labels_positions: bool,
         phrases: &'static [(&'static str, &'static str)],
         varied_choices: &'static [&'static str],
         conflicting_choices: &'static [&'static str],

@@ -15,7 +15,7 @@ use crate::model::extensions::Extensions;
 use crate::model::knob::Args;
 use crate::model::membership::Membership;
 use crate::model::spec::Spec;
-use crate::model::stage::Staging;
+use crate::model::stage::{Observer, Staging};
 use serde::Serialize;
 use std::fmt::{self, Debug};
 use std::rc::Rc;
@@ -427,6 +427,11 @@ pub trait Protocol: Clone + Debug + 'static {
 
     /// How the UI draws the system: node cards, their layout, message labels and headline numbers.
     const STAGING: Staging<Self> = Staging::DEFAULT;
+
+    /// The outcome of a run that has come to rest, as a sentence without its full stop. With
+    /// `None`, the caption counts the requests instead.
+    #[doc(hidden)]
+    const CONCLUSION: fn(&Observer<'_, Self>) -> Option<String> = |_| None;
 
     /// Its optional features, such as script actions of its own.
     const EXTENSIONS: &'static Extensions = &Extensions::NONE;

@@ -37,6 +37,11 @@ pub trait Visuals {
     fn label(&self, transit: &Transit) -> MessageLabel;
     /// The state of one node for reports.
     fn state(&self, node: NodeId) -> Value;
+    /// The outcome of a run that has come to rest, if the system words its own.
+    #[doc(hidden)]
+    fn conclusion(&self) -> Option<String> {
+        None
+    }
 }
 
 /// How a system appears in the main visualization: `Staging { card, ..Staging::DEFAULT }`.

@@ -40,6 +40,10 @@ impl<P: Protocol> Visuals for VisualsOf<'_, P> {
         (P::STAGING.state)(&self.run, node)
     }
 
+    fn conclusion(&self) -> Option<String> {
+        (P::CONCLUSION)(&self.run)
+    }
+
     fn label(&self, transit: &Transit) -> MessageLabel {
         match (self.body)(transit) {
             Some(body) => (P::STAGING.label)(&self.run, transit, body),

@@ -1,5 +1,7 @@
 //! Visualization of broadcast: each node's delivery order, and what its hold-back queue waits for.
 
+pub(crate) mod conclusion;
+
 use super::message::Id;
 use super::node::Awaited;
 use super::spec::properties::Integrity;

@@ -1,5 +1,6 @@
 //! The visualization of Chord: the headline, cards and message labels, and the state in reports.
 
+pub(crate) mod conclusion;
 pub(crate) mod illustration;
 
 use crate::circle::{Id, identifiers};

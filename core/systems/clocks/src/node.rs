@@ -14,7 +14,7 @@ use quorumscope_engine::model::protocol::{
     Claim, DiskState, Input, Label, Moment, NodeDetails, NodeId, NodeSummary, Out, Protocol,
 };
 use quorumscope_engine::model::spec::Spec;
-use quorumscope_engine::model::stage::Staging;
+use quorumscope_engine::model::stage::{Observer, Staging};
 use quorumscope_engine::skips;
 use quorumscope_engine::text;
 use std::rc::Rc;
@@ -87,6 +87,7 @@ impl Protocol for ClockNode {
     type Settings = Rc<Config>;
     const SPEC: &'static Spec = SPEC;
     const STAGING: Staging<Self> = stage::STAGING;
+    const CONCLUSION: fn(&Observer<'_, Self>) -> Option<String> = stage::conclusion::conclusion;
     const EXTENSIONS: &'static Extensions = stage::EXTENSIONS;
 
     fn settings(args: &Args, _: &Membership) -> Rc<Config> {

@@ -1,6 +1,7 @@
 //! Clock synchronization on the stage: time servers, clock skew and the timestamps in messages.
 
 mod card;
+pub(crate) mod conclusion;
 mod state;
 
 use super::polling::SyncFailure;

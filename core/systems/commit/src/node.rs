@@ -13,7 +13,7 @@ use quorumscope_engine::model::protocol::{
     NodeId, NodeSummary, Out, Protocol, Rule, To, Voters, Votes,
 };
 use quorumscope_engine::model::spec::Spec;
-use quorumscope_engine::model::stage::Staging;
+use quorumscope_engine::model::stage::{Observer, Staging};
 use quorumscope_engine::shared::stages::reached;
 use quorumscope_engine::skips;
 use quorumscope_engine::{t, text};
@@ -87,6 +87,7 @@ impl Protocol for Node {
     type Settings = Rc<Settings>;
     const SPEC: &'static Spec = SPEC;
     const STAGING: Staging<Self> = stage::STAGING;
+    const CONCLUSION: fn(&Observer<'_, Self>) -> Option<String> = stage::conclusion::conclusion;
     const EXTENSIONS: &'static Extensions = &Extensions::NONE
         .forced_timeouts(true)
         .default_timeout(settings::default_timeout)

@@ -1,5 +1,7 @@
 //! Atomic commit on the stage: each node's phase and log, and the locks of those in doubt.
 
+pub(crate) mod conclusion;
+
 use super::message::KINDS;
 use super::node::{COORDINATOR, Record};
 use super::spec::properties::Termination;

@@ -12,7 +12,7 @@ use quorumscope_engine::model::protocol::{
     Cell, Claim, DiskState, Input, Moment, NodeDetails, NodeId, NodeSummary, Out, Protocol, counted,
 };
 use quorumscope_engine::model::spec::Spec;
-use quorumscope_engine::model::stage::Staging;
+use quorumscope_engine::model::stage::{Observer, Staging};
 use quorumscope_engine::trace::annotation::Annotation;
 use quorumscope_engine::{t, text};
 use std::rc::Rc;
@@ -56,6 +56,7 @@ impl Protocol for Monitor {
     type Settings = Rc<Config>;
     const SPEC: &'static Spec = SPEC;
     const STAGING: Staging<Self> = stage::STAGING;
+    const CONCLUSION: fn(&Observer<'_, Self>) -> Option<String> = stage::conclusion::conclusion;
     const EXTENSIONS: &'static Extensions = stage::EXTENSIONS;
 
     fn settings(args: &Args, _: &Membership) -> Rc<Config> {

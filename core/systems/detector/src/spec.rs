@@ -1,7 +1,7 @@
 //! The specification of the failure detectors: roles, message kinds, settings and properties.
 
 mod lessons;
-mod metrics;
+pub(super) mod metrics;
 mod properties;
 mod settings;
 

@@ -1,6 +1,7 @@
 //! Failure detection on the stage: a ring of nodes, detection times and false positives.
 
 mod card;
+pub(crate) mod conclusion;
 mod state;
 
 use super::spec::{Mode, SPEC};

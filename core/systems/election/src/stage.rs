@@ -1,5 +1,6 @@
 //! The visualization of elections: the headline, each node's card and state, and message labels.
 
+pub(crate) mod conclusion;
 pub(crate) mod illustration;
 
 use crate::message::Msg;

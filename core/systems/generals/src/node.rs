@@ -18,7 +18,7 @@ use quorumscope_engine::model::protocol::{
     Protocol, To,
 };
 use quorumscope_engine::model::spec::Spec;
-use quorumscope_engine::model::stage::Staging;
+use quorumscope_engine::model::stage::{Observer, Staging};
 use quorumscope_engine::skipped;
 use quorumscope_engine::text;
 use std::rc::Rc;
@@ -73,6 +73,7 @@ impl Protocol for General {
     type Settings = Rc<Setup>;
     const SPEC: &'static Spec = SPEC;
     const STAGING: Staging<Self> = stage::STAGING;
+    const CONCLUSION: fn(&Observer<'_, Self>) -> Option<String> = stage::conclusion::conclusion;
     const EXTENSIONS: &'static Extensions = stage::EXTENSIONS;
 
     fn settings(args: &Args, membership: &Membership) -> Rc<Setup> {

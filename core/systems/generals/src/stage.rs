@@ -1,6 +1,7 @@
 //! How the generals appear on the stage: what each heard from whom, and what he decides.
 
 mod cards;
+pub(crate) mod conclusion;
 mod logs;
 mod received;
 mod state;

@@ -1,6 +1,7 @@
 //! The visualization of gossip: the headline, each node's state, and message labels.
 
 mod cards;
+pub(crate) mod conclusion;
 pub(crate) mod illustration;
 
 use crate::message::Msg;

@@ -13,7 +13,7 @@ use quorumscope_engine::model::protocol::{
     DiskState, Facts, Input, Moment, NodeDetails, NodeSummary, Out, Protocol,
 };
 use quorumscope_engine::model::spec::Spec;
-use quorumscope_engine::model::stage::Staging;
+use quorumscope_engine::model::stage::{Observer, Staging};
 use quorumscope_engine::text;
 use std::rc::Rc;
 
@@ -68,6 +68,7 @@ impl Protocol for Hadoop {
     type Settings = Rc<Settings>;
     const SPEC: &'static Spec = SPEC;
     const STAGING: Staging<Self> = stage::STAGING;
+    const CONCLUSION: fn(&Observer<'_, Self>) -> Option<String> = stage::conclusion::conclusion;
     const EXTENSIONS: &'static Extensions = stage::EXTENSIONS;
 
     fn settings(args: &Args, membership: &Membership) -> Rc<Settings> {

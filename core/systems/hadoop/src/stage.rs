@@ -1,6 +1,7 @@
 //! Hadoop on the stage: clients and NameNodes above, and the DataNodes in their racks below.
 
 mod client;
+pub(crate) mod conclusion;
 mod datanode;
 mod labels;
 mod namenode;

@@ -12,7 +12,7 @@ use quorumscope_engine::model::protocol::{
     To, counted,
 };
 use quorumscope_engine::model::spec::Spec;
-use quorumscope_engine::model::stage::Staging;
+use quorumscope_engine::model::stage::{Observer, Staging};
 use quorumscope_engine::skips;
 use quorumscope_engine::{t, text};
 use std::rc::Rc;
@@ -69,6 +69,7 @@ impl Protocol for Process {
     type Settings = Rc<Settings>;
     const SPEC: &'static Spec = SPEC;
     const STAGING: Staging<Self> = stage::STAGING;
+    const CONCLUSION: fn(&Observer<'_, Self>) -> Option<String> = stage::conclusion::conclusion;
 
     fn settings(args: &Args, _: &Membership) -> Rc<Settings> {
         spec::settings(args).into()

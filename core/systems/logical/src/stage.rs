@@ -1,5 +1,7 @@
 //! How logical time appears on the stage: each node's two clocks, above the space-time diagram.
 
+pub(crate) mod conclusion;
+
 use super::{Event, EventType, Msg, Process, format_vector, state};
 use quorumscope_engine::analysis::opening::{Opening, Panel};
 use quorumscope_engine::model::protocol::NodeId;

@@ -1,6 +1,7 @@
 //! Mutual exclusion on the stage and in reports: the headline, message labels and node states.
 
 mod cards;
+pub(crate) mod conclusion;
 pub(crate) mod illustration;
 mod wait_for;
 

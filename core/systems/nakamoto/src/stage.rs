@@ -1,5 +1,6 @@
 //! The visualization of miners: the headline, each miner's card and state, and message labels.
 
+pub(crate) mod conclusion;
 pub(crate) mod illustration;
 
 use crate::attacker::Strategy;

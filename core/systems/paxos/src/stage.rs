@@ -1,6 +1,7 @@
 //! Paxos on the stage: promised and accepted ballots, and the chosen value that only the observer sees.
 
 mod cards;
+pub(crate) mod conclusion;
 
 use super::message::{KINDS, accepted};
 use super::node::Role;

@@ -64,6 +64,7 @@ impl Protocol for Pbft {
     type Settings = Settings;
     const SPEC: &'static Spec = SPEC;
     const EXTENSIONS: &'static Extensions = &Extensions::NONE
+        .numbers_requests(true)
         .phrases(crate::spec::PHRASES)
         .values(&stage::VALUES);
     const STAGING: Staging<Self> = stage::STAGING;

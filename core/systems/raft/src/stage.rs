@@ -1,6 +1,7 @@
 //! The visualization of Raft: a ring of servers with their logs, terms, votes and election timers.
 
 mod cards;
+pub(crate) mod conclusion;
 mod headline;
 mod labels;
 mod state;
@@ -27,6 +28,7 @@ pub(super) const STAGING: Staging<Raft> = Staging {
 /// configuration can change.
 pub(super) const EXTENSIONS: &Extensions = &Extensions::NONE
     .members_setting(Some("voters"))
+    .labels_positions(true)
     .phrases(crate::spec::PHRASES)
     .summary_rows(|card| card.rows.len())
     .elected(Some(text!("{Who} becomes leader of term {round}.")))

@@ -15,7 +15,7 @@ use quorumscope_engine::model::protocol::{
     counted,
 };
 use quorumscope_engine::model::spec::Spec;
-use quorumscope_engine::model::stage::Staging;
+use quorumscope_engine::model::stage::{Observer, Staging};
 use quorumscope_engine::shared::disk::Disk;
 use quorumscope_engine::shared::stages::reached;
 use quorumscope_engine::skips;
@@ -78,6 +78,7 @@ impl Protocol for Node {
     type Settings = Rc<Settings>;
     const SPEC: &'static Spec = SPEC;
     const STAGING: Staging<Self> = stage::STAGING;
+    const CONCLUSION: fn(&Observer<'_, Self>) -> Option<String> = stage::conclusion::conclusion;
     const EXTENSIONS: &'static Extensions = EXTENSIONS;
 
     fn settings(args: &Args, membership: &Membership) -> Rc<Settings> {

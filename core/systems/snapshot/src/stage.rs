@@ -1,5 +1,7 @@
 //! The visualization of snapshots: each node's balance, recorded state and incoming channels.
 
+pub(crate) mod conclusion;
+
 use super::message::amount_in;
 use super::node::Recording;
 use super::spec::money;

@@ -13,7 +13,7 @@ use quorumscope_engine::model::protocol::{
     Protocol, Voters, counted,
 };
 use quorumscope_engine::model::spec::Spec;
-use quorumscope_engine::model::stage::Staging;
+use quorumscope_engine::model::stage::{Observer, Staging};
 use quorumscope_engine::skips;
 use quorumscope_engine::{t, text};
 use std::rc::Rc;
@@ -64,6 +64,7 @@ impl Protocol for Voter {
     type Settings = Rc<Settings>;
     const SPEC: &'static Spec = SPEC;
     const STAGING: Staging<Self> = stage::STAGING;
+    const CONCLUSION: fn(&Observer<'_, Self>) -> Option<String> = stage::conclusion::conclusion;
     const EXTENSIONS: &'static Extensions = stage::EXTENSIONS;
 
     fn settings(args: &Args, membership: &Membership) -> Rc<Settings> {

@@ -1,5 +1,6 @@
 //! Visualizes the vote: each process's estimate, and the reports and proposals that it counts.
 
+pub(crate) mod conclusion;
 mod state;
 
 use super::charts::{BOTH, possible};

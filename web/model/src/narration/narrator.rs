@@ -198,7 +198,12 @@ impl<'a> Narrator<'a> {
             .number("again", repeats);
         Some(match &event.what {
             EventKind::Sent { kind, label, .. } => {
-                let about = self.about(self.label_meaning(*kind), *label, &[event.node], false);
+                let about = self.about(
+                    self.label_meaning(*kind, *label),
+                    *label,
+                    &[event.node],
+                    false,
+                );
                 let byzantine = self.is_byzantine_at(event).then_some("yes");
                 let fields = fields
                     .maybe("liar", byzantine)
@@ -324,7 +329,7 @@ impl<'a> Narrator<'a> {
         (kind, label): (u8, Label),
         participants: &Participants,
     ) -> Rendered {
-        let about = self.label_meaning(kind);
+        let about = self.label_meaning(kind, label);
         let fields = self.who(participants);
         if self.is_byzantine_at(event) {
             let about = self.about(about, label, &participants.to, false);
@@ -352,7 +357,7 @@ impl<'a> Narrator<'a> {
             }
             Recipients::These(nodes) => (SENDS, fields.nodes("to", nodes), vec![event.node]),
         };
-        let about = self.about(self.label_meaning(kind), label, &ends, paper);
+        let about = self.about(self.label_meaning(kind, label), label, &ends, paper);
         merge_args(
             say(template, &fields.maybe("about", non_empty(&about))),
             about,
@@ -361,7 +366,12 @@ impl<'a> Narrator<'a> {
 
     fn delivered(&self, transit: &Transit) -> Rendered {
         let ends = [transit.from, transit.to];
-        let about = self.about(self.label_meaning(transit.kind), transit.label, &ends, true);
+        let about = self.about(
+            self.label_meaning(transit.kind, transit.label),
+            transit.label,
+            &ends,
+            true,
+        );
         let fields = self.fields().node("who", transit.to);
         let fields = self.message(fields.node("from", transit.from), transit.kind);
         merge_args(
@@ -460,7 +470,7 @@ impl<'a> Narrator<'a> {
         let why = witness.map(|witness| {
             let fields = self
                 .fields()
-                .text("witness", self.operations().witness(witness));
+                .text("witness", self.operations().witness_on_stage(witness));
             say(WITNESSES, &fields)
         });
         let title = self.scenario.spec.property_title(property.promise.name);

@@ -7,6 +7,7 @@ use super::narration::notes::Notes;
 use crate::action::Action;
 use crate::address::RequestedRun;
 use crate::address::share::LinkOptions;
+use crate::narration::narrator::Line;
 use crate::narration::narrator::caption::Violation;
 use crate::view::{ComparisonRun, Explanation, Harmless};
 use quorumscope_core::engine::base::problem::Problem;
@@ -102,5 +103,6 @@ pub(crate) struct Derived {
     pub(crate) violations: Rc<[Violation]>,
     pub(crate) explanation: Option<Rc<Explanation>>,
     pub(crate) harmless: Option<Harmless>,
+    pub(crate) conclusion: Option<Line>,
     pub(crate) comparison: Option<ComparisonRun>,
 }

@@ -50,7 +50,10 @@ impl State {
             notice: self.notice.clone(),
             action_error: self.edits.action_error.clone(),
             announcement: Rc::clone(self.narration.announcer.text()),
-            caption: track.captioner.line().cloned().map(Rc::new),
+            caption: (derived
+                .conclusion
+                .or_else(|| track.captioner.line().cloned()))
+            .map(Rc::new),
             notes: Rc::clone(&self.narration.notes.all),
             note,
             caption_is_edit: is_edit,

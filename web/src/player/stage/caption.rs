@@ -57,7 +57,8 @@ pub(crate) fn caption(context: &PageContext) -> Html {
     let subject = study
         .map(|it| &*it.runs.labels[0])
         .or(two.then(|| short_title(spec)));
-    let mechanism = mechanism.filter(|_| subject.is_none());
+    let is_outcome = line.is_some_and(|line| line.members.is_empty());
+    let mechanism = mechanism.filter(|_| subject.is_none() && !is_outcome);
     let text = match subject.filter(|_| context.view.caption.is_some()) {
         Some(subject) => format!("{subject}: {text}"),
         None => text,
@@ -81,7 +82,7 @@ fn current(view: &View) -> Option<String> {
     let (line, present) = (view.caption.as_deref()?, &view.present);
     let is_held = view.clock.playing && matches!(line.tone, Tone::Violation | Tone::Action);
     let is_old = present.now.since(line.last.1).0 > DELAYS * sampled_mean(&view.scenario.latency).0;
-    if !is_old || is_held || !view.is_global_view() {
+    if !is_old || is_held || line.members.is_empty() || !view.is_global_view() {
         return None;
     }
     let timeout = || {

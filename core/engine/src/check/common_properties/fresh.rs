@@ -180,7 +180,7 @@ impl Checker for Fresh {
         let fields = Fields::new(&context.cast)
             .node("who", op.client)
             .text("op", op.to_string())
-            .text("old", describe_write(read))
+            .maybe("old", read.is_some().then(|| describe_write(read)))
             .text("new", describe_write(Some(newer)));
         context.breaks.push(Witness {
             at: now,
@@ -188,7 +188,7 @@ impl Checker for Fresh {
             sequence: 0,
             values: vec![describe_write(read), describe_write(Some(newer))],
             says: say(
-                "{who} read {old} with {op}, although {new} had already overwritten it",
+                "{who} read {old|the initial value} with {op}, although {new} had already overwritten it",
                 &fields,
             )
             .text,

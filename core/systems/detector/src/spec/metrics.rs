@@ -71,7 +71,7 @@ fn detection_times(world: &dyn World) -> Vec<Span> {
     ascending(took).into_iter().map(Span).collect()
 }
 
-fn false_positives(world: &dyn World) -> f64 {
+pub(crate) fn false_positives(world: &dyn World) -> f64 {
     let all = suspicions(world);
     all.iter().filter(|one| one.down.is_none()).count() as f64
 }

@@ -84,6 +84,10 @@ fn stall(run: &Run<'_>, primary: &Replica, next: Option<u32>) -> Option<Text> {
         };
         all - replicas.iter().filter(is_mute).count()
     };
+    let correct = || {
+        let statuses = replicas.iter().map(|node| world.node_status(*node));
+        statuses.filter(|it| it.up && it.honest).count()
+    };
     let full = if waiting == 0 {
         return None;
     } else if next.is_some() && answering() < needed {
@@ -93,6 +97,8 @@ fn stall(run: &Run<'_>, primary: &Replica, next: Option<u32>) -> Option<Text> {
             all,
             needed
         )
+    } else if next.is_some() && (world.ended() || correct() < needed) {
+        t!("Stalled: the view change has not ended").into()
     } else if next.is_some() {
         t!("Stalled until the view change ends").into()
     } else if !world.node_status(id).up {

@@ -14,9 +14,17 @@ impl Narrator<'_> {
         self.scenario.spec.kinds.get(usize::from(kind))
     }
 
-    /// How to interpret the label of this message kind.
-    pub(super) fn label_meaning(&self, kind: u8) -> About {
-        self.kind(kind).map_or(About::Number, |kind| kind.about)
+    /// How to interpret the label of a message of this kind.
+    pub(super) fn label_meaning(&self, kind: u8, label: Label) -> About {
+        match self.kind(kind).map_or(About::Number, |kind| kind.about) {
+            About::Number if self.is_position(label.digest) => About::State,
+            about => about,
+        }
+    }
+
+    /// Whether a label with this digest names only a position in the log, and no entry.
+    fn is_position(&self, digest: u64) -> bool {
+        digest == 0 && self.scenario.spec.extensions().labels_positions
     }
 
     /// The introductory sentence for messages of this kind, if there is one.
@@ -97,7 +105,7 @@ impl Narrator<'_> {
     /// The name of the value with this digest, if a message has carried it.
     fn value(&self, digest: u64) -> Option<String> {
         if digest == 0 {
-            return Some(self.scenario.spec.sentences.null.into());
+            return (!self.is_position(digest)).then(|| self.scenario.spec.sentences.null.into());
         }
         let ops = self.event_log?.value(digest)?;
         Some(self.ops_name(ops))

@@ -1,5 +1,6 @@
 //! Chooses the caption and the announcements for screen readers.
 
+use crate::narration::conclusion::conclusion;
 use crate::narration::narrator::caption::Violation;
 use crate::narration::narrator::{Line, Tone};
 use crate::state::track::CaptionOptions;
@@ -15,6 +16,7 @@ impl Controller for Captions {
         if let Signal::Refreshing = signal {
             state.derived.violations = state.update_caption();
             state.derived.harmless = state.no_effect_caption();
+            state.derived.conclusion = state.conclusion();
         }
     }
 }
@@ -33,6 +35,20 @@ impl State {
                 .filter(|at| self.track.session.now() <= *at),
             wall: self.rendered_at,
         })
+    }
+
+    /// The outcome, once the run has ended or only repeats itself. A step or an action that the user
+    /// has just made keeps its own caption.
+    fn conclusion(&self) -> Option<Line> {
+        let (track, ui) = (&self.track, &self.ui);
+        let (present, now) = (&track.present, track.session.now());
+        let is_over = present.ended || track.steady_since().is_some_and(|since| now >= since);
+        let is_hidden =
+            ui.selection.viewpoint.is_some() || track.session.hides_faults() || ui.hides_future();
+        let is_asking = present.awaited.iter().any(|it| it.transit.sent == now);
+        let is_users = self.player.stepped || self.edits.injected_at == Some(now);
+        (is_over && present.events > 0 && !(is_hidden || is_asking || is_users))
+            .then(|| track.session.reader().with_world(conclusion))
     }
 
     /// Announces the caption to screen readers, throttled; user actions and violations at once.

@@ -97,11 +97,11 @@ fn ends(event: &Event) -> impl Iterator<Item = NodeId> {
 
 /// The label of an event, and what it means.
 fn label(narrator: &Narrator<'_>, event: &Event) -> Option<(About, Label)> {
-    let kinds = narrator.scenario.spec.kinds;
+    let of_message = |kind, label| Some((narrator.label_meaning(kind, label), label));
     match &event.what {
-        EventKind::Sent { kind, label, .. } => Some((kinds[usize::from(*kind)].about, *label)),
+        EventKind::Sent { kind, label, .. } => of_message(*kind, *label),
         EventKind::Delivered(transit) | EventKind::Dropped(transit, _) => {
-            Some((kinds[usize::from(transit.kind)].about, transit.label))
+            of_message(transit.kind, transit.label)
         }
         EventKind::Because(rule, label) => Some((rule.about, *label)),
         EventKind::Claimed(
@@ -184,7 +184,7 @@ fn event_field(narrator: &Narrator<'_>, event: &Event, name: &str) -> Option<Arg
             },
         ) => {
             let property = &narrator.properties[usize::from(*property)];
-            text(&names.witness(&property.witnesses[*witness as usize]))
+            text(&names.witness_on_stage(&property.witnesses[*witness as usize]))
         }
         (
             "promise",
@@ -260,7 +260,7 @@ fn value(narrator: &Narrator<'_>, run: &EventLog, digest: u64) -> Option<String>
     }
     let null = || Some(narrator.scenario.spec.sentences.null.into());
     if digest == 0 {
-        return null();
+        return null().filter(|_| !narrator.scenario.spec.extensions().labels_positions);
     }
     let mut all = run.executed.iter().flatten();
     let executed = || Some(&all.find(|entry| entry.digest == digest)?.ops);

@@ -1,0 +1,26 @@
+//! The outcome of a run, for the caption at rest.
+
+use super::Run;
+use crate::spec::properties::Integrity;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::text;
+use quorumscope_engine::text::template::{Fields, say};
+
+/// How many deliveries took place, and who still holds back a message.
+pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
+    let counts = run.world.checker::<Integrity>()?;
+    let holds = |node: &NodeId| run.world.node_status(*node).up && run.node(*node).held.len() > 0;
+    let holding: Vec<NodeId> = (0..run.membership().total())
+        .map(NodeId)
+        .filter(holds)
+        .collect();
+    let fields = Fields::new(run.membership())
+        .number("broadcasts", counts.broadcasts)
+        .number("count", counts.deliveries)
+        .number("all", counts.broadcasts * run.nodes.len() as u64)
+        .nodes("who", &holding);
+    let template = text!(
+        "{broadcasts:# broadcast|# broadcasts} led to {count} of {all} possible deliveries[, and {who} still {who:holds|hold} back a message]"
+    );
+    Some(say(template, &fields).text)
+}

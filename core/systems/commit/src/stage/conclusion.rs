@@ -1,0 +1,38 @@
+//! The outcome of a run, for the caption at rest.
+
+use super::{Run, participants};
+use crate::Phase;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::text;
+use quorumscope_engine::text::template::{Fields, say};
+
+/// What the participants decided, and which live ones stay in doubt.
+pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
+    let count = |phase| {
+        participants(run)
+            .filter(|(_, it)| it.phase == phase)
+            .count() as u64
+    };
+    let in_doubt = participants(run)
+        .filter(|(id, it)| it.phase.is_in_doubt() && run.world.node_status(*id).up);
+    let in_doubt: Vec<NodeId> = in_doubt.map(|(id, _)| id).collect();
+    let (committed, aborted) = (count(Phase::Committed), count(Phase::Aborted));
+    let template = match (committed, aborted) {
+        (0, 0) => text!("No participant has decided[, and {who} {who:stays|stay} in doubt]"),
+        (_, 0) => text!(
+            "{committed} of {all} participants committed[, and {who} {who:stays|stay} in doubt]"
+        ),
+        (0, _) => {
+            text!("{aborted} of {all} participants aborted[, and {who} {who:stays|stay} in doubt]")
+        }
+        _ => text!(
+            "{committed} of {all} participants committed, but {aborted} aborted[, and {who} {who:stays|stay} in doubt]"
+        ),
+    };
+    let fields = Fields::new(run.membership())
+        .number("committed", committed)
+        .number("aborted", aborted)
+        .number("all", participants(run).count() as u64)
+        .nodes("who", &in_doubt);
+    Some(say(template, &fields).text)
+}

@@ -1,0 +1,27 @@
+//! The outcome of a run, for the caption at rest.
+
+use super::Run;
+use crate::spec::metrics::false_positives;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::text;
+use quorumscope_engine::text::template::{Fields, say};
+
+/// Whom live nodes suspect, and how often a live node was suspected.
+pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
+    let nodes = || (0..run.membership().total()).map(NodeId);
+    let live: Vec<NodeId> = nodes().filter(|it| run.world.node_status(*it).up).collect();
+    let is_suspected = |peer: &NodeId| live.iter().any(|it| run.node(*it).suspects[peer.index()]);
+    let suspected: Vec<NodeId> = nodes().filter(is_suspected).collect();
+    let template = match suspected.is_empty() {
+        true => text!(
+            "No node is suspected at the end, after {count:# false positive|# false positives}"
+        ),
+        false => text!(
+            "{Who} {who:is|are} suspected at the end, after {count:# false positive|# false positives}"
+        ),
+    };
+    let fields = Fields::new(run.membership())
+        .nodes("who", &suspected)
+        .number("count", false_positives(run.world) as u64);
+    Some(say(template, &fields).text)
+}

@@ -1,0 +1,25 @@
+//! The outcome of a run, for the caption at rest.
+
+use super::{Run, live};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::text;
+use quorumscope_engine::text::template::{Fields, say};
+
+/// Who leads, and how many live nodes know it.
+pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
+    let live = live(run);
+    let leaders = || live.iter().filter(|it| it.leads());
+    let who: Vec<NodeId> = leaders().map(|it| it.context.id()).collect();
+    let leader = leaders().next().map(|it| it.identifier);
+    let informed = live.iter().filter(|it| it.leader_identifier() == leader);
+    let template = match who.len() {
+        0 => text!("No live node is the leader"),
+        1 => text!("{Who} is the leader, and {count} of {all} live nodes {count:knows|know} it"),
+        _ => text!("{Who} are leaders at the same time"),
+    };
+    let fields = Fields::new(run.membership())
+        .nodes("who", &who)
+        .number("count", informed.count() as u64)
+        .number("all", live.len() as u64);
+    Some(say(template, &fields).text)
+}

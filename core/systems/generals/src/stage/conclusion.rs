@@ -1,0 +1,45 @@
+//! The outcome of a run, for the caption at rest.
+
+use super::{Order, Run, is_loyal, settings};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::text;
+use quorumscope_engine::text::template::{Fields, say};
+
+/// Which loyal generals decided on which order.
+pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
+    let commanders = run.nodes.iter().flat_map(|it| it.decisions.last());
+    let commander = commanders.map(|(commander, ..)| *commander).max();
+    let obeying = |order: Order| -> Vec<NodeId> {
+        let obeys = |node: &NodeId| {
+            let last = run.node(*node).decisions.last();
+            is_loyal(run, *node) && last.is_some_and(|it| (Some(it.0), it.1) == (commander, order))
+        };
+        (0..run.membership().total())
+            .map(NodeId)
+            .filter(obeys)
+            .collect()
+    };
+    let mut camps = Order::ALL
+        .map(|it| (it, obeying(it)))
+        .into_iter()
+        .filter(|(_, who)| !who.is_empty());
+    let mut fields = Fields::new(run.membership());
+    for names in [("order", "who"), ("second", "others"), ("third", "rest")] {
+        if let Some((order, who)) = camps.next() {
+            fields = fields.text(names.0, order.name()).nodes(names.1, &who);
+        }
+    }
+    let template = match (
+        Order::ALL.iter().all(|it| obeying(*it).is_empty()),
+        settings(run).each,
+    ) {
+        (true, _) => text!("No loyal general has decided"),
+        (_, false) => {
+            text!("{Who} decided on {order}[, but {others} on {second}][, and {rest} on {third}]")
+        }
+        (_, true) => text!(
+            "Under the last commander, {who} decided on {order}[, but {others} on {second}][, and {rest} on {third}]"
+        ),
+    };
+    Some(say(template, &fields).text)
+}

@@ -1,0 +1,24 @@
+//! The outcome of a run, for the caption at rest.
+
+use super::Run;
+use crate::spec::delivery::Delivery;
+use quorumscope_engine::text;
+use quorumscope_engine::text::template::{Fields, say};
+
+/// How many nodes are up to date.
+pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
+    let (delivery, all) = (run.world.checker::<Delivery>()?, run.nodes.len());
+    let mut fields = Fields::new(run.membership())
+        .number("count", (all - delivery.lacking()) as u64)
+        .number("all", all as u64);
+    if let Some(round) = delivery.rounds() {
+        fields = fields.number("round", round);
+    }
+    let template = match delivery.updates {
+        0 => text!("No node has made an update"),
+        _ => text!(
+            "{count} of {all} nodes {count:has|have} seen every update[, since round {round}]"
+        ),
+    };
+    Some(say(template, &fields).text)
+}

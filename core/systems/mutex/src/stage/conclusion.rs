@@ -1,0 +1,33 @@
+//! The outcome of a run, for the caption at rest.
+
+use super::Run;
+use crate::spec::metrics::record;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::text;
+use quorumscope_engine::text::template::{Fields, say};
+
+/// How often the critical section was entered, and which live nodes wait.
+pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
+    let record = record(run.world)?;
+    let waits = |node: &NodeId| record.occupancy.waiting().any(|(it, _)| it.node == *node);
+    let waiting: Vec<NodeId> = (0..run.membership().total())
+        .map(NodeId)
+        .filter(waits)
+        .collect();
+    let fields = Fields::new(run.membership())
+        .number("count", record.entries.len() as u64)
+        .nodes("who", &waiting);
+    // At the time limit, a permission may still be on its way.
+    let template = match run.world.ended() && run.now() < run.world.scenario().until {
+        _ if waiting.is_empty() => {
+            text!("The critical section was entered {count:once|# times}, and no node waits")
+        }
+        true => text!(
+            "The critical section was entered {count:once|# times}, and {who} {who:waits|wait} forever"
+        ),
+        false => text!(
+            "The critical section was entered {count:once|# times}, and {who} still {who:waits|wait}"
+        ),
+    };
+    Some(say(template, &fields).text)
+}

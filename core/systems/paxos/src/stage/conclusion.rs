@@ -1,0 +1,44 @@
+//! The outcome of a run, for the caption at rest.
+
+use super::{Run, is_multi, quorums};
+use crate::Node;
+use crate::spec::properties::Agreement;
+use quorumscope_engine::t;
+
+/// What was chosen, and how many nodes have learned it.
+pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
+    let observer = run.world.checker::<Agreement>()?;
+    let ballots = observer.ballots;
+    let Some((latest, _)) = observer.latest else {
+        return Some(t!(
+            "No value was chosen in {ballots:# ballot|# ballots}",
+            ballots
+        ));
+    };
+    let mut chosen = observer.votes.chosen(latest.slot, quorums(run).accept);
+    let (other, last) = (
+        chosen.find(|it| it.value != latest.value),
+        latest.value.shown(),
+    );
+    let decisions = run.nodes.iter().filter_map(Node::decisions);
+    let count = decisions
+        .filter(|it| it.get(latest.slot) == Some(latest.value))
+        .count();
+    Some(match other {
+        Some(other) => t!(
+            "Both {some} and {last} were chosen",
+            some = other.value.shown(),
+            last
+        ),
+        None if is_multi(run) => t!(
+            "{count:# value was|# values were} chosen in {ballots:# ballot|# ballots}",
+            count = observer.chosen,
+            ballots
+        ),
+        None => t!(
+            "The value {last} was chosen, and {count:# node knows|# nodes know} it",
+            last,
+            count
+        ),
+    })
+}

@@ -1,0 +1,27 @@
+//! The outcome of a run, for the caption at rest.
+
+use super::Run;
+use crate::spec::money;
+use crate::spec::properties::Conservation;
+use quorumscope_engine::t;
+
+/// What the last snapshot recorded.
+pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
+    let observer = run.world.checker::<Conservation>()?;
+    let Some(snapshot) = observer.latest.and_then(|it| observer.snapshots.get(&it)) else {
+        return Some(t!("No snapshot was taken").into());
+    };
+    Some(match snapshot.ended {
+        None => t!(
+            "Only {count} of {all} nodes completed the last snapshot",
+            count = snapshot.complete.count(),
+            all = run.nodes.len()
+        ),
+        Some(_) => t!(
+            "The last snapshot recorded {sum} of {total}, with {amount} in channels",
+            sum = money(snapshot.in_balances + snapshot.in_channels),
+            total = money(observer.total),
+            amount = money(snapshot.in_channels)
+        ),
+    })
+}

@@ -1,0 +1,77 @@
+//! The caption of a run that has come to rest: its outcome in one sentence.
+
+use super::narrator::{Line, Tone};
+use quorumscope_core::engine::text::template::{Fields, say};
+use quorumscope_core::engine::world::{World, issued_requests};
+use quorumscope_core::{t, text};
+
+const REQUESTS: &str = text!(
+    "{answered} of {all:# request|# requests} completed[, {failed} failed][, and \
+    {waiting} {waiting:is|are} still open]"
+);
+
+/// What the run has achieved, in its system's words, and the gravest property that it violates.
+#[must_use]
+pub fn conclusion(world: &dyn World) -> Line {
+    let outcome = (world.visuals().conclusion()).unwrap_or_else(|| requests(world));
+    let violated = || world.properties().iter().rev().filter(|it| !it.holds());
+    let gravest = violated().max_by_key(|it| it.promise.gravity);
+    let title = gravest.map(|it| world.scenario().spec.property_title(it.promise.name));
+    let (tone, text) = match (title, violated().count()) {
+        (None, _) => (Tone::Good, t!("{outcome}.", outcome)),
+        (Some(title), 1) => (
+            Tone::Violation,
+            t!(
+                "{outcome}; the property “{title}” is violated.",
+                outcome,
+                title
+            ),
+        ),
+        (Some(title), count) => (
+            Tone::Violation,
+            t!(
+                "{outcome}; “{title}” and {more:one more property|# more properties} are violated.",
+                outcome,
+                title,
+                more = count - 1
+            ),
+        ),
+    };
+    let (id, at) = (world.events().saturating_sub(1), world.now());
+    Line {
+        id,
+        at,
+        last: (id, at),
+        target: id,
+        members: Vec::new(),
+        nodes: Vec::new(),
+        tone,
+        text,
+        why: None,
+        args: Vec::new(),
+    }
+}
+
+/// How the requests so far have ended.
+fn requests(world: &dyn World) -> String {
+    let now = world.now();
+    let (mut answered, mut failed, mut waiting) = (0u64, 0u64, 0u64);
+    for request in issued_requests(world) {
+        match (request.answered, request.failed) {
+            (Some((at, _)), _) if at <= now => answered += 1,
+            (_, Some((at, _))) if at <= now => failed += 1,
+            _ => waiting += 1,
+        }
+    }
+    let all = answered + failed + waiting;
+    if all == 0 {
+        return t!("No request was made").into();
+    }
+    let mut fields = Fields::new(&world.scenario().cast).number("answered", answered);
+    for (name, count) in [("all", all), ("failed", failed), ("waiting", waiting)] {
+        if count > 0 {
+            fields = fields.number(name, count);
+        }
+    }
+    say(REQUESTS, &fields).text
+}

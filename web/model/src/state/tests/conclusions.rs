@@ -1,0 +1,177 @@
+//! At rest, the caption states the outcome that the run's report has.
+
+use super::experiments::{finished, opening, paused};
+use super::*;
+use crate::action::{Navigation, UiAction};
+use crate::narration::narrator::Tone;
+use crate::ui::{StepDirection, StepUnit};
+use quorumscope_core::course::lesson::Query;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::world::{World, open};
+use quorumscope_core::systems;
+use quorumscope_testkit::expected::expected;
+
+/// The expectations for a system that has none of its own.
+const OF_REQUESTS: [(&str, &str); 4] = [
+    (
+        "count(request) > 0",
+        "{{count(response)}} of {{count(request)}} request",
+    ),
+    ("count(request) == 0", "No request"),
+    ("count(failure) > 0", ", {{count(failure)}} failed"),
+    (
+        "count(request) > count(response) + count(failure)",
+        "and {{count(request) - count(response) - count(failure)}}",
+    ),
+];
+
+fn caption(page: &Page) -> &str {
+    page.state.view.caption.as_ref().map_or("", |it| &it.text)
+}
+
+/// The phrases that the caption must have, with their figures from a run of its own.
+fn phrases(world: &dyn World) -> Vec<String> {
+    let mut all = expected(world.scenario().spec.name).conclusions;
+    if all.is_empty() {
+        all.extend(OF_REQUESTS.map(|(condition, phrase)| (condition.into(), phrase.into())));
+    }
+    all.retain(|(condition, _)| Query::holds(condition, &[("", world)], &[]).expect(condition));
+    let fill = |part: &str| match part.split_once("}}") {
+        Some((query, rest)) => Query::shown(query, world).expect(query).replace('"', "") + rest,
+        None => part.to_owned(),
+    };
+    let filled = all.iter().map(|(_, it)| it.split("{{").map(fill).collect());
+    filled.collect()
+}
+
+/// Whether a phrase occurs in a text, and not as part of a longer number.
+fn has_phrase(text: &str, phrase: &str) -> bool {
+    let is_digit = |it: char| it.is_ascii_digit();
+    let mut found = text.match_indices(phrase);
+    found.any(|(at, _)| {
+        !text[..at].ends_with(is_digit) && !text[at + phrase.len()..].starts_with(is_digit)
+    })
+}
+
+/// What is wrong with the caption where the page comes to rest, and at the time limit.
+fn faults(name: &str, scenario: &Scenario) -> Vec<String> {
+    let (mut page, world, mut faults) = (paused(scenario), finished(scenario), Vec::new());
+    for _ in 0..2 {
+        page.finish(Navigation::End);
+        let (view, text) = (&page.state.view, caption(&page));
+        if !view.pending_choices().is_empty() {
+            continue;
+        }
+        let (mut so_far, now) = (open(scenario), page.now());
+        so_far.record(true);
+        so_far.run_until(now, u64::MAX);
+        let phrases = phrases(so_far.as_ref());
+        // A violation of liveness may be known only at the time limit.
+        let both = world.properties().iter().zip(so_far.properties());
+        let violated = both
+            .filter(|(last, now)| !last.holds() && (view.present.ended || !now.holds()))
+            .map(|(last, _)| last);
+        let titles: Vec<_> = violated
+            .map(|it| scenario.spec.property_title(it.promise.name))
+            .collect();
+        let tells_violations = match titles.len() {
+            0 => !text.contains("violated"),
+            count => {
+                titles.iter().any(|it| text.contains(&format!("“{it}”")))
+                    && text.contains("more propert") == (count > 1)
+            }
+        };
+        let is_bad = view
+            .caption
+            .as_ref()
+            .is_some_and(|it| it.tone == Tone::Violation);
+        let is_true = !phrases.is_empty() && phrases.iter().all(|it| has_phrase(text, it));
+        let is_one_sentence = text.ends_with('.') && !text.contains(". ");
+        if !(is_true && is_one_sentence && tells_violations && is_bad != titles.is_empty()) {
+            faults.push(format!(
+                "{name} at {}: {text:?} lacks {phrases:?} or {titles:?}",
+                page.now()
+            ));
+        }
+    }
+    faults
+}
+
+#[test]
+fn every_opening_run_ends_on_its_outcome() {
+    for system in systems::LISTED {
+        assert_eq!(faults(system.name, &opening(system.name)), [""; 0]);
+    }
+}
+
+#[test]
+#[ignore = "slow tier"]
+fn every_preset_ends_on_its_outcome() {
+    let presets = systems::LISTED
+        .iter()
+        .flat_map(|it| systems::presets_of(it.name));
+    let faults: Vec<_> = presets
+        .flat_map(|it| faults(it.name, &it.scenario()))
+        .collect();
+    assert!(faults.is_empty(), "{}", faults.join("\n"));
+}
+
+#[test]
+fn a_step_and_a_local_view_keep_the_caption_of_the_last_event() {
+    let mut page = Page::open("?autoplay=0");
+    page.finish(Navigation::End);
+    let outcome = "5 of 5 requests completed.";
+    assert_eq!(caption(&page), outcome);
+    page.finish(UiAction::Viewpoint(Some(NodeId(1))));
+    assert_ne!(caption(&page), outcome);
+    page.finish(UiAction::Viewpoint(None));
+    for direction in [StepDirection::Back, StepDirection::Forward] {
+        page.finish(Navigation::Step(StepUnit::Event, direction, 1));
+    }
+    assert!(page.state.view.present.ended && caption(&page) != outcome);
+}
+
+#[test]
+fn a_violation_names_what_the_stage_shows() {
+    for (preset, phrase) in [
+        ("hit-miss-stale", "read the initial value with"),
+        ("two-of-four", "executed request m1"),
+    ] {
+        let mut page = Page::open(&format!("?autoplay=0&preset={preset}"));
+        page.finish(Navigation::End);
+        let reasons = page
+            .state
+            .view
+            .violations
+            .iter()
+            .flat_map(|it| &it.line.why);
+        let reasons: Vec<_> = reasons.collect();
+        assert!(reasons.iter().any(|it| it.contains(phrase)), "{reasons:?}");
+    }
+}
+
+#[test]
+fn the_reply_to_a_heartbeat_is_no_log_entry() {
+    let mut page = Page::open("?autoplay=0&preset=raft-failover");
+    let mut replies = 0;
+    for ms in (2_000..2_200).step_by(10) {
+        page.finish(Navigation::Seek(Time(ms * 1_000)));
+        let view = &page.state.view;
+        let lines: Vec<_> = view.reader.event_log(|log| {
+            let (narrator, end) = (view.narrator().with_log(log), view.present.events as usize);
+            let events = log.events[end - 5..end].iter();
+            events
+                .filter_map(|it| narrator.narrate(it, crate::ui::Level::Paper))
+                .collect()
+        });
+        assert!(
+            !lines.iter().any(|it| it.text.contains("no-op")),
+            "{lines:?}"
+        );
+        replies += lines
+            .iter()
+            .filter(|it| it.text.contains("up to index 5"))
+            .count();
+    }
+    assert!(replies > 0);
+}
