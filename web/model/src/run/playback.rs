@@ -213,14 +213,14 @@ impl Playback {
 /// Maps a value in `range` to a position from 0 to 1000 on a logarithmic slider.
 #[must_use]
 pub fn to_slider(value: f64, range: (f64, f64)) -> f64 {
-    (1000.0 * (value / range.0).ln() / (range.1 / range.0).ln()).clamp(0.0, 1000.0)
+    (1000.0 * libm::log(value / range.0) / libm::log(range.1 / range.0)).clamp(0.0, 1000.0)
 }
 
 /// The inverse of [`to_slider`], rounded to two significant digits.
 #[must_use]
 pub fn from_slider(position: f64, range: (f64, f64)) -> f64 {
-    let value = range.0 * (range.1 / range.0).powf(position.clamp(0.0, 1000.0) / 1000.0);
-    let unit = 10f64.powf(value.log10().floor() - 1.0);
+    let value = range.0 * libm::pow(range.1 / range.0, position.clamp(0.0, 1000.0) / 1000.0);
+    let unit = libm::pow(10.0, libm::log10(value).floor() - 1.0);
     (value / unit).round() * unit
 }
 

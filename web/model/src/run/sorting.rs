@@ -1,4 +1,6 @@
-//! Insertion sort, which keeps the standard sort out of the initial download.
+//! Small sorting routines, which keep the standard sort out of the initial download.
+
+use quorumscope_core::engine::base::sorted;
 
 /// A stable sort by `key`, for short lists.
 pub fn insertion_sort_by_key<T, K: PartialOrd>(list: &mut [T], key: impl Fn(&T) -> K) {
@@ -11,14 +13,23 @@ pub fn insertion_sort_by_key<T, K: PartialOrd>(list: &mut [T], key: impl Fn(&T) 
     }
 }
 
+/// A list of any length in the order of `key`. The sort is stable.
+pub fn sorted_by_key<T>(list: Vec<T>, key: impl Fn(&T) -> u64) -> Vec<T> {
+    let order = sorted::by((0..list.len()).collect(), &|index| [key(&list[index]), 0]);
+    let mut items = Vec::from_iter(list.into_iter().map(Some));
+    Vec::from_iter(order.into_iter().filter_map(|index| items[index].take()))
+}
+
 #[cfg(test)]
 mod tests {
-    use super::insertion_sort_by_key;
+    use super::*;
 
     #[test]
     fn sort_is_stable() {
         let mut list = [(3, 'a'), (1, 'b'), (3, 'c'), (2, 'd')];
+        let sorted = sorted_by_key(list.to_vec(), |(number, _)| *number);
         insertion_sort_by_key(&mut list, |(number, _)| *number);
+        assert_eq!(sorted, list);
         assert_eq!(list, [(1, 'b'), (2, 'd'), (3, 'a'), (3, 'c')]);
     }
 }

@@ -16,7 +16,10 @@ impl dyn World {
             let value = number.unwrap_or(Value::String(fact));
             (name.replace(' ', "_"), value)
         };
-        Value::Object(self.facts(node).into_iter().map(field).collect())
+        // `collect` would link the standard sort into the page's first download.
+        let mut fields = serde_json::Map::new();
+        fields.extend(self.facts(node).into_iter().map(field));
+        Value::Object(fields)
     }
 
     /// The system's title, how many requests were answered, and how many messages are in flight.

@@ -3,6 +3,7 @@
 use super::story::Story;
 use super::{Line, Narrator, Tone};
 use crate::edit::setup::sampled_mean;
+use crate::run::sorting::insertion_sort_by_key;
 use crate::ui::Level;
 use quorumscope_core::engine::base::time::{Span, Time};
 use quorumscope_core::engine::check::property::PropertyStatus;
@@ -196,7 +197,7 @@ pub fn violations(narrator: &Narrator<'_>) -> Vec<Violation> {
             })
         })
         .collect();
-    found.sort_by_key(Violation::sort_key);
+    insertion_sort_by_key(&mut found, Violation::sort_key);
     found
 }
 

@@ -32,9 +32,17 @@ impl Participants {
             }
         }
         for list in [&mut participants.nodes, &mut participants.to] {
-            list.sort_unstable();
-            list.dedup();
+            *list = distinct_in_order(list);
         }
         participants
     }
+}
+
+fn distinct_in_order(nodes: &[NodeId]) -> Vec<NodeId> {
+    let mut is_listed = vec![false; nodes.iter().max().map_or(0, |last| last.index() + 1)];
+    for node in nodes {
+        is_listed[node.index()] = true;
+    }
+    let listed = (0..is_listed.len()).filter(|index| is_listed[*index]);
+    listed.map(|index| NodeId(index as u16)).collect()
 }

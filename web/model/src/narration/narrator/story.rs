@@ -4,11 +4,11 @@ mod buckets;
 
 use super::{Line, Narrator};
 use crate::edit::setup::sampled_mean;
+use crate::run::sorting::sorted_by_key;
 use crate::ui::Level;
 use quorumscope_core::engine::base::time::Span;
 use quorumscope_core::engine::model::protocol::{Claim, Label, NodeId};
 use quorumscope_core::engine::trace::{Event, EventId, EventKind, Recipients, event_index};
-use std::collections::BTreeMap;
 
 /// The maximum gap within a group, in message delays.
 const MAX_GAP_HOPS: u64 = 1;
@@ -34,7 +34,7 @@ struct Group<'a> {
 }
 
 /// The key by which events are merged into one line.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, PartialEq, Eq)]
 struct GroupKey {
     tag: &'static str,
     kind: u8,
@@ -80,9 +80,9 @@ impl<'a> Story<'a> {
     #[must_use]
     pub fn before(&self, event_count: usize, max_lines: usize) -> Vec<Line> {
         let past = self.past(event_count);
-        let mut lines = self.group_lines(past.iter().rev(), max_lines);
-        lines.sort_by_key(|line| line.id);
-        lines
+        sorted_by_key(self.group_lines(past.iter().rev(), max_lines), |line| {
+            line.id
+        })
     }
 
     /// The first `max_lines` lines after `event_count` events, as far as simulated.
@@ -95,9 +95,7 @@ impl<'a> Story<'a> {
     /// The most recently extended lines after `event_count` events, newest last.
     #[must_use]
     pub fn newest(&self, event_count: usize, max_lines: usize) -> Vec<Line> {
-        let mut lines = self.before(event_count, max_lines);
-        lines.sort_by_key(|line| line.last.0);
-        lines
+        sorted_by_key(self.before(event_count, max_lines), |line| line.last.0)
     }
 
     fn past(&self, event_count: usize) -> &'a [Event] {
@@ -107,7 +105,8 @@ impl<'a> Story<'a> {
 
     fn group_lines(&self, events: impl Iterator<Item = &'a Event>, max_lines: usize) -> Vec<Line> {
         let mut groups: Vec<Group<'a>> = Vec::new();
-        let mut open: BTreeMap<GroupKey, usize> = BTreeMap::new();
+        // The key of each group that further events may join.
+        let mut open: Vec<Option<GroupKey>> = Vec::new();
         for event in events.take(self.scan_limit) {
             // Fast path: in a large cluster nearly all events are deliveries.
             if matches!(event.what, EventKind::Delivered(_)) && self.level != Level::Paper {
@@ -126,17 +125,19 @@ impl<'a> Story<'a> {
             } else {
                 None
             };
-            let known = key.and_then(|key| open.get(&key).copied());
+            let known = key.and_then(|_| open.iter().rposition(|it| *it == key));
             if let Some(group) = known.and_then(|index| groups.get_mut(index))
                 && (key.is_some_and(|key| key.unbounded_gap) || self.near(group, event))
             {
                 group.join(event);
-            } else if groups.len() < max_lines {
-                open.extend(key.map(|key| (key, groups.len())));
+                continue;
+            }
+            if let Some(index) = known {
+                open[index] = None;
+            }
+            if groups.len() < max_lines {
+                open.push(key);
                 groups.push(Group::of(event));
-            } else if let Some(key) = key {
-                // Its group lies outside the lines that are shown.
-                open.remove(&key);
             }
         }
         groups.iter().filter_map(|group| self.line(group)).collect()

@@ -3,6 +3,7 @@
 use crate::narration::narrator::participants::Participants;
 use crate::narration::narrator::{LineParts, Narrator, Tone};
 use quorumscope_core::analysis::chart::step;
+use quorumscope_core::engine::base::sorted::distinct;
 use quorumscope_core::engine::base::time::Span;
 use quorumscope_core::engine::model::knob::NodeFilter;
 use quorumscope_core::engine::model::protocol::Claim;
@@ -10,7 +11,6 @@ use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::engine::text::template::say;
 use quorumscope_core::engine::trace::{Event, EventKind};
 use quorumscope_core::text;
-use std::collections::BTreeSet;
 
 /// Smaller workloads are narrated operation by operation.
 const MIN_OPERATIONS: u64 = 200;
@@ -56,8 +56,8 @@ fn count_operations(events: &[&Event]) -> u64 {
         ) => Some((op.client, op.number)),
         _ => None,
     };
-    let names: BTreeSet<_> = events.iter().filter_map(name).collect();
-    names.len() as u64
+    let names = events.iter().filter_map(name);
+    distinct(names.map(|(node, number)| u64::from(node.0) << 32 | u64::from(number))) as u64
 }
 
 const REQUESTED: &str = text!("{Who} {who:makes|make} {count:one request|# requests}.");
