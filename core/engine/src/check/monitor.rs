@@ -144,6 +144,9 @@ impl Monitor {
             statuses[place].judged = true;
             checkers[place].claim(claim, &mut context);
             if !context.breaks.is_empty() {
+                if self.claim_witness_counts[place] >= MAX_WITNESSES {
+                    context.chronicle.note_later_violation(now, node);
+                }
                 let new = store_witnesses(
                     &mut statuses[place],
                     &mut self.claim_witness_counts[place],

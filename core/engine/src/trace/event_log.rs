@@ -165,6 +165,8 @@ pub struct EventLog {
     pub worked: Vec<Time>,
     /// The annotations for whole-run charts, in order.
     pub history: Vec<TimedAnnotation>,
+    /// The violations beyond the witnesses that a property keeps: one for each instant, in order.
+    later_violations: Vec<(Time, NodeId)>,
     /// The first execution of each sequence number.
     pub decided: LiteMap<u64, Decided>,
     /// The operations for each digest, as far as sent messages carried them.
@@ -247,6 +249,7 @@ impl EventLog {
             asked: vec![Vec::new(); nodes],
             worked: Vec::new(),
             history: Vec::new(),
+            later_violations: Vec::new(),
             decided: LiteMap::new(),
             values: PersistentMap::default(),
             idle: LiteMap::new(),
@@ -307,12 +310,33 @@ impl EventLog {
                 .collect(),
             worked: until(&self.worked, |at| *at <= now),
             history: until(&self.history, |past| past.at <= now),
+            later_violations: until(&self.later_violations, |(at, _)| *at <= now),
             decided,
             values: self.values.clone(),
             idle: no_effect,
             warnings,
             written,
             reserved: Vec::new(),
+        }
+    }
+
+    /// When and where properties were violated after their first witnesses, which alone have an
+    /// event. Empty unless events are recorded.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn later_violations(&self) -> &[(Time, NodeId)] {
+        &self.later_violations
+    }
+
+    /// Notes a violation without a witness, unless this is a replay.
+    #[cold]
+    pub(crate) fn note_later_violation(&mut self, at: Time, node: NodeId) {
+        let is_new = self
+            .later_violations
+            .last()
+            .is_none_or(|(last, _)| *last < at);
+        if is_new && !self.events.is_empty() {
+            self.later_violations.push((at, node));
         }
     }
 
