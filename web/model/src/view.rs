@@ -18,6 +18,8 @@ use crate::run::message_details::MessageDetails;
 use crate::run::phases::PhaseState;
 use crate::run::playback::Pace;
 use crate::run::present::{Present, RunReader};
+use crate::run::time_scale::TimeScale;
+use crate::run::timeline::Timeline;
 use crate::scene::layout::Layout;
 use crate::text::capital;
 use crate::ui::{BottomPanel, Level, Notice, Panel, Target};
@@ -94,6 +96,10 @@ pub struct View {
     pub forecast: Option<(Forecast, bool)>,
     /// Marks on the scrubber.
     pub ticks: Rc<[Tick]>,
+    /// The timeline's axis.
+    pub timeline: Timeline,
+    /// The scale of the diagram's time axis.
+    pub diagram_scale: TimeScale,
     /// The repeated events, each with its repetition count.
     pub repeats: Rc<[(EventId, u32)]>,
     /// Whether there is a change to undo.
@@ -184,6 +190,14 @@ impl PartialEq for View {
 }
 
 impl View {
+    /// The times at both edges of the diagram, in microseconds.
+    #[must_use]
+    pub fn diagram_range(&self) -> [f64; 2] {
+        let scale = &self.diagram_scale;
+        let window = self.ui.bottom.window.at(self.present.now, scale);
+        [0.0, 1.0].map(|edge| window.time_at(edge, scale))
+    }
+
     /// A view with the comparison run as the main one, for exports.
     #[must_use]
     pub fn comparison_view(&self) -> Option<Self> {

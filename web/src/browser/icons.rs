@@ -30,6 +30,7 @@ pub fn icon(name: &str) -> Html {
         "minus" => "M5 12h14",
         "left" => "M15 5l-7 7 7 7",
         "right" => "M9 5l7 7-7 7",
+        "skip" => "M-5 24l4-12M1 24l4-12",
         "note" => "M4 4h16v12H10l-4 4v-4H4zM8 8.5h8M8 12h5",
         "grid" => "M4 4h16v16H4zM4 12h16M12 4v16",
         "plot" => "M4 4v16h16M8 15l4-5 3 3 5-7",

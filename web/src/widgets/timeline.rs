@@ -2,15 +2,9 @@
 
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::text::language::decimal;
-use quorumscope_model::view::View;
 
 /// Half the thumb's width in pixels, by which the track is inset at each end.
 pub(crate) const THUMB: f64 = 8.0;
-
-/// The timeline's duration in microseconds.
-pub(crate) fn duration(view: &View) -> f64 {
-    view.clock.horizon.0.max(view.present.now.0).max(1) as f64
-}
 
 pub(crate) fn x(part: f64) -> String {
     format!("calc({THUMB}px + {part:.5} * (100% - 16px))")

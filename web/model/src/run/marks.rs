@@ -1,24 +1,37 @@
 //! An incremental index of the events that the timeline and the diagram mark.
 
+use crate::edit::setup::sampled_mean;
+use crate::run::idle::IdleTime;
 use crate::run::present::RunReader;
 use crate::run::repeats::Repeats;
+use crate::run::time_scale::TimeScale;
+use crate::run::timeline::{Lulls, Timeline};
 use quorumscope_core::analysis::logical_time::LogicalTime;
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::model::protocol::Claim;
+use quorumscope_core::engine::base::time::{Span, Time};
+use quorumscope_core::engine::check::property::PropertyStatus;
+use quorumscope_core::engine::model::protocol::{Claim, NodeId};
+use quorumscope_core::engine::trace::event_log::EventLog;
 use quorumscope_core::engine::trace::{Event, EventId, EventKind, event_index};
 use quorumscope_core::text;
 use std::ops::Range;
 
 /// The maximum number of ticks drawn.
 const MAX_TICKS: usize = 300;
+/// The timeline has this many places for the markers of violations.
+const VIOLATION_SLOTS: usize = 50;
 
 /// A timeline marker: its time and class.
 pub type Tick = (Time, &'static str);
 
+/// When a property was violated, and at which node, if at one.
+pub type ViolationMark = (Time, Option<NodeId>);
+
+/// The least message delay by which idle time is measured.
+const MIN_DELAY: Span = Span::from_ms(1);
 /// Above this count the stored ticks are downsampled, to bound memory.
 const MAX_KEPT: usize = 16 * MAX_TICKS;
 /// The classes of timeline markers, with their descriptions.
-pub const TICKS: [(&str, &str); 6] = [
+pub const TICKS: [(&str, &str); 7] = [
     ("answer", text!("a client accepted a response")),
     (
         "view",
@@ -26,8 +39,12 @@ pub const TICKS: [(&str, &str); 6] = [
     ),
     ("order", text!("a fault or other action began")),
     ("lifted", text!("a fault or other action ended")),
-    ("bad", text!("one of the first violations of a property")),
+    ("bad", text!("a property was violated")),
     ("note", text!("a note by the scenario's author")),
+    (
+        "skip",
+        text!("a long time without anything new, compressed"),
+    ),
 ];
 
 /// The index of a run's events so far.
@@ -40,7 +57,21 @@ pub struct Marks {
     pub repeats: Repeats,
     /// The logical timestamps, if they are shown.
     pub timestamps: Option<LogicalTime>,
+    /// The diagram's time scale.
+    pub scale: TimeScale,
+    /// The run's mean message delay.
+    delay: Span,
+    lulls: Lulls,
+    idle: IdleTime,
+    /// The violations that have an event.
+    logged: Vec<ViolationMark>,
+    /// The violations that the checkers report, now or at the run's end.
+    pub(crate) witnessed: Vec<ViolationMark>,
+    /// The first event that the indices of the whole run have not seen.
+    after: EventId,
+    /// The timeline's markers of responses and rounds, and those of script actions.
     ticks: Ticks,
+    actions: Ticks,
     /// Script actions, new rounds and violations, which are marked at any zoom level.
     rare: Vec<EventId>,
     /// The frequent events: nodes' reports to the checkers (`Claim`), timeouts and message losses.
@@ -50,8 +81,6 @@ pub struct Marks {
 /// A sample of the timeline markers of the whole run.
 #[derive(Default)]
 struct Ticks {
-    /// The first event that is not processed yet.
-    after: EventId,
     /// The total number of markers; one in 2^`shift` is kept.
     count: usize,
     shift: u32,
@@ -59,10 +88,13 @@ struct Ticks {
 }
 
 impl Ticks {
-    fn add(&mut self, event: &Event) {
-        let Some(tick) = tick(event).filter(|_| event.id >= self.after) else {
-            return;
-        };
+    /// At most `MAX_TICKS` of the markers.
+    fn sampled(&self) -> impl Iterator<Item = Tick> {
+        let every = self.kept.len().div_ceil(MAX_TICKS).max(1);
+        self.kept.iter().step_by(every).copied()
+    }
+
+    fn add(&mut self, tick: Tick) {
         if self.count.is_multiple_of(1 << self.shift) {
             self.kept.push(tick);
         }
@@ -84,6 +116,9 @@ impl Marks {
         if !self.run.as_ref().is_some_and(|run| run.ptr_eq(reader)) {
             *self = Self {
                 run: Some(reader.clone()),
+                delay: reader
+                    .with_world(|world| sampled_mean(&world.scenario().latency))
+                    .max(MIN_DELAY),
                 ..Self::default()
             };
         }
@@ -100,6 +135,39 @@ impl Marks {
         run.event_log(|event_log| timestamps.update(&event_log.events, nodes));
     }
 
+    /// Makes the diagram's scale compress the idle time before `until`.
+    pub(crate) fn compress_idle_time(&mut self, until: Time) {
+        if let Some(run) = &self.run {
+            run.event_log(|event_log| self.idle.update(&event_log.events, self.delay));
+        }
+        self.scale = self.idle.scale(until, self.delay);
+    }
+
+    /// The timeline's axis up to `end`. Violations and the instants `marked` are not compressed.
+    pub(crate) fn timeline(&self, end: Time, mut marked: Vec<Time>) -> Timeline {
+        marked.extend(self.witnessed.iter().map(|(at, _)| at));
+        self.lulls.timeline(end, self.delay, &marked)
+    }
+
+    /// Whether a violation that a checker reports has no event, as with liveness properties.
+    pub(crate) fn lacks_event(&self, (at, _): &ViolationMark) -> bool {
+        self.logged.iter().all(|(logged, _)| logged != at)
+    }
+
+    /// All violations in a time range. One may be listed twice.
+    pub(crate) fn violations<'a>(
+        &'a self,
+        event_log: &'a EventLog,
+        range: Range<Time>,
+    ) -> impl Iterator<Item = ViolationMark> + 'a {
+        let later = event_log.later_violations();
+        let index = |time| later.partition_point(|(at, _)| *at < time);
+        let later = later[index(range.start)..index(range.end)].iter();
+        let first = self.logged.iter().chain(&self.witnessed).copied();
+        let first = first.filter(move |(at, _)| range.contains(at));
+        first.chain(later.map(|&(at, node)| (at, Some(node))))
+    }
+
     fn index(&mut self, events: &[Event]) {
         let first = events.first().map_or(0, |event| event.id);
         let after = first + events.len() as u64;
@@ -114,10 +182,18 @@ impl Marks {
             }
         }
         for event in &events[event_index(events, self.indexed.end)..] {
-            if event.id >= self.ticks.after {
+            if event.id >= self.after {
                 self.repeats.observe(event);
+                self.lulls.observe(event);
+                if let EventKind::Broken { .. } = event.what {
+                    self.logged.push((event.at, Some(event.node)));
+                }
+                match tick(event) {
+                    Some(tick @ (_, "order" | "lifted")) => self.actions.add(tick),
+                    Some(tick) => self.ticks.add(tick),
+                    None => {}
+                }
             }
-            self.ticks.add(event);
             match frequency(&event.what) {
                 Some(Frequency::Rare) => self.rare.push(event.id),
                 Some(Frequency::Common) => self.common.push(event.id),
@@ -125,15 +201,26 @@ impl Marks {
             }
         }
         self.indexed = first..self.indexed.end.max(after);
-        self.ticks.after = self.ticks.after.max(after);
+        self.after = self.after.max(after);
     }
 
-    /// The timeline's markers, sampled down to at most `MAX_TICKS`.
+    /// The markers of a timeline. Responses and rounds are sampled down to at most `MAX_TICKS`;
+    /// actions are sampled apart from them, and violations share a marker only where they touch.
     #[must_use]
-    pub fn ticks(&self) -> Vec<Tick> {
-        let kept = &self.ticks.kept;
-        let every = kept.len().div_ceil(MAX_TICKS).max(1);
-        kept.iter().step_by(every).copied().collect()
+    pub fn ticks(&self, timeline: &Timeline) -> Vec<Tick> {
+        let mut ticks = Vec::from_iter(self.ticks.sampled().chain(self.actions.sampled()));
+        let mut slots = [false; VIOLATION_SLOTS + 1];
+        if let Some(run) = &self.run {
+            run.event_log(|event_log| {
+                for (at, _) in self.violations(event_log, Time::ZERO..Time::NEVER) {
+                    let slot = (timeline.fraction(at) * VIOLATION_SLOTS as f64) as usize;
+                    if !std::mem::replace(&mut slots[slot], true) {
+                        ticks.push((at, "bad"));
+                    }
+                }
+            });
+        }
+        ticks
     }
 
     /// The marked events in `first..after`: at most `max` rare and `max` common ones.
@@ -153,6 +240,12 @@ impl Marks {
             .chain(sample(&self.common, common, max))
             .copied()
     }
+}
+
+/// The violations that checkers report.
+pub(crate) fn reported_violations(properties: &[PropertyStatus]) -> Vec<ViolationMark> {
+    let witnesses = properties.iter().flat_map(|property| &property.witnesses);
+    Vec::from_iter(witnesses.map(|it| (it.at, it.nodes.last().copied())))
 }
 
 /// At most `max` evenly spaced entries of `list[range]`. Indices are aligned to the stride, so that
@@ -188,14 +281,13 @@ fn frequency(kind: &EventKind) -> Option<Frequency> {
     }
 }
 
-/// The marker for a response, a new round, the start or end of a script action, or a violation.
+/// The marker for a response, a new round, or the start or end of a script action.
 fn tick(event: &Event) -> Option<Tick> {
     let class = match &event.what {
         EventKind::Claimed(Claim::Answered { .. }) => "answer",
         EventKind::Claimed(Claim::Entered { round, .. }) if *round > 0 => "view",
         EventKind::Ordered(_) if event.at > Time::ZERO => "order",
         EventKind::Lifted(_) => "lifted",
-        EventKind::Broken { .. } => "bad",
         _ => return None,
     };
     Some((event.at, class))
@@ -235,7 +327,8 @@ mod tests {
         assert!(shown.contains(&crashes.expect("the crash")));
         assert!(shown.len() <= 16);
         let known = |(_, class): &Tick| TICKS.iter().any(|(tick, _)| tick == class);
-        assert!(marks.ticks().len() > 3 && marks.ticks().iter().all(known));
+        let ticks = marks.ticks(&Timeline::default());
+        assert!(ticks.len() > 3 && ticks.iter().all(known));
         let every: Vec<EventId> = marks.within(0, u64::MAX, usize::MAX).collect();
         assert!(every.len() > 50);
     }

@@ -1,7 +1,7 @@
 //! Detects repeated messages and timeouts, and when a run stops making progress.
 
 use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::model::protocol::{Label, NodeId};
 use quorumscope_core::engine::trace::{Event, EventId, EventKind, Recipients};
 use std::collections::BTreeMap;
 
@@ -11,14 +11,38 @@ const MAX_ENTRIES: usize = 100_000;
 /// Identifies repeated messages: sender, kind, label and unicast recipient.
 type MessageKey = (NodeId, u8, (u64, u32, u64), Option<NodeId>);
 
+/// How often each message has been sent.
+#[derive(Default)]
+pub(super) struct SendCounts(BTreeMap<MessageKey, u32>);
+
+impl SendCounts {
+    /// Counts a send as one with this `label`, and returns the number of equal ones before it.
+    pub(super) fn count(&mut self, event: &Event, label: Label) -> u32 {
+        let EventKind::Sent { kind, to, .. } = &event.what else {
+            return 0;
+        };
+        let to = match to {
+            Recipients::One(to) => Some(*to),
+            _ => None,
+        };
+        if self.0.len() >= MAX_ENTRIES {
+            self.0.clear();
+        }
+        let about = (label.sequence, label.view, label.digest);
+        let count = self.0.entry((event.node, *kind, about, to));
+        *count.and_modify(|times| *times += 1).or_insert(0)
+    }
+}
+
+/// The timers that have expired at a node since its last progress, each with its number of repeats.
+type Expired = Vec<(&'static str, u32)>;
+
 /// An incremental index of a run's repeated events.
 #[derive(Default)]
 pub struct Repeats {
-    send_counts: BTreeMap<MessageKey, u32>,
-    /// For each timer, its last expiration and the number of repeats without progress.
-    fired: BTreeMap<(NodeId, &'static str), (EventId, u32)>,
-    /// Each node's last non-repeated event.
-    node_progress: BTreeMap<NodeId, EventId>,
+    sends: SendCounts,
+    /// By node.
+    expired: Vec<Expired>,
     /// The repeated events, each with its repetition count.
     repeated: Vec<(EventId, u32)>,
     /// The last non-repeated event, and the time by which the messages then in flight had arrived.
@@ -29,21 +53,7 @@ impl Repeats {
     /// Indexes the next event.
     pub fn observe(&mut self, event: &Event) {
         let times = match &event.what {
-            EventKind::Sent {
-                kind, label, to, ..
-            } => {
-                let to = match to {
-                    Recipients::One(to) => Some(*to),
-                    _ => None,
-                };
-                let about = (label.sequence, label.view, label.digest);
-                if self.send_counts.len() >= MAX_ENTRIES {
-                    self.send_counts.clear();
-                }
-                let send_counts = self.send_counts.entry((event.node, *kind, about, to));
-                let times = send_counts.and_modify(|times| *times += 1).or_insert(0);
-                *times
-            }
+            EventKind::Sent { label, .. } => self.sends.count(event, *label),
             EventKind::TimerFired { timer } => self.fire(event, timer),
             EventKind::Delivered(transit) | EventKind::Dropped(transit, _) => {
                 if transit.sent <= self.last_progress.1 {
@@ -62,7 +72,9 @@ impl Repeats {
             0 if matches!(event.what, EventKind::TimerFired { .. }) => {}
             0 => {
                 self.last_progress = (event.id, event.at);
-                self.node_progress.insert(event.node, event.id);
+                if let Some(expired) = self.expired.get_mut(event.node.index()) {
+                    expired.clear();
+                }
             }
             times => self.repeated.push((event.id, times)),
         }
@@ -73,16 +85,17 @@ impl Repeats {
 
     /// How often a timer has expired before without progress at its node.
     fn fire(&mut self, event: &Event, timer: &'static str) -> u32 {
-        let node_progress = self
-            .node_progress
-            .get(&event.node)
-            .copied()
-            .unwrap_or_default();
-        let last = self.fired.get(&(event.node, timer)).copied();
-        let times = last.filter(|(at, _)| *at > node_progress);
-        let times = times.map_or(0, |(_, times)| times + 1);
-        self.fired.insert((event.node, timer), (event.id, times));
-        times
+        let node = event.node.index();
+        if self.expired.len() <= node {
+            self.expired.resize_with(node + 1, Vec::new);
+        }
+        let expired = &mut self.expired[node];
+        if let Some((_, times)) = expired.iter_mut().find(|(name, _)| *name == timer) {
+            *times += 1;
+            return *times;
+        }
+        expired.push((timer, 0));
+        0
     }
 
     /// The repeated events in order, each with its repetition count.
@@ -91,11 +104,13 @@ impl Repeats {
         &self.repeated
     }
 
-    /// When the final steady state of repeats begins, if the indexed run ends in one.
+    /// When the final steady state of repeats begins, if the indexed run ends in one. A run that
+    /// has nothing but repeats has none.
     #[must_use]
     pub fn steady_from(&self) -> Option<Time> {
         let (last, _) = self.repeated.last()?;
-        (*last > self.last_progress.0).then_some(self.last_progress.1)
+        let (progress, since) = self.last_progress;
+        (*last > progress && since > Time::ZERO).then_some(since)
     }
 }
 

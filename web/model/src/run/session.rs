@@ -11,6 +11,7 @@ mod present;
 mod steps;
 
 use crate::run::focus::Focus;
+use crate::run::marks::ViolationMark;
 use crate::run::memory;
 use crate::run::message_details::MessageDetails;
 use crate::run::present::{Actor, Flash, FlashKind, Present, RunReader};
@@ -276,16 +277,18 @@ impl Session {
 
     /// Simulates ahead while `has_time` allows, then restores the current state.
     pub fn precompute(&mut self, has_time: &mut dyn FnMut() -> bool) {
-        let saved = self.branch.world.borrow().save();
-        let end = self.branch.world.borrow().scenario().until;
-        // Stop before the log evicts current events.
-        while self.branch.has_room() && has_time() {
-            if self.branch.run(SeekTarget::Time(end), &mut || false) {
-                break;
-            }
-        }
-        self.branch.world.borrow_mut().load(&saved);
-        self.branch.out_of_memory = false;
+        self.branch.look_ahead(has_time);
+        self.version += u64::from(!self.is_precomputing());
+    }
+
+    /// Whether [`Self::precompute`] ran out of time, and should be called again.
+    pub(crate) const fn is_precomputing(&self) -> bool {
+        self.branch.is_looking_ahead()
+    }
+
+    /// The violations that the checkers report at the run's end, once that is known.
+    pub(crate) fn final_violations(&self) -> &[ViolationMark] {
+        &self.branch.final_violations
     }
 
     /// The run's estimated size and whether it fits in memory; `None` once the run is complete.

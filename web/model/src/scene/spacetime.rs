@@ -24,6 +24,8 @@ mod markers;
 
 mod stays;
 
+mod time_axis;
+
 mod timestamps;
 
 use super::measure::{SMALL, abridged, width};
@@ -32,6 +34,7 @@ use crate::geometry::{Point, at, rect};
 use crate::run::focus::Focus;
 use crate::run::marks::Marks;
 use crate::run::present::{Actor, Present};
+use crate::run::time_scale::TimeScale;
 use crate::ui::Target;
 use figure::Figure;
 pub use fit::Extent;
@@ -44,7 +47,6 @@ use quorumscope_core::engine::base::time::{Span, Time};
 use quorumscope_core::engine::model::membership::Membership;
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::text::language::numeral;
 use quorumscope_core::engine::trace::event_log::EventLog;
 use quorumscope_core::t;
 use timestamps::Detail;
@@ -54,12 +56,10 @@ const GUTTER: f32 = 46.0;
 /// The heights of the phase labels at the top and the time axis at the bottom.
 const HEADER: f32 = 26.0;
 const FOOTER: f32 = 18.0;
-/// The minimum distance between time labels, in pixels.
-const TICK_SPACING: f64 = 90.0;
 /// The narrowest and the widest window, in microseconds.
 const SPAN_LIMITS: (f64, f64) = (50.0, 3.6e9);
 
-/// The visible time range.
+/// The visible range, in positions on the diagram's [`TimeScale`].
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Window {
     /// Its left edge, in microseconds.
@@ -100,11 +100,11 @@ impl Window {
 
     /// Scrolls to keep `now` visible, if the window follows and is not [fitted](Self::fitted).
     #[must_use]
-    pub fn at(self, now: Time) -> Self {
+    pub fn at(self, now: Time, scale: &TimeScale) -> Self {
         if !self.follow || self.default_span.is_some() {
             return self;
         }
-        let from = (now.0 as f64 - self.span * Self::PLAYHEAD).max(0.0);
+        let from = (scale.position(now.0 as f64) - self.span * Self::PLAYHEAD).max(0.0);
         Self { from, ..self }
     }
 
@@ -138,10 +138,17 @@ impl Window {
         f64::from((x - left) / (width - left).max(1.0))
     }
 
-    /// The time at an x coordinate.
+    /// The time at a fraction of its width, in microseconds.
     #[must_use]
-    pub fn time_at(self, x: f32, width: f32, membership: &Membership) -> Time {
-        Time((self.from + Self::fraction(x, width, membership) * self.span).max(0.0) as u64)
+    pub fn time_at(self, fraction: f64, scale: &TimeScale) -> f64 {
+        scale.time((self.from + fraction * self.span).max(0.0))
+    }
+
+    /// The window on `scale` that shows what this one shows at true scale.
+    pub(crate) fn on(self, scale: &TimeScale) -> Self {
+        let from = scale.position(self.from);
+        let span = scale.position(self.from + self.span) - from;
+        Self { from, span, ..self }
     }
 }
 
@@ -196,26 +203,36 @@ fn gutter(membership: &Membership, diagram: f32) -> f32 {
 }
 
 /// The mapping from time and node to coordinates.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Debug)]
 pub(super) struct Grid {
+    /// The lanes, and the times at both edges. Its x coordinates ignore the breaks.
     lanes: space_time::Grid,
+    window: Window,
+    scale: TimeScale,
     size: (f32, f32),
 }
 
 impl Grid {
-    fn new(window: Window, size: (f32, f32), membership: Membership) -> Self {
+    fn new(window: Window, size: (f32, f32), sources: &Sources<'_>) -> Self {
+        let (membership, scale) = (sources.present.membership, sources.marks.scale.clone());
+        let from = window.time_at(0.0, &scale);
         let gap = f64::from(size.1 - HEADER - FOOTER) / f64::from(membership.total().max(1));
         let left = gutter(&membership, size.0);
         let lanes = space_time::Grid {
-            from: window.from,
-            span: window.span,
+            from,
+            span: window.time_at(1.0, &scale) - from,
             left: left.into(),
             width: f64::from((size.0 - left).max(1.0)),
             top: f64::from(HEADER) + gap / 2.0,
             gap,
             cast: membership,
         };
-        Self { lanes, size }
+        Self {
+            lanes,
+            window,
+            scale,
+            size,
+        }
     }
 
     /// Where the lanes begin, to the right of their names.
@@ -224,7 +241,8 @@ impl Grid {
     }
 
     fn x(&self, at: Time) -> f32 {
-        self.lanes.x(at) as f32
+        let offset = self.scale.position(at.0 as f64) - self.window.from;
+        (self.lanes.left + offset / self.window.span * self.lanes.width) as f32
     }
 
     fn y(&self, node: NodeId) -> f32 {
@@ -247,16 +265,18 @@ impl Grid {
 /// Draws the window.
 #[must_use]
 pub fn spacetime(sources: &Sources<'_>, window: Window, size: (f32, f32)) -> Scene {
-    let (window, membership) = (window.at(sources.now), sources.present.membership);
-    let mut figure = Figure::new(Grid::new(window, size, membership), sources);
+    let window = window.at(sources.now, &sources.marks.scale);
+    let mut figure = Figure::new(Grid::new(window, size, sources), sources);
     let cone = cone::of_selection(sources);
     // Footnotes reduce the height of the lanes. Timestamps always need one footnote line.
-    let shorter = |by: f32| Grid::new(window, (size.0, size.1 - by), membership);
+    let shorter = |by: f32| Grid::new(window, (size.0, size.1 - by), sources);
     let detail = Detail::of(sources, &shorter(LINE + 1.0));
     let (every, cuts) = (figure.stride, cuts::visible(&figure));
     let footnotes = [
         (every > 1).then(|| t!("one arrow for every {every} events", every)),
         (sources.ghost.is_some()).then(|| t!("dashed: the comparison run").into()),
+        (time_axis::breaks(&figure.grid).next())
+            .map(|_| t!("zigzag: idle time, compressed").into()),
         cone.is_some().then(|| t(cone::LEGEND).into()),
         detail.map(|detail| detail.note(&shorter(LINE + 1.0)).into()),
     ];
@@ -265,7 +285,7 @@ pub fn spacetime(sources: &Sources<'_>, window: Window, size: (f32, f32)) -> Sce
     let footnotes = footnotes.chain(stays::legend(&stays));
     let footnotes = notes::wrap(&Vec::from_iter(footnotes), size);
     let grid = shorter(notes::height(&footnotes));
-    figure.grid = grid;
+    figure.grid = grid.clone();
     let (mut scene, mut labels) = (Scene::default(), Labels::new(&grid));
     let names = figure.draw_bands(&mut scene);
     highlight_selection(&mut scene, sources, &grid);
@@ -273,7 +293,7 @@ pub fn spacetime(sources: &Sources<'_>, window: Window, size: (f32, f32)) -> Sce
     if let Some(cone) = &cone {
         cone::draw(&mut scene, cone, &grid);
     }
-    time_axis(&mut scene, &grid);
+    time_axis::draw(&mut scene, &grid);
     stays::draw(&mut scene, &figure, &stays);
     cuts::draw(&mut scene, &figure, &cuts);
     exhibits::dim_others(&mut figure);
@@ -371,33 +391,6 @@ fn lifeline(scene: &mut Scene, sources: &Sources<'_>, grid: &Grid, actor: &Actor
         half.max(grid.left() / 2.0 - 4.0).min(half + 6.0),
         Target::Node(actor.id),
     );
-}
-
-/// Draws the time axis.
-fn time_axis(scene: &mut Scene, grid: &Grid) {
-    let (step, ticks) = grid.lanes.ticks(TICK_SPACING);
-    for tick in ticks {
-        let x = grid.x(tick);
-        let base = grid.size.1 - FOOTER;
-        scene
-            .line(at(x, HEADER), at(x, base + 3.0), Ink::Line, 1.0)
-            .faded(0.7);
-        let text = numeral(&format_time(tick.0 as f64, step as f64));
-        if x + width(&text, 11.0, false) / 2.0 <= grid.size.0 {
-            scene.text(at(x, base + 10.0), text, 11.0, Ink::Muted, Align::Middle);
-        }
-    }
-}
-
-/// Formats a time in a unit that suits the tick `step`; both are in microseconds.
-fn format_time(micros: f64, step: f64) -> String {
-    match step {
-        step if step < 1e3 && micros < 1e4 => format!("{micros:.0} µs"),
-        step if step < 1e3 => format!("{} ms", micros / 1e3),
-        step if step < 1e6 => format!("{} ms", (micros / 1e3).round()),
-        step if step < 3e7 => format!("{} s", (micros / 1e6).round()),
-        _ => format!("{} min", (micros / 6e6).round() / 10.0),
-    }
 }
 
 fn draw_playhead(scene: &mut Scene, sources: &Sources<'_>, grid: &Grid) {

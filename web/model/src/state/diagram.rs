@@ -4,6 +4,8 @@ use super::{Controller, Signal, State};
 use crate::scene::Scene;
 use crate::scene::spacetime::{Extent, Sources, spacetime};
 use crate::ui::BottomPanel;
+use crate::view::Ui;
+use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::trace::event_log::EventLog;
 
 /// Fits the diagram's time range, and computes logical timestamps if it shows them.
@@ -16,9 +18,28 @@ impl Controller for Diagram {
                 && state.ui.bottom.panel.has(BottomPanel::SpaceTime);
             let nodes = state.track.present.actors.len();
             state.track.marks.update_timestamps(nodes, on);
+            compress_idle_time(state);
             fit_window(state);
         }
     }
+}
+
+/// Whether the diagram must not reveal what the run holds after the present.
+fn hides_future(ui: &Ui) -> bool {
+    ui.hides_future() || ui.mode.hides_faults || ui.selection.viewpoint.is_some()
+}
+
+/// Chooses the diagram's scale. It is linear where two runs share it, or a lesson measures on it.
+fn compress_idle_time(state: &mut State) {
+    let (ui, session) = (&state.ui, &state.track.session);
+    let is_shared = state.comparison.is_some() || session.shown_ghost().is_some();
+    let measures = ui.exhibits()[0].iter().any(|it| it.interval.is_some());
+    let until = match (is_shared || measures, hides_future(ui)) {
+        (true, _) => Time::ZERO,
+        (false, true) => session.now(),
+        (false, false) => Time::NEVER,
+    };
+    state.track.marks.compress_idle_time(until);
 }
 
 /// Fits the diagram's time range to the events that a lesson step highlights, or else to the runs.
@@ -35,16 +56,16 @@ fn fit_window(state: &mut State) {
             .around(&ui.exhibits().concat(), track.session.now(), stop)
     };
     if let Some(window) = stop.and_then(around) {
-        ui.bottom.window = window;
+        ui.bottom.window = window.on(&track.marks.scale);
         return;
     }
-    let hidden = ui.hides_future() || ui.mode.hides_faults || ui.selection.viewpoint.is_some();
-    let first = Extent::of(&track.session, &track.present, hidden);
+    let (hidden, scale) = (hides_future(ui), &track.marks.scale);
+    let first = Extent::of(&track.session, &track.present, hidden).on(scale);
     let second = state.comparison.as_ref().filter(|_| ui.study.is_some());
     let second = second.map_or(first, |run| Extent::of(&run.session, &run.present, hidden));
     ui.bottom.window = ui.bottom.window.fitted(
         &[first, second],
-        track.session.now(),
+        Time(scale.position(track.session.now().0 as f64) as u64),
         !state.playback.playing,
     );
 }

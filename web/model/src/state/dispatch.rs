@@ -122,7 +122,7 @@ impl State {
             UiAction::Witnesses(witnesses) => self.ui.selection.pool(witnesses),
             UiAction::Case(number) => self.ui.dialogs.case = Some(number),
             UiAction::Follow(follow) => {
-                let window = self.ui.bottom.window.at(self.track.session.now());
+                let window = self.window();
                 self.ui.bottom.window = Window { follow, ..window };
             }
             UiAction::PartitionTool(on) => self.set_partition_tool(on),

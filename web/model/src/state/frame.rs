@@ -41,6 +41,12 @@ impl State {
         if stopped.is_some() {
             self.playback.set_playing(false);
         }
+        if self.track.session.is_precomputing() && !self.track.session.busy() {
+            // Each frame takes at least one batch, so that this ends.
+            let mut is_first = true;
+            (self.track.session)
+                .precompute(&mut || std::mem::take(&mut is_first) || !stop.passed());
+        }
         self.signal(Signal::Advanced);
         self.pictures.record_frame_time(elapsed);
         self.sync_with_run();
@@ -84,6 +90,7 @@ impl State {
             || self.view.clock.busy != self.track.session.busy()
             || self.view.announcement != *self.narration.announcer.text()
             || self.view.ui != self.ui
+            || self.view.diagram_scale != self.track.marks.scale
             || self.is_comparison_stale()
     }
 
@@ -125,12 +132,14 @@ impl State {
             }
             false => self.is_stale() || self.comparison_lags(),
         };
-        lags || self.track.session.busy() || self.lesson.evaluation.is_some()
+        let session = &self.track.session;
+        lags || session.busy() || session.is_precomputing() || self.lesson.evaluation.is_some()
     }
 
     /// Whether to request another animation frame.
     pub fn needs_frame(&self) -> bool {
-        let busy = self.playback.is_advancing() || self.track.session.busy();
+        let session = &self.track.session;
+        let busy = self.playback.is_advancing() || session.busy() || session.is_precomputing();
         let busy = busy || self.lesson.evaluation.is_some() || self.comparison_lags();
         busy || self.narration.announcer.is_pending() || self.is_stale()
     }

@@ -46,14 +46,8 @@ impl State {
                 self.track.session.go_to(event);
             }
             Navigation::Tenth(tenth) => {
-                let duration = self
-                    .track
-                    .steady_since()
-                    .unwrap_or(self.track.session.horizon().0)
-                    .0;
-                self.track
-                    .session
-                    .seek(Time(duration / 10 * u64::from(tenth)));
+                let at = self.timeline().time_at(f64::from(tenth) / 10.0);
+                self.track.session.seek(at);
             }
             Navigation::End => {
                 self.playback.set_playing(false);

@@ -8,6 +8,7 @@ use crate::gesture::Gesture;
 use crate::scene::cut;
 use crate::scene::spacetime::Window;
 use crate::ui::{Panel, Picture, PointerPhase, Target};
+use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::model::protocol::NodeId;
 
 /// The minimum width for two canvases side by side, in pixels at the default text size.
@@ -197,17 +198,18 @@ impl State {
 
     /// Moves the diagram's window by a fraction of its width.
     pub(crate) fn pan(&mut self, fraction: f64) {
-        self.ui.bottom.window = self
-            .ui
-            .bottom
-            .window
-            .at(self.track.session.now())
-            .panned(fraction);
+        self.ui.bottom.window = self.window().panned(fraction);
+    }
+
+    /// The diagram's window at the present.
+    pub(super) fn window(&self) -> Window {
+        let track = &self.track;
+        (self.ui.bottom.window).at(track.session.now(), &track.marks.scale)
     }
 
     /// Scales the diagram's window, around a horizontal position or the current instant.
     pub(crate) fn zoom(&mut self, factor: f64, around: Option<f32>) {
-        let current = self.ui.bottom.window.at(self.track.session.now());
+        let current = self.window();
         let (width, membership) = (self.pictures.diagram_width, &self.track.scenario.cast);
         let anchor =
             around.map(|x| Window::fraction(x / self.ui.viewport.text_scale, width, membership));
@@ -298,12 +300,12 @@ impl State {
         let last = self.ui.selection.current;
         let Some(target) = self.pictures.target_at(Picture::Diagram, x, y, last) else {
             let membership = self.track.scenario.cast;
-            if Window::fraction(x, self.pictures.diagram_width, &membership) < 0.0 {
+            let fraction = Window::fraction(x, self.pictures.diagram_width, &membership);
+            if fraction < 0.0 {
                 return;
             }
-            let window = self.ui.bottom.window.at(self.track.session.now());
-            let width = self.pictures.diagram_width;
-            return self.navigate(&Navigation::Seek(window.time_at(x, width, &membership)));
+            let micros = self.window().time_at(fraction, &self.track.marks.scale);
+            return self.navigate(&Navigation::Seek(Time(micros as u64)));
         };
         if self.try_apply_fault(&self.pictures.hits(Picture::Diagram, x, y)) {
             return;

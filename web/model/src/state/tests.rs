@@ -11,6 +11,7 @@ mod narration;
 mod outcome;
 mod playback;
 mod systems;
+mod timeline;
 
 use super::startup::Startup;
 use super::{Controller, Effect, Environment, State, update};
@@ -26,7 +27,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 const SITE: &str = "https://quorumscope.example/";
-const CONTROLLERS: [&dyn Controller; 7] = [
+const CONTROLLERS: [&dyn Controller; 8] = [
     &super::links::Links,
     &super::comparison::Comparing,
     &super::editing::Editing,
@@ -34,6 +35,7 @@ const CONTROLLERS: [&dyn Controller; 7] = [
     &super::narration::TourGuide,
     &super::outcome::Explaining,
     &super::audit::Auditing,
+    &super::diagram::Diagram,
 ];
 const LINKS: usize = 0;
 const EDITING: usize = 2;

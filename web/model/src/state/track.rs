@@ -10,7 +10,7 @@ use crate::run::board::ActiveNodes;
 use crate::run::exercise::{reveals_fault, unscripted};
 use crate::run::focus::Focus;
 use crate::run::knowledge::{LastReceived, can_observe, last_received};
-use crate::run::marks::Marks;
+use crate::run::marks::{Marks, reported_violations};
 use crate::run::message_details::MessageDetails;
 use crate::run::present::Present;
 use crate::run::session::Session;
@@ -226,11 +226,15 @@ impl Track {
         self.present_version = self.session.version();
         self.present = Rc::new((self.session).present_after(&self.present, recent, self.attention));
         self.marks.update(&self.session.reader());
+        self.marks.witnessed = reported_violations(&self.present.properties);
+        self.marks.witnessed.extend(self.session.final_violations());
     }
 
     /// When the run's final steady state of repeated messages begins, once that is known.
     pub(crate) fn steady_since(&self) -> Option<Time> {
-        let complete = self.session.horizon().1;
+        // A violation without an event may show only when the run is over.
+        let mut violations = self.session.final_violations().iter();
+        let complete = self.session.horizon().1 && !violations.any(|it| self.marks.lacks_event(it));
         let steady_since = self
             .marks
             .repeats

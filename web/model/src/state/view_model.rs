@@ -6,6 +6,8 @@ use crate::run::focus::Focus;
 use crate::run::marks::Tick;
 use crate::run::phases::{PhaseState, Progress, phases};
 use crate::run::playback::Playback;
+use crate::run::time_scale::TimeScale;
+use crate::run::timeline::Timeline;
 use crate::view::{Clock, Ui, View};
 use quorumscope_core::engine::base::time::Time;
 use std::rc::Rc;
@@ -19,7 +21,12 @@ impl State {
         self.update_focus();
         self.signal(Signal::Refreshing);
         let derived = std::mem::take(&mut self.derived);
-        let track = &self.track;
+        let (track, timeline) = (&self.track, self.timeline());
+        let timeline = match (self.ui.hides_future(), self.ui.mode.hides_faults) {
+            (true, _) => Timeline::linear(track.session.now()),
+            (false, true) => Timeline::linear(timeline.end()),
+            (false, false) => timeline,
+        };
         let (can_undo, can_redo) = track.session.can_undo_redo();
         let is_edit = self.edits.injected_at.is_some()
             && self.edits.injected_at == track.captioner.action_time();
@@ -37,7 +44,9 @@ impl State {
             phases: self.phases(),
             common_horizon: track.session.common_horizon(),
             forecast: track.forecast,
-            ticks: self.ticks(),
+            ticks: self.ticks(&timeline),
+            timeline,
+            diagram_scale: track.marks.scale.clone(),
             repeats: track.marks.repeats.repeated().into(),
             can_undo,
             can_redo,
@@ -87,16 +96,24 @@ impl State {
         all.into()
     }
 
+    /// The axis of the run's story, which ends where only repeats are left.
+    pub(crate) fn timeline(&self) -> Timeline {
+        let track = &self.track;
+        let end = track.steady_since().unwrap_or(track.session.horizon().0);
+        let notes = self.narration.notes.all.iter().map(|note| note.at);
+        track.marks.timeline(end, notes.collect())
+    }
+
     /// The timeline's markers: none while faults are hidden, and no future ones while a lesson asks
     /// for a prediction.
-    fn ticks(&self) -> Rc<[Tick]> {
+    fn ticks(&self, timeline: &Timeline) -> Rc<[Tick]> {
         let notes = self
             .narration
             .notes
             .all
             .iter()
             .map(|note| (note.at, "note"));
-        let ticks = self.track.marks.ticks().into_iter().chain(notes);
+        let ticks = self.track.marks.ticks(timeline).into_iter().chain(notes);
         let now = self.track.session.now();
         match (self.ui.mode.hides_faults, self.ui.hides_future()) {
             (true, _) => [].into(),
@@ -153,6 +170,8 @@ pub(crate) fn initial(track: &Track, playback: &Playback, ui: &Ui) -> View {
         common_horizon: Time::ZERO,
         forecast: None,
         ticks: [].into(),
+        timeline: Timeline::default(),
+        diagram_scale: TimeScale::default(),
         repeats: [].into(),
         can_undo: false,
         can_redo: false,

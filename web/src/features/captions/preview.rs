@@ -1,7 +1,7 @@
 //! A preview of the instant under the pointer on the scrubber.
 
 use crate::widgets::PageContext;
-use crate::widgets::timeline::{duration, instant};
+use crate::widgets::timeline::instant;
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::trace::EventKind;
 use quorumscope_core::t;
@@ -16,7 +16,7 @@ const NEAR: f64 = 0.02;
 /// The instant under the pointer: when it is, in which phase the run is there, what happens.
 pub(crate) fn preview(context: &PageContext) -> Html {
     let view = &context.view;
-    let at = |part: f64| Time((part * duration(view)) as u64);
+    let at = |part: f64| view.timeline.time_at(part);
     // An exercise does not reveal future events.
     let under = view
         .ui
@@ -24,7 +24,7 @@ pub(crate) fn preview(context: &PageContext) -> Html {
         .hovered
         .filter(|_| !view.ui.mode.hides_faults);
     // Show no preview near the current time, which the caption already describes.
-    let now = view.present.now.0 as f64 / duration(view);
+    let now = view.timeline.fraction(view.present.now);
     let under = under.filter(|part| (part - now).abs() > NEAR);
     let fraction = under.unwrap_or_default();
     let (phase, text) = under

@@ -71,7 +71,7 @@ fn first_label(context: &PageContext) -> Option<String> {
 
 /// The space-time diagram.
 fn diagram(context: &PageContext, canvas: &NodeRef) -> Html {
-    let window = context.view.ui.bottom.window.at(context.view.present.now);
+    let [from, to] = context.view.diagram_range();
     let act = context.act.clone();
     let onwheel = Callback::from(move |event: WheelEvent| {
         let width = event
@@ -83,8 +83,8 @@ fn diagram(context: &PageContext, canvas: &NodeRef) -> Html {
     let description = t!(
         "Space-time diagram from {from} to {to} milliseconds: a line for each node, an arrow for \
             each message. The event log gives the same events as text.",
-        from = ms(window.from),
-        to = ms(window.from + window.span)
+        from = ms(from),
+        to = ms(to)
     );
     html! {
         <div class="spacetime" hidden={!context.view.ui.bottom.panel.has(BottomPanel::SpaceTime)}>

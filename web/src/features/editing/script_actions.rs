@@ -1,7 +1,7 @@
 //! The script's actions on the scrubber; each can be moved in time by dragging or with arrow keys.
 
 use crate::widgets::PageContext;
-use crate::widgets::timeline::{THUMB, duration, instant, x};
+use crate::widgets::timeline::{THUMB, instant, x};
 use quorumscope_core::engine::base::time::{Span, Time};
 use quorumscope_core::t;
 use quorumscope_model::action::{Action, Edit, Navigation, Pointer, UiAction};
@@ -24,7 +24,7 @@ type Dragged = (usize, Time);
 #[component]
 pub(crate) fn ScriptActions(context: &PageContext) -> Html {
     let dragged = use_state(|| None::<Dragged>);
-    let (view, total) = (&context.view, duration(&context.view));
+    let view = &context.view;
     let read_only = view.ui.mode.embed || view.ui.mode.locked || !view.is_global_view();
     let script = &view.scenario.script;
     // A preset's own script can be moved while the Faults panel is open.
@@ -43,10 +43,10 @@ pub(crate) fn ScriptActions(context: &PageContext) -> Html {
             true => narrator.describe_action(&action.unbound()),
             false => narrator.describe_action(action),
         };
-        let position = format!("left:{}", x((at.0 as f64 / total).min(1.0)));
+        let position = format!("left:{}", x(view.timeline.fraction(at)));
         html! {
             <button key={index.to_string()} type="button" role="slider" class={classes!("handle", moved.map(|_| "pulled"))} style={position}
-                aria-label={label.clone()} title={format!("{label} {}", t!("Drag it to another time."))} aria-valuemin="0" aria-valuemax={format!("{:.0}", total / 1000.0)}
+                aria-label={label.clone()} title={format!("{label} {}", t!("Drag it to another time."))} aria-valuemin="0" aria-valuemax={format!("{:.0}", view.timeline.end().max(at).ms())}
                 aria-valuenow={format!("{:.0}", at.ms())} aria-valuetext={instant(at)}
                 onpointerdown={capture_pointer()} onpointermove={on_drag(context, index, &dragged)} onpointerup={on_release(context, action.at, &dragged)}
                 onkeydown={on_key(context, index, action.at)} onblur={context.on::<FocusEvent>(UiAction::LeaveField)}></button>
@@ -67,10 +67,10 @@ fn on_drag(
     index: usize,
     dragged: &UseStateHandle<Option<Dragged>>,
 ) -> Callback<PointerEvent> {
-    let (act, dragged, total) = (
+    let (act, dragged, timeline) = (
         context.act.clone(),
         dragged.clone(),
-        duration(&context.view),
+        context.view.timeline.clone(),
     );
     Callback::from(move |event: PointerEvent| {
         let handle = event.target_unchecked_into::<Element>();
@@ -83,7 +83,7 @@ fn on_drag(
             let part = (offset / (track.width() - 2.0 * THUMB).max(1.0)).clamp(0.0, 1.0);
             dragged.set(Some((
                 index,
-                Time((part * total / 1000.0).round() as u64 * 1000),
+                Time(timeline.time_at(part).ms().round() as u64 * 1000),
             )));
             act.emit(Action::Pointer(Pointer::Hover(Some(part))));
         }

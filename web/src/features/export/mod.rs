@@ -191,12 +191,9 @@ fn range_fields(
         let chosen = chosen.clone();
         Callback::from(move |_: MouseEvent| chosen.set(value))
     };
-    let window = context.view.ui.bottom.window.at(context.view.present.now);
+    let [left, right] = context.view.diagram_range();
     let tenths = |micros: f64| (micros / 100.0).round() / 10.0;
-    let seen = (
-        tenths(window.from),
-        tenths(window.from + window.span).min(full_range.1),
-    );
+    let seen = (tenths(left), tenths(right).min(full_range.1));
     let request = this_request(context, full_range.1);
     let (name, served) = request.unzip();
     let this = match name {

@@ -1,5 +1,6 @@
 //! One branch of a run's history, with its snapshots.
 
+use crate::run::marks::{ViolationMark, reported_violations};
 use crate::run::snapshots::SnapshotCache;
 use quorumscope_core::analysis::budget::{Budget, in_flight_bytes};
 use quorumscope_core::engine::base::time::Time;
@@ -28,6 +29,9 @@ const CHUNK: u64 = 200;
 const MIN_CHUNK: u64 = 10;
 /// The ticks of the user's code between deadline checks: a few milliseconds.
 const CHUNK_TICKS: u64 = 500_000;
+/// How many batches of steps a run is simulated ahead, however slow the device: the length of a
+/// run that ends by then is known before playback gets there.
+const LOOK_AHEAD_BATCHES: u32 = 400;
 /// From this many nodes on, a step is slow enough to check the deadline more often.
 const LARGE_CLUSTER: u64 = 50;
 /// Events kept before a seek target, for narration.
@@ -61,6 +65,10 @@ pub(super) struct Branch {
     pub(super) resume_at: Time,
     /// The trace hash at the end, once the end was seen.
     pub(super) final_hash: Option<u64>,
+    /// The violations that the checkers report at the end, once the end was seen.
+    pub(super) final_violations: Vec<ViolationMark>,
+    /// The state at which simulating ahead ran out of time, and how many batches it has taken.
+    ahead: Option<(Snapshot, u32)>,
     /// Whether it is a new run, and not an edit of the previous one.
     pub(super) unrelated: bool,
     /// Whether it stopped at the memory limit.
@@ -100,6 +108,8 @@ impl Branch {
             complete: false,
             resume_at: Time::ZERO,
             final_hash: None,
+            final_violations: Vec::new(),
+            ahead: None,
             unrelated: false,
             out_of_memory: false,
             low_memory: false,
@@ -112,6 +122,7 @@ impl Branch {
 
     /// Frees snapshots and spare capacity when it becomes inactive.
     pub(super) fn shrink(&mut self) {
+        self.ahead = None;
         self.snapshots.thin_to(INACTIVE_SNAPSHOT_BYTES);
         if !self.low_memory {
             self.world.borrow_mut().remember(self.budget.events());
@@ -152,6 +163,7 @@ impl Branch {
     pub(super) fn free_memory(&mut self) {
         self.world.borrow_mut().remember(2 * MIN_HISTORY as usize);
         self.snapshots = self.snapshots.until(0);
+        self.ahead = None;
         (self.out_of_memory, self.low_memory) = (false, true);
     }
 
@@ -170,6 +182,7 @@ impl Branch {
         if world.ended() {
             self.complete = true;
             self.final_hash = Some(world.trace_hash());
+            self.final_violations = reported_violations(world.properties());
         }
         if self.snapshots.is_due(world.events())
             && self.budget.has(in_flight_bytes(world.as_ref()) * 2)
@@ -201,6 +214,40 @@ impl Branch {
         true
     }
 
+    /// Simulates ahead while `has_time` allows, then restores the current state. Continues where
+    /// the last call stopped.
+    pub(super) fn look_ahead(&mut self, has_time: &mut dyn FnMut() -> bool) {
+        let saved = self.world.borrow().save();
+        let end = self.world.borrow().scenario().until;
+        let mut batches = 0;
+        if let Some((ahead, taken)) = self.ahead.take() {
+            batches = taken;
+            let is_logged = self.world.borrow().event_log().event(0).is_some();
+            if ahead.events > saved.events && is_logged {
+                self.world.borrow_mut().load(&ahead);
+            }
+        }
+        // Stop before the log evicts current events.
+        while self.has_room() {
+            if !has_time() {
+                let ahead = (batches < LOOK_AHEAD_BATCHES).then(|| self.world.borrow().save());
+                self.ahead = ahead.map(|ahead| (ahead, batches));
+                break;
+            }
+            batches += 1;
+            if self.run(SeekTarget::Time(end), &mut || false) {
+                break;
+            }
+        }
+        self.world.borrow_mut().load(&saved);
+        self.out_of_memory = false;
+    }
+
+    /// Whether [`Self::look_ahead`] has more to do.
+    pub(super) const fn is_looking_ahead(&self) -> bool {
+        self.ahead.is_some() && !self.complete
+    }
+
     /// Whether its nodes run the user's code, so that a single step may outlast a frame.
     pub(super) fn runs_code(&self) -> bool {
         self.world.borrow().scenario().spec.is_programmable()
@@ -223,7 +270,7 @@ impl Branch {
     }
 
     /// Whether the event log can take another chunk without eviction.
-    pub(super) fn has_room(&self) -> bool {
+    fn has_room(&self) -> bool {
         self.world.borrow().event_log().room() as u64 > CHUNK * CHUNK
     }
 

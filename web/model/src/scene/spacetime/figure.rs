@@ -6,7 +6,7 @@ use crate::run::exercise::reveals_fault;
 use crate::run::knowledge::can_observe;
 use crate::run::marks::{sample, stride};
 use quorumscope_core::analysis::space_time::{self, Kind, Marker};
-use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::base::time::{Span, Time};
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::trace::event_log::EventLog;
 use quorumscope_core::engine::trace::{DropReason, Event, EventKind, Transit};
@@ -20,6 +20,8 @@ const SAMPLE_SIZE: usize = 500;
 const MAX_GHOST_EVENTS: usize = 500;
 /// The maximum number of markers of each kind.
 const MAX_MARKERS: usize = 400;
+/// Violations closer than this many pixels share a marker.
+const MIN_VIOLATION_GAP: f32 = 6.0;
 /// The opacity of future events and of the comparison run.
 const FUTURE_ALPHA: f32 = 0.36;
 const GHOST_ALPHA: f32 = 0.5;
@@ -87,6 +89,7 @@ impl<'a> Figure<'a> {
         }
         figure.add_deliveries();
         figure.add_markers();
+        figure.add_violations();
         figure.add_in_flight();
         figure
     }
@@ -196,6 +199,42 @@ impl<'a> Figure<'a> {
                     marker,
                     is_ghost: false,
                     alpha,
+                });
+            }
+        }
+    }
+
+    /// Adds the violations that have no marker yet, because they have no event of their own.
+    fn add_violations(&mut self) {
+        let (sources, from) = (self.sources, Time(self.grid.lanes.from as u64));
+        let events = &sources.event_log.events;
+        let all = sources
+            .marks
+            .violations(sources.event_log, from..self.grid.end() + Span(1));
+        let logged = self
+            .markers
+            .iter()
+            .filter(|it| it.marker.kind == Kind::Broken);
+        let logged = Vec::from_iter(logged.map(|it| it.marker.at));
+        let mut last_x = f32::NEG_INFINITY;
+        for (at, node) in all.filter(|(at, _)| sources.shows_faults() && !logged.contains(at)) {
+            let (x, is_past) = (self.grid.x(at), at <= sources.now);
+            // A click on the marker selects the last event by then.
+            let event = events[..events.partition_point(|event| event.at <= at)].last();
+            let is_shown =
+                (x - last_x).abs() >= MIN_VIOLATION_GAP && (is_past || !sources.hides_future);
+            if let Some(event) = event.filter(|_| is_shown) {
+                last_x = x;
+                self.markers.push(LaneMarker {
+                    marker: Marker {
+                        event: event.id,
+                        at,
+                        node,
+                        kind: Kind::Broken,
+                        over: false,
+                    },
+                    is_ghost: false,
+                    alpha: if is_past { 1.0 } else { FUTURE_ALPHA },
                 });
             }
         }

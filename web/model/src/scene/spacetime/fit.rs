@@ -7,6 +7,7 @@
 use super::{SPAN_LIMITS, Window};
 use crate::run::present::Present;
 use crate::run::session::Session;
+use crate::run::time_scale::TimeScale;
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::trace::{Event, EventKind, event_index};
 
@@ -76,6 +77,17 @@ impl Extent {
                 end: last.map_or(f64::INFINITY, time),
             }
         })
+    }
+
+    /// The same extent in positions on `scale`.
+    pub(crate) fn on(self, scale: &TimeScale) -> Self {
+        let position = |micros| scale.position(micros);
+        Self {
+            fill_time: position(self.fill_time),
+            first: position(self.first),
+            recent: self.recent.map(|it| (position(it.0), position(it.1))),
+            end: position(self.end),
+        }
     }
 }
 

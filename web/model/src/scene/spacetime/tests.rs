@@ -173,11 +173,15 @@ fn zooming_keeps_the_instant_under_the_pointer() {
         default_span: None,
     };
     let (x, width) = (GUTTER + 300.0, GUTTER + 1_000.0);
-    let before = window.time_at(x, width, &Membership::EMPTY);
-    let after = window
-        .zoomed(0.25, 0.3)
-        .time_at(x, width, &Membership::EMPTY);
-    assert!(before.0.abs_diff(after.0) <= 1);
+    let before = window.time_at(
+        Window::fraction(x, width, &Membership::EMPTY),
+        &TimeScale::default(),
+    );
+    let after = window.zoomed(0.25, 0.3).time_at(
+        Window::fraction(x, width, &Membership::EMPTY),
+        &TimeScale::default(),
+    );
+    assert!((before - after).abs() <= 1.0);
 }
 
 #[test]
@@ -190,14 +194,14 @@ fn times_use_a_suitable_unit() {
         (9e7, 3e7, "1.5 min"),
     ];
     for (micros, step, expected) in cases {
-        assert_eq!(format_time(micros, step), expected);
+        assert_eq!(time_axis::format_time(micros, step), expected);
     }
-    assert_eq!(format_time(9e7, 6e7), "1.5 min");
+    assert_eq!(time_axis::format_time(9e7, 6e7), "1.5 min");
 }
 
 #[test]
 fn a_following_window_shows_the_present() {
-    let window = Window::following(1_000.0).at(Time(50_000));
+    let window = Window::following(1_000.0).at(Time(50_000), &TimeScale::default());
     assert!(window.from < 50_000.0 && 50_000.0 < window.from + window.span);
 }
 

@@ -2,11 +2,12 @@
 
 use crate::browser::icons::tick_shape;
 use crate::widgets::PageContext;
-use crate::widgets::timeline::{THUMB, duration, x};
+use crate::widgets::timeline::{THUMB, x};
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::t;
 use quorumscope_model::action::{Action, Navigation, Pointer};
 use quorumscope_model::run::marks::Tick;
+use quorumscope_model::run::timeline::Timeline;
 use std::rc::Rc;
 use web_sys::{HtmlInputElement, PointerEvent};
 use yew::prelude::*;
@@ -15,7 +16,7 @@ use yew::prelude::*;
 const RESOLUTION: f64 = 10_000.0;
 /// With more view-change markers than this, some are omitted so that they do not merge into a bar.
 const MAX_FLAGS: usize = 16;
-/// Flags or crosses within this fraction of the timeline would overlap.
+/// Flags within this fraction of the timeline would overlap.
 const MIN_GAP: f64 = 0.025;
 /// With more ticks than this, response ticks move below the track so as not to hide it.
 const DENSE_TICKS: usize = 80;
@@ -23,15 +24,12 @@ const DENSE_TICKS: usize = 80;
 /// The scrubber, with the script's action handles.
 pub(super) fn scrubber(context: &PageContext, action_handles: Html) -> Html {
     let view = &context.view;
-    let whole = duration(view);
-    let part = |at: Time| (at.0 as f64 / whole).min(1.0);
-    let at = move |part: f64| Time((part * whole) as u64);
-    let act = context.act.clone();
+    let part = |at: Time| view.timeline.fraction(at);
+    let (act, timeline) = (context.act.clone(), view.timeline.clone());
     let oninput = Callback::from(move |event: InputEvent| {
         let input = event.target_unchecked_into::<HtmlInputElement>();
-        act.emit(Action::Navigation(Navigation::Seek(at(input
-            .value_as_number()
-            / RESOLUTION))));
+        let at = timeline.time_at(input.value_as_number() / RESOLUTION);
+        act.emit(Action::Navigation(Navigation::Seek(at)));
     });
     let onpointermove = {
         let act = context.act.clone();
@@ -63,7 +61,7 @@ pub(super) fn scrubber(context: &PageContext, action_handles: Html) -> Html {
                 { span("gone", 0.0, now) }
                 <rect class="round" hidden={off} style={format!("x:{};width:calc({:.5} * (100% - 16px))", x(from), to - from)} y="5" height="26" rx="3" />
             </svg>
-            if view.ui.selection.viewpoint.is_none() { <Ticks ticks={view.ticks.clone()} duration={whole} /> }
+            if view.ui.selection.viewpoint.is_none() { <Ticks ticks={view.ticks.clone()} timeline={view.timeline.clone()} /> }
             <input type="range" min="0" max={RESOLUTION.to_string()} step="1" aria-label={t!("Instant")} aria-valuetext={view.present.now.to_string()}
                 value={(now * RESOLUTION).round().to_string()} {oninput} {onpointermove} onpointerleave={leave} />
             { action_handles }
@@ -74,12 +72,12 @@ pub(super) fn scrubber(context: &PageContext, action_handles: Html) -> Html {
 #[derive(Properties, PartialEq)]
 struct TicksProps {
     ticks: Rc<[Tick]>,
-    duration: f64,
+    timeline: Timeline,
 }
 
 /// The ticks, which playback does not rerender. The many response ticks share one SVG path.
 #[component]
-fn Ticks(TicksProps { ticks, duration }: &TicksProps) -> Html {
+fn Ticks(TicksProps { ticks, timeline }: &TicksProps) -> Html {
     let (mut responses, mut others) = (String::new(), Vec::new());
     let stroke = if ticks.len() > DENSE_TICKS {
         "24v3"
@@ -87,18 +85,23 @@ fn Ticks(TicksProps { ticks, duration }: &TicksProps) -> Html {
         "10v16"
     };
     let flags = ticks.iter().filter(|(_, class)| *class == "view").count();
-    let (mut next_flag, mut next_cross) = (0.0, 0.0);
-    for &(at, class) in ticks.iter() {
-        let part = (at.0 as f64 / duration).min(1.0);
+    let (mut next_flag, mut compressed) = (0.0, String::new());
+    let position = |at| (timeline.fraction(at) * RESOLUTION).round() as u32;
+    let mut all = Vec::new();
+    for it in timeline.breaks() {
+        compressed += &format!("M{} 18H{}", position(it.from), position(it.to));
+        all.push((Time(it.from.0.midpoint(it.to.0)), "skip"));
+    }
+    all.extend(ticks.iter());
+    for (at, class) in all {
+        let part = timeline.fraction(at);
         if class == "answer" {
-            responses += &format!("M{} {stroke}", (part * RESOLUTION).round() as u32);
+            responses += &format!("M{} {stroke}", position(at));
         } else {
             match class {
                 "view" if part < next_flag => continue,
                 "view" if flags > MAX_FLAGS => next_flag = part + 1.0 / MAX_FLAGS as f64,
                 "view" => next_flag = part + MIN_GAP,
-                "bad" if part < next_cross => continue,
-                "bad" => next_cross = part + MIN_GAP,
                 _ => {}
             }
             let style = format!("transform:translateX({})", x(part));
@@ -110,6 +113,7 @@ fn Ticks(TicksProps { ticks, duration }: &TicksProps) -> Html {
     html! {
         <>
             <svg class="stretched" aria-hidden="true" viewBox={format!("0 0 {RESOLUTION} 36")} preserveAspectRatio="none">
+                <path class="compressed" d={compressed} />
                 if !responses.is_empty() { <path class="tick answer" d={responses} /> }
             </svg>
             <svg aria-hidden="true">{ for others }</svg>

@@ -1,0 +1,115 @@
+//! A time axis on which some intervals are compressed.
+//!
+//! A *position* on the axis is in microseconds, like a time. The two are equal up to the first
+//! compressed interval.
+
+use quorumscope_core::engine::base::time::{Span, Time};
+use std::rc::Rc;
+
+/// Maps times to positions and back. The default is linear.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct TimeScale {
+    /// The time and the position at the start and at the end of each compressed interval.
+    knots: Rc<[[f64; 2]]>,
+}
+
+/// An interval that an axis compresses.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Break {
+    /// Where it begins.
+    pub from: Time,
+    /// Where it ends.
+    pub to: Time,
+}
+
+impl Break {
+    /// Its true length.
+    #[must_use]
+    pub fn span(self) -> Span {
+        self.to.since(self.from)
+    }
+
+    /// The part that remains if `margin` is left at true scale on each side.
+    pub(crate) fn inset(self, margin: Span) -> Self {
+        Self {
+            from: self.from + margin,
+            to: Time(self.to.0.saturating_sub(margin.0)),
+        }
+    }
+}
+
+impl TimeScale {
+    /// A scale on which each of `breaks` is `width` wide. They are ascending and disjoint.
+    pub(crate) fn new(breaks: &[Break], width: f64) -> Self {
+        let (mut knots, mut saved) = (Vec::new(), 0.0);
+        for it in breaks {
+            let (from, to) = (it.from.0 as f64, it.to.0 as f64);
+            knots.push([from, from - saved]);
+            saved += to - from - width;
+            knots.push([to, to - saved]);
+        }
+        Self {
+            knots: knots.into(),
+        }
+    }
+
+    /// The position of a time.
+    #[must_use]
+    pub fn position(&self, micros: f64) -> f64 {
+        self.interpolate(micros, 0)
+    }
+
+    /// The time at a position.
+    #[must_use]
+    pub fn time(&self, position: f64) -> f64 {
+        self.interpolate(position, 1)
+    }
+
+    /// The other coordinate of the point whose coordinate `known` is `value`.
+    fn interpolate(&self, value: f64, known: usize) -> f64 {
+        let next = self.knots.partition_point(|knot| knot[known] <= value);
+        let Some(before) = next.checked_sub(1).map(|index| self.knots[index]) else {
+            return value;
+        };
+        let other = 1 - known;
+        let slope = match self.knots.get(next) {
+            Some(after) => (after[other] - before[other]) / (after[known] - before[known]),
+            None => 1.0,
+        };
+        before[other] + (value - before[known]) * slope
+    }
+
+    /// The compressed intervals, in order.
+    pub fn breaks(&self) -> impl Iterator<Item = Break> {
+        self.knots.chunks_exact(2).map(|ends| Break {
+            from: Time(ends[0][0] as u64),
+            to: Time(ends[1][0] as u64),
+        })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn breaks_shrink_and_the_rest_keeps_its_scale() {
+        let breaks = [(100, 1_100), (1_200, 5_200)].map(|(from, to)| Break {
+            from: Time(from),
+            to: Time(to),
+        });
+        let scale = TimeScale::new(&breaks, 10.0);
+        let pairs = [
+            (40, 40),
+            (600, 105),
+            (1_150, 160),
+            (5_200, 220),
+            (5_300, 320),
+        ];
+        for (time, position) in pairs.map(|(a, b)| (f64::from(a), f64::from(b))) {
+            assert!((scale.position(time) - position).abs() < 1e-6, "{time}");
+            assert!((scale.time(position) - time).abs() < 1e-6, "{position}");
+        }
+        assert_eq!(Vec::from_iter(scale.breaks()), breaks);
+    }
+}

@@ -1,0 +1,151 @@
+//! The timeline's axis: the length of a run's story, with its long lulls compressed.
+//!
+//! A *lull* is an interval with nothing new: no event, or only heartbeats, retries and elections
+//! that keep failing.
+
+use super::repeats::SendCounts;
+use super::sorting::insertion_sort_by_key;
+use super::time_scale::{Break, TimeScale};
+use quorumscope_core::engine::base::time::{Span, Time};
+use quorumscope_core::engine::model::protocol::{Claim, Label};
+use quorumscope_core::engine::trace::{Event, EventKind};
+
+/// How often a message is news, in whichever view or term, until the next script action.
+const FRESH_SENDS: u32 = 3;
+/// The most lulls that a timeline compresses.
+const MAX_BREAKS: usize = 6;
+/// A lull is compressed if it would take more than this share of the timeline, and more than this
+/// many message delays.
+const MAX_SHARE: f64 = 0.25;
+const MIN_DELAYS: u64 = 20;
+/// The width of a compressed lull, as a share of what is at true scale.
+const BREAK_SHARE: f64 = 0.12;
+
+/// An incremental index of a run's longest lulls.
+#[derive(Default)]
+pub(crate) struct Lulls {
+    sends: SendCounts,
+    /// When the last news happened, and when the messages sent by then had arrived.
+    last_news: Time,
+    quiet_since: Time,
+    longest: Vec<Break>,
+}
+
+impl Lulls {
+    /// Indexes the next event.
+    pub(crate) fn observe(&mut self, event: &Event) {
+        let is_news = match event.what {
+            EventKind::Sent { label, .. } => {
+                self.sends.count(event, Label { view: 0, ..label }) < FRESH_SENDS
+            }
+            EventKind::Delivered(transit) if transit.sent <= self.last_news => {
+                return self.end_lull(event.at);
+            }
+            EventKind::Ordered(_) | EventKind::Lifted(_) => {
+                self.sends = SendCounts::default();
+                true
+            }
+            // A new round is news only through its messages.
+            EventKind::Claimed(ref claim) => !matches!(claim, Claim::Entered { .. }),
+            EventKind::Delivered(_)
+            | EventKind::Dropped(..)
+            | EventKind::TimerSet { .. }
+            | EventKind::TimerCancelled { .. }
+            | EventKind::TimerFired { .. }
+            | EventKind::Because(..) => false,
+            _ => true,
+        };
+        if is_news {
+            self.last_news = event.at;
+            self.end_lull(event.at);
+        }
+    }
+
+    fn end_lull(&mut self, to: Time) {
+        let from = std::mem::replace(&mut self.quiet_since, to);
+        if from < to {
+            self.longest.push(Break { from, to });
+            sort_longest_first(&mut self.longest);
+            self.longest.truncate(MAX_BREAKS);
+        }
+    }
+
+    /// The axis up to `end`, for a run with this mean message `delay`. The instants `marked` stay
+    /// at true scale.
+    pub(crate) fn timeline(&self, end: Time, delay: Span, marked: &[Time]) -> Timeline {
+        let mut lulls = self.longest.clone();
+        lulls.push(Break {
+            from: self.quiet_since,
+            to: end,
+        });
+        for &at in marked {
+            if let Some(lull) = lulls.iter_mut().find(|it| it.from < at && at < it.to) {
+                let to = std::mem::replace(&mut lull.to, at);
+                lulls.push(Break { from: at, to });
+            }
+        }
+        lulls.retain(|lull| lull.to <= end);
+        sort_longest_first(&mut lulls);
+        let (mut breaks, mut rest) = (Vec::new(), end.0 as f64);
+        for lull in lulls.into_iter().take(MAX_BREAKS) {
+            let (span, inner) = (lull.span().0, lull.inset(delay.times(2)));
+            if span > delay.0 * MIN_DELAYS && span as f64 > rest * MAX_SHARE {
+                rest -= inner.span().0 as f64;
+                breaks.push(inner);
+            }
+        }
+        insertion_sort_by_key(&mut breaks, |it| it.from);
+        Timeline {
+            scale: TimeScale::new(&breaks, rest * BREAK_SHARE),
+            end,
+        }
+    }
+}
+
+fn sort_longest_first(lulls: &mut [Break]) {
+    insertion_sort_by_key(lulls, |lull| std::cmp::Reverse(lull.span()));
+}
+
+/// Maps the times of a run to fractions of the timeline, and back.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Timeline {
+    scale: TimeScale,
+    end: Time,
+}
+
+impl Timeline {
+    /// A timeline at true scale.
+    pub(crate) fn linear(end: Time) -> Self {
+        Self {
+            end,
+            ..Self::default()
+        }
+    }
+
+    /// The time at its right end.
+    #[must_use]
+    pub const fn end(&self) -> Time {
+        self.end
+    }
+
+    fn length(&self) -> f64 {
+        self.scale.position(self.end.0.max(1) as f64)
+    }
+
+    /// Where a time lies, from 0 to 1. Later times are at the end.
+    #[must_use]
+    pub fn fraction(&self, at: Time) -> f64 {
+        (self.scale.position(at.0 as f64) / self.length()).min(1.0)
+    }
+
+    /// The time at a fraction of its length.
+    #[must_use]
+    pub fn time_at(&self, fraction: f64) -> Time {
+        Time((self.scale.time(fraction * self.length()) + 0.5) as u64)
+    }
+
+    /// The compressed intervals, in order.
+    pub fn breaks(&self) -> impl Iterator<Item = Break> {
+        self.scale.breaks()
+    }
+}

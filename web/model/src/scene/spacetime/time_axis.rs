@@ -1,0 +1,91 @@
+//! The time axis: its ticks, and the breaks where idle time is compressed.
+
+use super::{FOOTER, Grid, HEADER, bands};
+use crate::geometry::at;
+use crate::run::time_scale::Break;
+use crate::scene::measure::width;
+use crate::scene::{Align, Ink, Scene};
+use quorumscope_core::analysis::space_time;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::text::language::numeral;
+
+/// The minimum distance between time labels, in pixels.
+const TICK_SPACING: f64 = 90.0;
+/// The font size of labels, and the least room between two.
+const SIZE: f32 = 11.0;
+const ROOM: f32 = 10.0;
+/// The length of one stroke of a break's zigzag.
+const ZIGZAG: f32 = 9.0;
+
+/// The breaks that reach into the window.
+pub(super) fn breaks(grid: &Grid) -> impl Iterator<Item = Break> {
+    let from = Time(grid.lanes.from as u64);
+    let all = grid.scale.breaks();
+    all.filter(move |it| it.to > from && it.from < grid.end())
+}
+
+/// Draws round instants between the breaks, and each break with its length.
+pub(super) fn draw(scene: &mut Scene, grid: &Grid) {
+    let base = grid.size.1 - FOOTER;
+    let mut taken: Vec<(f32, f32)> = Vec::new();
+    let mut label = |scene: &mut Scene, x: f32, text: String| {
+        let half = width(&text, SIZE, false) / 2.0;
+        let is_clear = |it: &(f32, f32)| (it.0 - x).abs() >= it.1 + half + ROOM;
+        if x + half <= grid.size.0 && taken.iter().all(is_clear) {
+            taken.push((x, half));
+            scene.text(at(x, base + 10.0), text, SIZE, Ink::Muted, Align::Middle);
+        }
+    };
+    let (mut from, mut stretches) = (grid.lanes.from, Vec::new());
+    for it in breaks(grid) {
+        stretches.push((from, it.from.0 as f64));
+        from = it.to.0 as f64;
+        let (left, right) = (grid.x(it.from).max(grid.left()), grid.x(it.to));
+        let middle = left.midpoint(right.min(grid.size.0));
+        bands::rect(scene, (left, HEADER), (right, base), Ink::Line, 0.35);
+        zigzag(scene, middle, base);
+        let span = it.span().0 as f64;
+        label(
+            scene,
+            middle,
+            format!("+{}", format_time(span, (span / 10.0).max(1e3))),
+        );
+    }
+    stretches.push((from, grid.end().0 as f64));
+    for (from, to) in stretches.into_iter().filter(|(from, to)| from < to) {
+        let stretch = space_time::Grid {
+            from,
+            span: to - from,
+            width: grid.lanes.width * (to - from) / grid.window.span,
+            ..grid.lanes
+        };
+        let (step, ticks) = stretch.ticks(TICK_SPACING);
+        for tick in ticks {
+            let x = grid.x(tick);
+            scene
+                .line(at(x, HEADER), at(x, base + 3.0), Ink::Line, 1.0)
+                .faded(0.7);
+            label(scene, x, format_time(tick.0 as f64, step as f64));
+        }
+    }
+}
+
+/// Draws the line that marks a break in an axis.
+fn zigzag(scene: &mut Scene, x: f32, base: f32) {
+    let (mut y, mut side) = (HEADER, 2.5);
+    while y + ZIGZAG <= base + 3.0 {
+        scene.line(at(x - side, y), at(x + side, y + ZIGZAG), Ink::Edge, 1.0);
+        (y, side) = (y + ZIGZAG, -side);
+    }
+}
+
+/// Formats a time in a unit that suits the tick `step`; both are in microseconds.
+pub(super) fn format_time(micros: f64, step: f64) -> String {
+    numeral(&match step {
+        step if step < 1e3 && micros < 1e4 => format!("{micros:.0} µs"),
+        step if step < 1e3 => format!("{} ms", micros / 1e3),
+        step if step < 1e6 => format!("{} ms", (micros / 1e3).round()),
+        step if step < 3e7 => format!("{} s", (micros / 1e6).round()),
+        _ => format!("{} min", (micros / 6e6).round() / 10.0),
+    })
+}
