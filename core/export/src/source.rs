@@ -34,7 +34,7 @@ pub use encoding::decode;
 #[doc(hidden)]
 pub use fragment::Fragment;
 pub(crate) use node_numbers::name_confusable_nodes;
-pub use warnings::warnings;
+pub use warnings::{warnings, yaml_warnings};
 
 /// A position in a text; both numbers start at 1, and columns count characters.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -8,11 +8,24 @@ use quorumscope_engine::t;
 /// The fields of scenarios and lessons that hold an author's text.
 pub(super) const TEXTS: [&str; 5] = ["title", "description", "text", "label", "hint"];
 
+/// The most warnings about one text.
+const MOST: usize = 10;
+
 /// The first warnings about a scenario file: a text that `#` cuts short, a seed that is no number,
 /// or a node number that looks like another node's name.
 #[must_use]
 pub fn warnings(text: &str) -> Vec<SourceError> {
-    const MOST: usize = 10;
+    let mut all = yaml_warnings(text);
+    all.extend(node_numbers::warnings(&with_line_feeds(text)).unwrap_or_default());
+    all.truncate(MOST);
+    all
+}
+
+/// The first warnings that apply to any YAML text. It does not try to read a scenario, which is
+/// slow for a text that is none.
+#[doc(hidden)]
+#[must_use]
+pub fn yaml_warnings(text: &str) -> Vec<SourceError> {
     let text = with_line_feeds(text);
     let of_line = |(number, line): (usize, &str)| {
         let (key, value) = line.split_once(": ")?;
@@ -26,7 +39,6 @@ pub fn warnings(text: &str) -> Vec<SourceError> {
     (1..)
         .zip(text.lines())
         .filter_map(of_line)
-        .chain(node_numbers::warnings(&text).into_iter().flatten())
         .take(MOST)
         .collect()
 }

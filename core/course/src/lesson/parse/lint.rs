@@ -6,6 +6,11 @@ use crate::lesson::markdown::{Block, Heading};
 use quorumscope_engine::t;
 use quorumscope_export::source::{self, Position, SourceError};
 
+/// The fields of a run block that a scenario file does not have.
+const RUN_FIELDS: [&str; 7] = [
+    "preset", "link", "like", "faults", "label", "before", "hidden",
+];
+
 /// A warning about a block that is valid Markdown, but was probably meant as something else.
 pub(super) fn likely_slip((at, block): &(Position, Block)) -> Option<SourceError> {
     let warning = match block {
@@ -13,7 +18,11 @@ pub(super) fn likely_slip((at, block): &(Position, Block)) -> Option<SourceError
             t!("this heading begins a new step: an explanation begins with three number signs")
         }
         Block::Fenced(info, text) if kind_of(info).is_some() => {
-            let warning = source::warnings(text).into_iter().next()?;
+            let warnings = match kind_of(info) {
+                Some(Kind::Run(_)) if is_whole_scenario(text) => source::warnings(text),
+                _ => source::yaml_warnings(text),
+            };
+            let warning = warnings.into_iter().next()?;
             let within = warning.position?;
             return Some(Position::new(at.line + within.line, within.column).with(warning.problem));
         }
@@ -23,6 +32,12 @@ pub(super) fn likely_slip((at, block): &(Position, Block)) -> Option<SourceError
         _ => return None,
     };
     Some(at.refuse(warning))
+}
+
+/// Whether a run block can be read as a scenario file: it has no field that only lessons have.
+fn is_whole_scenario(text: &str) -> bool {
+    let mut keys = text.lines().filter_map(|line| line.split_once(':'));
+    !keys.any(|(key, _)| RUN_FIELDS.contains(&key))
 }
 
 /// A warning if a step's first subheading seems to hide a part of its question.
