@@ -1,5 +1,6 @@
 //! Hadoop's charts: block placement, task attempts, the shuffle and the word counts.
 
+mod layers;
 mod speculation;
 
 use super::content::WORDS;
@@ -25,6 +26,7 @@ pub(super) const ALL: &[&Chart] = &[
     &SHUFFLE,
     &WORD_COUNTS,
     &speculation::BACKUPS,
+    &layers::LAYERS,
 ];
 
 const BLOCKS: Chart = Chart {

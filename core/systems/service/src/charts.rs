@@ -1,5 +1,7 @@
 //! The service's charts: queues, throughput, latency against queueing theory, and uptime.
 
+mod layers;
+mod over_time;
 mod scaling;
 
 use super::balancer::Policy;
@@ -26,6 +28,9 @@ pub(super) const ALL: &[&Chart] = &[
     &LATENCIES,
     &UPTIME,
     &scaling::SCALING,
+    &over_time::LATENCY,
+    &over_time::RENTED_SERVERS,
+    &layers::LAYERS,
 ];
 
 const QUEUES: Chart = Chart {

@@ -15,7 +15,7 @@ use quorumscope_engine::model::workload;
 use quorumscope_engine::scenario::Scenario;
 
 pub(super) use lessons::LESSONS;
-pub(super) use metrics::ALL as METRICS;
+pub(super) use metrics::{ALL as METRICS, RENTED};
 pub use settings::Settings;
 pub(super) use settings::read as settings;
 

@@ -6,6 +6,7 @@ mod curves;
 mod dials;
 mod frame;
 mod lanes;
+mod layers;
 mod logs;
 mod map;
 mod matrix;
@@ -68,6 +69,7 @@ pub fn compared_chart(
     match &plot.shape {
         Shape::Curves(shape) => curves::draw(&mut scene, shape, frame),
         Shape::Bars(shape) => bars::draw(&mut scene, shape, frame),
+        Shape::Matrix(shape) if layers::is_stack(shape) => layers::draw(&mut scene, shape, frame),
         Shape::Matrix(shape) => matrix::draw(&mut scene, shape, frame),
         Shape::Lanes(shape) => lanes::draw(&mut scene, shape, frame),
         Shape::Map(shape) => map::draw(&mut scene, shape, frame),

@@ -39,3 +39,14 @@ fn a_lost_task_is_re_executed_and_its_output_fetched() {
     let shuffle = plot(&*world, "shuffle").says;
     assert!(shuffle.starts_with("16 of 16 map output partitions"));
 }
+
+#[test]
+fn the_middleware_ends_at_a_crashed_machine_and_the_network_at_an_isolated_one() {
+    let script =
+        json!([{ "do": "crash", "node": 1 }, { "do": "partition", "groups": [[2], [0, 1, 3, 4]] }]);
+    let mut world = open(&read(&json!({ "protocol": "hadoop", "script": script })));
+    advance(&mut *world, 100);
+    let rows = plot(&*world, "layers").table().rows;
+    assert_eq!(rows[1][2..4], ["down", "Hadoop, with HDFS and MapReduce"]);
+    assert_eq!(rows[3][2..5], ["Network", "cut off", "Network"]);
+}

@@ -22,6 +22,9 @@ pub(super) struct Autoscaler {
     /// The number of checks so far.
     checks: u64,
     billed: Span,
+    /// Each number of servers so far, after the billed time at which it began; none without
+    /// autoscaling.
+    pub(super) sizes: Vec<(Span, u16)>,
     /// The check interval, if autoscaling is on.
     interval: Option<Span>,
 }
@@ -40,14 +43,27 @@ impl Autoscaler {
             recommendations: VecDeque::new(),
             checks: 0,
             billed: Span::ZERO,
+            sizes: Vec::from_iter(settings.scale_every.map(|_| (Span::ZERO, provisioned))),
             interval: settings.scale_every,
         }
     }
 
     /// Keeps the accumulated cost across a restart.
-    pub(super) const fn restore_billing(&mut self, before: &Self) {
+    pub(super) fn restore_billing(&mut self, before: &Self) {
         self.checks = before.checks;
         self.billed = before.billed;
+        self.sizes.clone_from(&before.sizes);
+        self.record_size();
+    }
+
+    /// Notes the number of servers, if it has changed.
+    fn record_size(&mut self) {
+        if let Some(interval) = self.interval
+            && self.sizes.last().map(|it| it.1) != Some(self.provisioned)
+        {
+            self.sizes
+                .push((interval.times(self.checks), self.provisioned));
+        }
     }
 
     pub(super) const fn record_arrival(&mut self) {
@@ -126,6 +142,7 @@ impl Balancer {
             _ if largest < current => self.scale_in(largest, out),
             _ => {}
         }
+        self.autoscaler.record_size();
         self.schedule_autoscaling(out);
     }
 

@@ -1,6 +1,7 @@
 //! Read-only accessors for displaying a load balancer.
 
 use super::Balancer;
+use quorumscope_engine::base::time::Span;
 use quorumscope_engine::model::protocol::Op;
 
 /// A server's status, as its load balancer sees it.
@@ -16,6 +17,11 @@ pub(crate) enum Rotation {
 }
 
 impl Balancer {
+    /// Each number of servers that autoscaling has rented, after the time at which it began.
+    pub(crate) fn rented_sizes(&self) -> &[(Span, u16)] {
+        &self.autoscaler.sizes
+    }
+
     pub(crate) fn rotation(&self, index: u16) -> Rotation {
         match (
             self.has_provisioned(index),

@@ -116,7 +116,7 @@ const IN_SYSTEM: Metric = Metric {
     },
 };
 
-const RENTED: Metric = Metric {
+pub(crate) const RENTED: Metric = Metric {
     name: "rented_ms",
     title: "Billed server time",
     says: "The total time for which servers were provisioned: the cost.",

@@ -99,11 +99,34 @@ fn load_headline(run: &Run<'_>) -> Headline {
         figures: vec![
             Figure::new(offered, rate(traffic.first + traffic.retries)),
             Figure::new(served, goodput),
-            Figure::new(tail, p99.bad_if(slow)),
+            latest_fallback(run, &clients)
+                .filter(|_| !ended)
+                .unwrap_or_else(|| Figure::new(tail, p99.bad_if(slow))),
             lost,
         ],
         alert: alert(run, &clients, &Traffic::of(run, &clients)),
     }
+}
+
+/// The latency of the latest response, if that is a fallback. The percentile counts only full
+/// responses, so it would be outdated then.
+fn latest_fallback(run: &Run<'_>, clients: &[NodeId]) -> Option<Figure> {
+    /// How many of a client's latest requests are read.
+    const RECENT: usize = 64;
+    if !settings(run).fallback {
+        return None;
+    }
+    let now = run.now();
+    let ends = clients.iter().flat_map(|node| {
+        let requests = &run.world.event_log().asked[node.index()];
+        let sent = &requests[..requests.partition_point(|it| it.at <= now)];
+        sent.iter().rev().take(RECENT).filter_map(|it| {
+            let (at, is_fallback) = it.answered.map(|(at, _)| (at, false)).or(it.failed)?;
+            (at <= now).then(|| (at, is_fallback, at.since(it.at)))
+        })
+    });
+    let (_, is_fallback, latency) = ends.max()?;
+    is_fallback.then(|| Figure::new(t!("last fallback"), Text::from(duration(latency))))
 }
 
 /// The latencies, in microseconds, of the requests that each client completed last.

@@ -1,6 +1,7 @@
 //! Tests of the service: rules, properties, planted bugs and presets.
 
 mod cases;
+mod charts;
 mod closed_forms;
 mod flaws;
 mod lessons;

@@ -1,7 +1,7 @@
 //! The margins of a chart, which grow with its labels, and the legend above it.
 
 use super::compared::Axes;
-use super::{LINE, curves, logs, matrix, text_width};
+use super::{LINE, curves, layers, logs, matrix, text_width};
 use crate::geometry::{Point, at};
 use quorumscope_core::analysis::chart::{Head, Key, Plot, Shape};
 use quorumscope_core::t;
@@ -61,6 +61,9 @@ impl<'a> Labels<'a> {
             }
             Shape::Bars(shape) => {
                 all.keys(&shape.keys);
+                shape.rows.iter().for_each(|row| all.head(&row.0));
+            }
+            Shape::Matrix(shape) if layers::is_stack(shape) => {
                 shape.rows.iter().for_each(|row| all.head(&row.0));
             }
             Shape::Matrix(shape) => {
@@ -163,6 +166,9 @@ impl Frame {
             Shape::Curves(_) if !labels.legend.is_empty() => frame.top += LINE + 2.0,
             Shape::Logs(shape) => frame.limit_columns(shape.count, logs::MAX_CELL_WIDTH),
             Shape::Matrix(shape) => {
+                if layers::is_stack(shape) {
+                    (frame.right, frame.bottom) = ((width - 8.0).max(left + 1.0), height - 2.0);
+                }
                 frame.limit_columns(shape.columns.len(), matrix::MAX_CELL_WIDTH);
             }
             _ => {}

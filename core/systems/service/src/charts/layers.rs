@@ -1,0 +1,137 @@
+//! The service as layers of software: what users see, the middleware, each machine's operating
+//! system, and the switch (Tanenbaum & van Steen, *Distributed systems*, chapter 1).
+
+use crate::spec::settings;
+use crate::{BALANCERS, SERVERS};
+use quorumscope_engine::analysis::chart::{Chart, Head, Key, Look, Matrix, Plot, Shape, Source};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::shared::stage::Connectivity;
+use quorumscope_engine::world::World;
+use quorumscope_engine::{t, text};
+
+pub(super) const LAYERS: Chart = Chart {
+    name: "layers",
+    title: text!("Layers"),
+    asks: text!("Do users see several machines, or one system?"),
+    plot: Source::Run(layers),
+};
+
+/// The most machines that are drawn.
+const MAX_MACHINES: usize = 12;
+
+/// What a layer has on a machine; an index into [`PARTS`].
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Part {
+    Image,
+    BrokenImage,
+    Machine,
+    Balancing,
+    NoBalancer,
+    NoMiddleware,
+    Os,
+    Down,
+    Switch,
+    Partitioned,
+    FailedSwitch,
+}
+
+const PARTS: &[Key] = &[
+    key(text!("Single system image"), Look::Main),
+    key(text!("Single system image, out of service"), Look::Bad),
+    key(text!("machine"), Look::Main),
+    key(
+        text!("Load balancing, in the role of a distributed OS"),
+        Look::Second,
+    ),
+    key(text!("No load balancer is up"), Look::Bad),
+    key(text!("No middleware"), Look::Faint),
+    key(text!("own OS"), Look::Second),
+    key(text!("down"), Look::Bad),
+    key(text!("Switch"), Look::Second),
+    key(text!("Switch, with failed links"), Look::Warn),
+    key(text!("Failed switch"), Look::Bad),
+];
+
+const fn key(name: &'static str, look: Look) -> Key {
+    Key { name, look }
+}
+
+/// The state of the network between these running machines.
+fn switch(network: &Connectivity<'_>, running: &[NodeId]) -> Part {
+    let reaches = || running.iter().map(|node| network.reach(*node, running));
+    match reaches().max() {
+        _ if running.len() < 2 || reaches().all(|count| count == running.len()) => Part::Switch,
+        Some(2..) => Part::Partitioned,
+        _ => Part::FailedSwitch,
+    }
+}
+
+fn layers(world: &dyn World) -> Plot {
+    let (scenario, network) = (world.scenario(), Connectivity::of(world));
+    let membership = &scenario.cast;
+    let nodes = |role| membership.nodes_of(role).map(NodeId);
+    let is_up = |node: &NodeId| world.node_status(*node).up;
+    let machines = Vec::from_iter(nodes(BALANCERS).chain(nodes(SERVERS)).take(MAX_MACHINES));
+    let running = Vec::from_iter(machines.iter().copied().filter(is_up));
+    let serves = |balancer| nodes(SERVERS).any(|server| network.connected(balancer, server));
+    let (view, middleware) = match settings(&scenario.settings, membership).by_name {
+        true => (Part::Machine, Part::NoMiddleware),
+        false if nodes(BALANCERS).any(serves) => (Part::Image, Part::Balancing),
+        false if nodes(BALANCERS).any(|it| is_up(&it)) => (Part::BrokenImage, Part::Balancing),
+        false => (Part::BrokenImage, Part::NoBalancer),
+    };
+    let switch = switch(&network, &running);
+    let row = |name: &str, part: Part| {
+        let is_own = matches!(part, Part::Machine | Part::Os);
+        let head = Head {
+            name: name.into(),
+            group: is_own.into(),
+            ..Head::default()
+        };
+        let on = |node| {
+            if is_own && !is_up(node) {
+                Part::Down
+            } else {
+                part
+            }
+        };
+        (head, machines.iter().map(|it| Some(on(it) as u8)).collect())
+    };
+    let column = |node: &NodeId| Head {
+        name: membership.short(*node),
+        node: Some(*node),
+        ..Head::default()
+    };
+    let all = nodes(BALANCERS).count() + nodes(SERVERS).count();
+    Plot {
+        says: describe(view, switch, machines.len(), all),
+        shape: Shape::Matrix(Matrix {
+            of: (text!("layer"), text!("machine")),
+            states: PARTS,
+            rows: vec![
+                row(t!("Users see"), view),
+                row(t!("Middleware"), middleware),
+                row(t!("Operating system"), Part::Os),
+                row(t!("Network"), switch),
+            ],
+            columns: machines.iter().map(column).collect(),
+        }),
+    }
+}
+
+/// What users see, and why; `drawn` of `all` machines are in the picture.
+fn describe(view: Part, switch: Part, drawn: usize, all: usize) -> String {
+    let says = match (view, switch) {
+        (_, Part::FailedSwitch) => t!("The switch has failed: no machine reaches another."),
+        (Part::Machine, _) => t!("Each machine has its own OS, and each client names its server."),
+        (Part::Image, _) => t!("Each machine has its own OS, but clients see one system."),
+        _ => t!("Clients see one system, but no load balancer can reach a server."),
+    };
+    match drawn < all {
+        true => format!(
+            "{says} {}",
+            t!("The first {drawn} of {all} machines are shown.", drawn, all)
+        ),
+        false => says.into(),
+    }
+}

@@ -1,0 +1,110 @@
+//! The latency and the number of rented servers, as they change during a run.
+
+use crate::spec::RENTED;
+use crate::{SERVERS, Service};
+use quorumscope_engine::analysis::chart::{
+    Axis, Chart, Curve, Curves, Key, Look, Plot, Shape, Source, Stroke, step,
+};
+use quorumscope_engine::analysis::metric::{Unit, issued_requests};
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::model::stage::duration;
+use quorumscope_engine::world::World;
+use quorumscope_engine::{t, text};
+
+pub(super) const LATENCY: Chart = Chart {
+    name: "latency-over-time",
+    title: text!("Latency over time"),
+    asks: text!("When are responses slow?"),
+    plot: Source::Run(latency),
+};
+
+pub(super) const RENTED_SERVERS: Chart = Chart {
+    name: "rented",
+    title: text!("Rented servers"),
+    asks: text!("How many servers are billed?"),
+    plot: Source::Run(rented),
+};
+
+/// The most points of the latency's curve.
+const MAX_POINTS: u64 = 200;
+
+/// One curve over the time of the run.
+fn curve(name: &'static str, y: Axis, stroke: Stroke, points: Vec<(f64, f64)>) -> Shape {
+    let look = Look::Main;
+    let key = Key { name, look };
+    Shape::Curves(Curves {
+        x: Axis {
+            title: text!("time"),
+            unit: Unit::Ms,
+        },
+        y,
+        tenfold: false,
+        curves: vec![Curve {
+            key,
+            stroke,
+            points,
+        }],
+        marks: Vec::new(),
+    })
+}
+
+/// Plots the slowest response of each interval, at the time of its arrival.
+fn latency(world: &dyn World) -> Plot {
+    let now = world.now();
+    let interval = step(now.0.max(1), MAX_POINTS);
+    let mut slowest: Vec<Option<(Span, Time)>> = vec![None; (now.0 / interval + 1) as usize];
+    for request in issued_requests(world) {
+        if let Some((at, _)) = request.answered.filter(|(at, _)| *at <= now) {
+            let known = &mut slowest[(at.0 / interval) as usize];
+            *known = (*known).max(Some((at.since(request.at), at)));
+        }
+    }
+    let responses = || slowest.iter().flatten();
+    let says = match responses().max() {
+        Some((latency, at)) => t!(
+            "The slowest response takes {latency}, and arrives at {time}.",
+            latency = duration(*latency),
+            time = duration(at.since(Time::ZERO))
+        ),
+        None => t!("No response has arrived yet.").into(),
+    };
+    let (title, unit) = (text!("milliseconds"), Unit::Ms);
+    let points = responses().map(|(latency, at)| (at.ms(), latency.ms()));
+    let shape = curve(
+        text!("slowest"),
+        Axis { title, unit },
+        Stroke::Joined,
+        points.collect(),
+    );
+    Plot { says, shape }
+}
+
+/// Plots the servers that the first load balancer pays for; the area below the curve is the bill.
+fn rented(world: &dyn World) -> Plot {
+    let mut sizes = match world.node_states::<Service>().and_then(|all| all.first()) {
+        Some(Service::Balancer(balancer)) => balancer.rented_sizes().to_vec(),
+        _ => Vec::new(),
+    };
+    if sizes.is_empty() {
+        sizes.push((Span::ZERO, world.scenario().cast.count(SERVERS)));
+    }
+    let now = world.now().since(Time::ZERO);
+    sizes.extend(sizes.last().map(|(_, size)| (now, *size)));
+    let points = sizes
+        .iter()
+        .map(|(at, size)| (now.min(*at).ms(), f64::from(*size)));
+    let (title, unit) = (text!("servers"), Unit::Count);
+    let billed = (RENTED.measure)(world).unwrap_or_default();
+    Plot {
+        says: t!(
+            "The area below the curve is the bill: {count:# server-second|# server-seconds}.",
+            count = (billed / 1000.0 + 0.5) as u64
+        ),
+        shape: curve(
+            text!("rented"),
+            Axis { title, unit },
+            Stroke::Steps,
+            points.collect(),
+        ),
+    }
+}
