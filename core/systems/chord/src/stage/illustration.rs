@@ -51,7 +51,11 @@ pub(crate) fn illustrate(world: &dyn World, selected: Option<NodeId>) -> Illustr
         .or_else(|| trail.map(router))
         .and_then(|it| nodes.get(it.index()));
     let focus = focus.filter(|it| ring.is_live(it.me.node));
-    if let Some((node, predecessor)) = focus.and_then(|it| Some((it, it.predecessor?))) {
+    // Once a lookup has found its owner, the shaded range is the one that should hold the key.
+    let owner = trail.and_then(|it| it.owner).filter(|_| selected.is_none());
+    let owner = owner.and_then(|it| nodes.get(it.node.index()));
+    let shaded = owner.filter(|it| ring.is_live(it.me.node)).or(focus);
+    if let Some((node, predecessor)) = shaded.and_then(|it| Some((it, it.predecessor?))) {
         picture.shapes.push(Shape::Sector(
             circle.angle(predecessor.id),
             circle.angle(node.me.id),

@@ -36,6 +36,20 @@ fn the_table_follows_the_routing_node_unless_another_is_selected() {
 }
 
 #[test]
+fn the_shaded_range_is_the_owners_once_it_is_found() {
+    let shaded = |ms, selected| {
+        let mut shapes = picture("chord-lookup", ms, selected).shapes.into_iter();
+        shapes.find_map(|shape| match shape {
+            Shape::Sector(from, to) => Some([from, to].map(|angle| (angle * 64.0) as u8)),
+            _ => None,
+        })
+    };
+    assert_eq!(shaded(5, None), Some([1, 8]));
+    assert_eq!(shaded(100, None), Some([51, 56]));
+    assert_eq!(shaded(100, Some(NodeId(1))), Some([1, 8]));
+}
+
+#[test]
 fn fingers_and_hops_are_labelled() {
     let shapes = picture("chord-lookup", 100, None).shapes.into_iter();
     let marks = shapes.filter_map(|shape| match shape {
