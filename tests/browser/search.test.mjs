@@ -60,7 +60,7 @@ test('arrow keys move through the results, and a term leads to its chapter', asy
     await page.keyboard.press(key);
     assert.equal(await row(), wanted);
   }
-  await page.getByRole('button', { name: /^Chapter \d+:/ }).first().click();
+  await page.getByRole('button', { name: /^Chapter:/ }).first().click();
   await page.locator('.lesson .chapter').waitFor();
   await page.locator('.head').getByRole('button', { name: 'Search' }).click();
   await dialogOf(page).getByRole('searchbox').fill('CDN');

@@ -21,7 +21,7 @@ pub(crate) struct Args {
     /// A lesson or course file of your own that the codes are for; may be repeated
     #[arg(long, value_name = "FILE")]
     lesson: Vec<String>,
-    /// What to mark, such as 4,raft,lab-echo or labs; by default your lessons, or else everything
+    /// What to mark, such as raft,paxos,lab-echo or labs; by default your lessons, or else everything
     #[arg(long, value_name = "NAMES")]
     only: Vec<String>,
     /// Your course keyword: flag codes with another or none, and check all seeds against it

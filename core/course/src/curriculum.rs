@@ -58,7 +58,7 @@ pub struct Entry {
 impl Curriculum {
     /// The indices of its lessons in the order of the course file, which the parts divide.
     ///
-    /// They ascend, except in the built-in course, whose chapters keep their numbers when they move.
+    /// They ascend, except in the built-in course, whose chapters keep their index when they move.
     #[must_use]
     pub fn reading_order(&self) -> Vec<usize> {
         let mut order: Vec<usize> = Vec::new();
@@ -67,6 +67,14 @@ impl Curriculum {
             order.insert(place, index);
         }
         order
+    }
+
+    /// The number that readers see before the title of the lesson with this index: its place in
+    /// the [reading order](Self::reading_order), from 1. Links use the index instead.
+    #[must_use]
+    pub fn reading_number(&self, index: usize) -> usize {
+        let earlier = self.reading_order().into_iter();
+        1 + earlier.take_while(|it| *it != index).count()
     }
 
     /// The index of the lesson to read after the one with this index.

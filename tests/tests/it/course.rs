@@ -92,6 +92,11 @@ fn chapters_are_read_by_topic_and_keep_their_numbers() {
     let listed = links.filter_map(|line| line.split_once("](")?.1.strip_suffix(')'));
     let file = |index: usize| file_of(&course.lessons[index].lesson);
     assert!(course.reading_order().into_iter().map(file).eq(listed));
+    let numbers = course
+        .reading_order()
+        .into_iter()
+        .map(|it| course.reading_number(it));
+    assert!(numbers.eq(1..=course.lessons.len()));
     let after = |name| course.after(course.find(name).unwrap()).map(id);
     assert_eq!(
         [after("lost-late-cut"), after("challenges")],
@@ -203,7 +208,9 @@ fn a_step_fits_its_panel_and_each_topic_has_one_chapter() {
 #[test]
 fn the_syllabus_names_every_chapter_and_only_presets_that_exist() {
     let syllabus = include_str!("../../../docs/syllabus.md");
-    for (number, chapter) in (1..).zip(chapters()) {
+    let course = library::course();
+    for (index, chapter) in chapters().into_iter().enumerate() {
+        let number = course.reading_number(index);
         let link = format!(
             "{number}. [{}](../course/{})",
             chapter.title,

@@ -45,7 +45,9 @@ fn write(folder: &Path, language: &str) -> Result<()> {
     let parsed = |id: &str| prebuilt::write(id).with_context(|| format!("{id} cannot be stored"));
     for outline in prebuilt::OUTLINES {
         fs::write(path(outline, "lesson"), parsed(outline)?)?;
-        for (number, entry) in (1..).zip(library::course_with(outline).lessons) {
+        let course = library::course_with(outline);
+        for (index, entry) in course.lessons.iter().enumerate() {
+            let number = course.reading_number(index);
             let (id, pages) = (&entry.lesson.id, preview::pages(&entry.lesson, number)?);
             fs::write(path(id, "lesson"), parsed(id)?)?;
             fs::write(path(id, "steps.json"), pages.to_string())?;

@@ -171,12 +171,13 @@ fn Chapters(props: &ChaptersProps) -> Html {
             }
         })
     };
-    let option = |(index, Entry { lesson, .. }): (usize, &Entry)| {
-        html! { <option value={lesson.id.clone()} selected={index == 0}>{ format!("{} · {}", index + 1, lesson.title) }</option> }
+    let option = |(place, index): (usize, usize)| {
+        let Entry { lesson, .. } = &course.lessons[index];
+        html! { <option value={lesson.id.clone()} selected={place == 0}>{ format!("{} · {}", place + 1, lesson.title) }</option> }
     };
     html! {
         <div class="draft-row">
-            <select ref={select} aria-label={t!("Chapter to copy")}>{ for course.lessons.iter().enumerate().map(option) }</select>
+            <select ref={select} aria-label={t!("Chapter to copy")}>{ for course.reading_order().into_iter().enumerate().map(option) }</select>
             <button type="button" class="button" {onclick}>{ t!("Edit a copy") }</button>
         </div>
     }

@@ -88,7 +88,7 @@ fn entry(context: &PageContext, study: &Study, index: usize) -> Html {
     html! {
         <li>
             <button type="button" onclick={open(context, CoursePage::numbered(&study.curriculum, index, number))}>
-                <b lang={lesson.language.clone()}>{ format!("{} · {}", index + 1, lesson.title) }</b>
+                <b lang={lesson.language.clone()}>{ format!("{} · {}", study.curriculum.reading_number(index), lesson.title) }</b>
                 <span class="state">{ state }</span>
                 <span class="about">{ minutes }{ " " }<span lang={lesson.language.clone()}>{ lesson.summary.clone() }</span></span>
                 if retired > 0 {

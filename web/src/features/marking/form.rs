@@ -49,7 +49,7 @@ pub(super) fn form(checker: &Checker, link: &Scope<Checker>) -> Html {
                     <input ref={checker.only.clone()} type="text" autocomplete="off" autocapitalize="off" spellcheck="false"
                         aria-describedby="checker-only" onchange={link.callback(|_| Message::Check)} />
                 </label>
-                <p id="checker-only" class="hint">{ t!("For example: 4, raft, lab-echo. If this is empty, your own lessons are marked, or else everything.") }</p>
+                <p id="checker-only" class="hint">{ t!("Use the names in the chapters' addresses, such as raft or lab-echo. If this is empty, your own lessons are marked, or else everything.") }</p>
             </div>
             <button type="submit" class="button strong">{ t!("Check codes") }</button>
         </form>

@@ -112,10 +112,7 @@ fn result(props: &Props, entry: Entry) -> Html {
     let (kind, label) = match entry {
         Entry::Term(term) => return definition(props, term),
         Entry::System(_) => (t!("System").into(), t!("Run the system")),
-        Entry::Chapter(index) => (
-            t!("Chapter {number}", number = index + 1),
-            t!("Open the chapter"),
-        ),
+        Entry::Chapter(_) => (t!("Chapter").into(), t!("Open the chapter")),
         Entry::Preset(system, _) => (
             t!("Scenario: {system}", system = system.title),
             t!("Run the scenario"),
@@ -150,7 +147,7 @@ fn definition(props: &Props, term: &'static Term) -> Html {
                 }
                 if let Some(index) = chapter.filter(|_| !props.locked) {
                     <button type="button" class="button" onclick={open_callback(props, Entry::Chapter(index))}>
-                        { t!("Chapter {number}: {title}", number = index + 1, title = chapters::LISTED[index].title) }
+                        { t!("Chapter: {title}", title = chapters::LISTED[index].title) }
                     </button>
                 }
             </p>

@@ -234,7 +234,7 @@ fn revision(RevisionProps { curriculum, own }: &RevisionProps) -> Html {
         let text = |text| prose(text, &Figures::default(), &images);
         html! {
             <section lang={lesson.language.clone()}>
-                <h2>{ format!("{} · {}", index + 1, lesson.title) }</h2>
+                <h2>{ format!("{} · {}", curriculum.reading_number(index), lesson.title) }</h2>
                 { text(&lesson.introduction) }
                 if !lesson.key_points.is_empty() {
                     <h3>{ t!("Key points") }</h3>{ text(&lesson.key_points) }
