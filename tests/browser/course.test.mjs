@@ -37,10 +37,22 @@ test('chapters are listed by topic, and the last page of one leads to the next i
   await fitsSideways(page);
   const titles = page.locator('.chapters b');
   await titles.first().waitFor();
-  assert.deepEqual((await titles.allTextContents()).slice(8, 11).map((title) => parseInt(title, 10)), [9, 23, 10]);
+  const numbers = (await titles.allTextContents()).map((title) => parseInt(title, 10));
+  assert.deepEqual(numbers, numbers.map((_, index) => index + 1));
   const recap = await lesson('?chapter=23&step=8');
+  await recap.getByRole('heading', { name: '10 · Remote procedure calls' }).waitFor();
   await recap.getByRole('button', { name: 'Next: Timeouts and failure detection' }).click();
   await recap.waitForFunction(() => location.search.startsWith('?chapter=we-guess'));
+});
+
+test('a goal is reached with the controls under it', async () => {
+  const page = await lesson('?chapter=many-or-one&step=6', { calm: true });
+  const balancers = page.getByRole('group', { name: 'Parameters of this goal' }).locator('#balancers');
+  await balancers.fill('2');
+  await balancers.press('Enter');
+  await accessible(page, '.goal-settings');
+  await page.getByRole('button', { name: 'Test it' }).click();
+  await page.locator('.reply.good').waitFor();
 });
 
 test('a question is answered by keyboard alone', async () => {

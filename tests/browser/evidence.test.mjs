@@ -62,6 +62,14 @@ for (const [device, options] of [['desktop', {}], ['phone', { width: 390, height
   });
 }
 
+test('on a phone, both stages and the verdict are on the screen after the answer', async () => {
+  const page = await answered({ width: 390, height: 844, touch: true });
+  await page.waitForFunction(() => ['.stages', '.reply > p'].every((selector) => {
+    const { top, bottom } = document.querySelector(selector).getBoundingClientRect();
+    return top > -1 && bottom <= globalThis.innerHeight;
+  }));
+});
+
 test('the diagram fits the evidence, which goes away when the run is changed', async () => {
   const page = await answered();
   await page.getByRole('img', { name: /^Space-time diagram from 0\.000 to 5\d\./ }).waitFor();

@@ -33,6 +33,16 @@ test('a plot appears with the answer, fits a phone, and can be enlarged', async 
   await accessible(page);
 });
 
+test('on a desktop, a plot stands beside the stage', async () => {
+  const page = await openPage({ path: `?step=1${fragment(LESSON)}`, calm: true });
+  await page.getByLabel('Your answer').fill('4');
+  await page.keyboard.press('Enter');
+  await page.locator('.main .lesson-plot .sweep-table').waitFor();
+  assert.equal(await page.locator('.lesson-plot').count(), 1);
+  assert.ok((await page.getByRole('application', { name: 'Quadratic cost' }).boundingBox()).width > 400);
+  await accessible(page, '.lesson-plot');
+});
+
 test('a run with remote procedure calls opens with their settings and the diagram, not a chart of load', async () => {
   const page = await openPage({ path: '?preset=rpc-lost-reply', calm: true });
   await page.locator('.primary-settings').getByLabel('Duplicate table').waitFor();

@@ -1,5 +1,6 @@
 //! The state of the open course, as plain values.
 
+pub mod goal_fields;
 pub mod tabs;
 pub mod work;
 
@@ -63,6 +64,8 @@ pub struct StepRuns {
     pub start_view: Option<BottomPanel>,
     /// Where playback stops to show a result.
     pub stop_at: Option<Time>,
+    /// Where playback stood when the result was last shown.
+    pub shown_at: Time,
     /// The outcome of the step's own runs, once they have finished.
     pub outcome: Option<Shared<Outcome>>,
     /// The outcome of the learner's attempt at a goal, once it is evaluated.
@@ -297,6 +300,13 @@ impl Study {
         self.runs.stop_at
     }
 
+    /// Where the run rests with its result: at the step's stop, or later if the learner has skipped
+    /// past that.
+    #[must_use]
+    pub fn rests_at(&self) -> Option<Time> {
+        Some(self.shown_outcome()?.stop.max(self.runs.shown_at))
+    }
+
     /// Whether the future is hidden, because it would answer the question.
     #[must_use]
     pub const fn hides_future(&self) -> bool {
@@ -372,11 +382,16 @@ impl Study {
     /// answer is shown, or if the learner has changed the run and it has not been evaluated again.
     #[must_use]
     pub fn exhibits(&self) -> &[Exhibit] {
+        self.explained_outcome().map_or(&[], |it| &it.exhibits)
+    }
+
+    /// The outcome of the runs on stage, once the answer is shown.
+    #[must_use]
+    pub fn explained_outcome(&self) -> Option<&Outcome> {
         let is_explained = matches!(self.phase, Phase::Explained(_) | Phase::Reached(_));
         let is_measured = !self.runs.changed || self.runs.attempt.is_some();
         self.shown_outcome()
             .filter(|_| is_explained && is_measured && !self.runs.is_edited)
-            .map_or(&[], |it| &it.exhibits)
     }
 
     /// Whether the second run is the baseline before a change, and so is shown on the left.

@@ -4,6 +4,7 @@ use crate::browser::theme::Theme;
 use crate::widgets::PageContext;
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_model::edit::setup::Field;
 use quorumscope_model::state::{Controller, State};
 use quorumscope_model::study::Study;
 use quorumscope_model::ui::{Panel, SweepRequest};
@@ -82,6 +83,8 @@ pub(crate) enum Inset<'a> {
     Formula(&'a str, bool),
     /// The chart of a parameter sweep.
     Plot(&'a Rc<SweepRequest>),
+    /// The controls of some fields of the scenario on stage.
+    Fields(&'a [Field], &'a PageContext),
     /// The controls that make a hand-out of the open page's lessons.
     Handout(Handout, &'a Study),
     /// What some nodes received in a finished run: its scenario, those witnesses, and whether the

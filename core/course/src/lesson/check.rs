@@ -1,5 +1,6 @@
 //! Checks a lesson against its runs: claims, figures, answers and solutions, over many seeds.
 
+mod exhibits;
 mod idle;
 
 use super::goal::Allowed;
@@ -257,7 +258,7 @@ impl<R: AsyncFnMut(&mut Evaluation)> Checker<'_, R> {
             None => {
                 outcome.missing.iter().for_each(|it| self.fail(it.clone()));
                 self.check_question(&outcome);
-                self.check_exhibits(&outcome);
+                self.check_exhibits(&outcome, &evaluation.worlds());
                 Ok(())
             }
         }
@@ -300,24 +301,6 @@ impl<R: AsyncFnMut(&mut Evaluation)> Checker<'_, R> {
         let giveaway = ruling.and_then(|it| accusation.giveaway(given, it));
         if let Some((_, warning)) = giveaway.filter(|(case, _)| is_new(*case)) {
             self.found.push(Diagnostic::warning(warning));
-        }
-    }
-
-    fn check_exhibits(&mut self, outcome: &Outcome) {
-        let step = self.step;
-        let on_stage = |run: usize| !step.runs[run].hidden;
-        for late in outcome
-            .exhibits
-            .iter()
-            .filter(|it| it.last > outcome.stop && it.run.is_some_and(on_stage))
-        {
-            self.warn(
-                step.at,
-                t!(
-                    "\"{label}\" includes events after the moment where the step stops",
-                    label = late.label
-                ),
-            );
         }
     }
 

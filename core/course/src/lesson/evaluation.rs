@@ -67,6 +67,10 @@ pub struct Outcome {
     pub evidence: Option<Moment>,
     /// The evidence that the step shows with its answer.
     pub exhibits: Vec<Exhibit>,
+    /// When the events occur, in the displayed runs, that the step names: its `evidence`, and those
+    /// whose time is read by its text, its `figures` or its `show` list.
+    #[doc(hidden)]
+    pub named_times: Vec<Time>,
     /// The answer to a numeric question.
     pub number: Option<f64>,
     /// The index of the one option whose condition holds, in a question that varies.
@@ -312,7 +316,7 @@ fn run_slice(world: &mut dyn World) -> bool {
     world.run_until(Time::NEVER, if is_program { PROGRAM_SLICE } else { SLICE })
 }
 
-fn recording(scenario: &Scenario) -> Box<dyn World> {
+pub(super) fn recording(scenario: &Scenario) -> Box<dyn World> {
     let mut world = open(scenario);
     world.record(true);
     world
@@ -330,7 +334,7 @@ pub(crate) fn outcome(
     attempted: bool,
 ) -> Result<Outcome, SourceError> {
     let scope = scope(step, worlds)?;
-    let mut outcome = Outcome::default();
+    let (mut outcome, in_figures) = (Outcome::default(), scope.take_timed());
     let shown = step.runs.iter().zip(worlds).filter(|(run, _)| !run.hidden);
     let end = shown
         .map(|(_, world)| world.now())
@@ -343,16 +347,19 @@ pub(crate) fn outcome(
     outcome.stop = stop.map_or(end, |(at, _)| at.min(end));
     let evidence = outcome.moment(&scope, step.evidence.as_ref())?.or(stop);
     outcome.evidence = evidence.and_then(|(_, event)| event);
+    // The events that only set `start` and `stop` are not named.
+    scope.take_timed();
     for placeholder in step.prose().into_iter().flat_map(Prose::placeholders) {
         outcome.fill(&scope, &placeholder.query)?;
     }
-    for wanted in &step.exhibits {
-        let exhibits = wanted.evaluate(&scope, step.beside(), outcome.stop)?;
-        if exhibits.iter().all(|it| it.value.is_none()) {
-            outcome.missing.push(no_value(&wanted.query));
-        }
-        outcome.exhibits.extend(exhibits);
-    }
+    outcome.measure(&scope, step)?;
+    let evidence = outcome.evidence.map(|it| (it.run, it.at));
+    let named = in_figures
+        .into_iter()
+        .chain(scope.take_timed())
+        .chain(evidence);
+    let named = named.filter(|(run, _)| *run == 0 || Some(*run) == step.beside());
+    outcome.named_times = named.map(|(_, at)| at).collect();
     for claim in &step.claims {
         outcome.refuted.extend(refutation(&scope, claim)?);
     }
@@ -418,6 +425,22 @@ impl Outcome {
         self.missing
             .extend(moment.is_none().then(|| no_value(query)));
         Ok(moment)
+    }
+
+    /// Measures the step's exhibits.
+    fn measure(&mut self, scope: &Scope<'_>, step: &Step) -> Result<(), SourceError> {
+        for wanted in &step.exhibits {
+            let exhibits = wanted.evaluate(scope, step.beside(), self.stop)?;
+            if exhibits.iter().all(|it| it.value.is_none()) {
+                self.missing.push(no_value(&wanted.query));
+            }
+            self.exhibits.extend(exhibits);
+        }
+        for exhibit in &mut self.exhibits {
+            let mut runs = step.runs.iter().enumerate();
+            exhibit.is_off_stage = runs.any(|(index, run)| run.hidden && exhibit.read.has(index));
+        }
+        Ok(())
     }
 
     /// Finds the option whose condition holds, if the options have conditions.

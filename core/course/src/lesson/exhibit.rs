@@ -1,6 +1,6 @@
 //! The evidence that a step shows with its answer: figures, counts, nodes and intervals.
 
-use super::query::{Scope, Value};
+use super::query::{RunSet, Scope, Value};
 use super::{Figures, Query};
 use crate::finding;
 use quorumscope_engine::base::time::Time;
@@ -55,6 +55,11 @@ pub struct Exhibit {
     pub events: Vec<Event>,
     /// The start and end of an interval.
     pub interval: Option<(Time, Time)>,
+    /// Whether it reads a hidden run, so that the stage cannot confirm it.
+    #[doc(hidden)]
+    pub is_off_stage: bool,
+    /// The runs that it reads.
+    pub(super) read: RunSet,
     /// The time of the last event that it selects.
     pub(super) last: Time,
 }
@@ -138,6 +143,7 @@ impl ExhibitQuery {
             label: self.label.clone(),
             unit: self.unit.clone(),
             run: measured.run.or(runs.only()),
+            read: runs,
             ..measured
         })
     }

@@ -87,6 +87,25 @@ impl Goal {
         self.allowed.iter().any(sets)
     }
 
+    /// The paths of the fields that the learner may change, such as `settings.r` or `cast`; `None`
+    /// if that is the whole set-up.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn allowed_fields(&self) -> Option<Vec<&str>> {
+        let paths = self.allowed.iter().filter_map(|it| match it {
+            Allowed::Field(path) => Some(path.as_str()),
+            _ => None,
+        });
+        (!self.allowed.contains(&Allowed::Settings)).then(|| paths.collect())
+    }
+
+    /// The text of the query by which solutions are scored; empty if they are not.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn score_query(&self) -> &str {
+        self.score.as_ref().map_or("", |it| it.count.text())
+    }
+
     /// Whether the learner's configuration is judged by a set of test runs, rather than by the
     /// displayed run.
     #[must_use]

@@ -10,7 +10,7 @@ mod scope;
 mod syntax;
 mod value;
 
-pub(super) use scope::Scope;
+pub(super) use scope::{RunSet, Scope};
 pub(super) use value::Value;
 
 use quorumscope_engine::base::json::{clipped, quoted};

@@ -108,6 +108,48 @@ fn a_malformed_entry_is_refused_with_its_cause() {
 }
 
 #[test]
+fn a_figure_that_the_stage_contradicts_at_the_stop_gets_a_warning() {
+    let shown = |stop| {
+        checked(&task(
+            RUN,
+            &format!("stop: {stop}\nshow: {{ label: It, figure: answered }}"),
+        ))
+    };
+    assert_eq!(shown(50), [""; 0]);
+    assert_only(
+        &shown(45),
+        "",
+        "warning \"It\" is 1 at the end of the run, but 0 where",
+    );
+}
+
+#[test]
+fn a_figure_that_reads_a_hidden_run_is_marked() {
+    let runs = "```run\nnodes: 4\n```\n```run other\nhidden: true\nnodes: 7\n```";
+    let show = ["servers", "other.servers", "other.servers - servers"]
+        .map(|figure| format!("  - {{ label: It, figure: {figure} }}\n"));
+    let all = exhibits(&step(&format!(
+        "{runs}\n```task\nshow:\n{}```\n",
+        show.concat()
+    )));
+    assert_eq!(
+        Vec::from_iter(all.iter().map(|it| it.is_off_stage)),
+        [false, true, true]
+    );
+}
+
+#[test]
+fn a_label_that_yaml_cuts_short_gets_a_warning() {
+    let task =
+        "```run\nnodes: 4\n```\n```task\nshow:\n  label: Request #1\n  figure: answered\n```\n";
+    let warnings = Lesson::parse(&text(task)).unwrap().warnings;
+    assert!(
+        warnings[0].to_string().contains("is a comment in YAML"),
+        "{warnings:?}"
+    );
+}
+
+#[test]
 fn a_term_is_defined_by_the_introduction_or_else_by_the_glossary() {
     let plain = "# Test\n- **[Quorum](term:quorum)**: enough nodes.\n\n## Step\nWhy?\n";
     assert!(Lesson::parse(plain).unwrap().opens_with_introduction());

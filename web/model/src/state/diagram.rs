@@ -20,6 +20,7 @@ impl Controller for Diagram {
             state.track.marks.update_timestamps(nodes, on);
             compress_idle_time(state);
             fit_window(state);
+            include_named_events(state);
         }
     }
 }
@@ -48,7 +49,7 @@ fn fit_window(state: &mut State) {
     let stop = ui
         .study
         .as_ref()
-        .and_then(|it| Some(it.shown_outcome()?.stop))
+        .and_then(|it| it.rests_at())
         .filter(|_| !state.playback.playing);
     let around = |stop| {
         ui.bottom
@@ -68,6 +69,24 @@ fn fit_window(state: &mut State) {
         Time(scale.position(track.session.now().0 as f64) as u64),
         !state.playback.playing,
     );
+}
+
+/// Widens the time range to the events that an answered step names, while its run rests.
+fn include_named_events(state: &mut State) {
+    let (now, ui) = (state.track.session.now(), &mut state.ui);
+    let study = ui
+        .study
+        .as_ref()
+        .filter(|it| it.rests_at().is_some_and(|at| now <= at));
+    let outcome = study.and_then(|it| it.explained_outcome());
+    if let Some(outcome) = outcome.filter(|_| !state.playback.playing) {
+        let scale = &state.track.marks.scale;
+        let positions = outcome
+            .named_times
+            .iter()
+            .map(|at| scale.position(at.0 as f64));
+        ui.bottom.window = ui.bottom.window.including(positions);
+    }
 }
 
 /// Draws the diagram.

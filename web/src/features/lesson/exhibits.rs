@@ -44,8 +44,8 @@ fn tile(exhibit: &Exhibit, all: &[Exhibit]) -> Html {
     let bar = share(exhibit, all)
         .map(|it| html! { <i style={format!("--share:{:.0}%", it * 100.0)}></i> });
     html! {
-        <div>
-            <dt>{ exhibit.label.clone() }</dt>
+        <div class={classes!(exhibit.is_off_stage.then_some("off-stage"))}>
+            <dt>{ exhibit.label.clone() }if exhibit.is_off_stage { { " " }<small>{ t!("from another run") }</small> }</dt>
             <dd><b>{ value }</b>if has_unit { { " " }{ exhibit.unit.clone() } }{ bar }</dd>
         </div>
     }

@@ -6,6 +6,7 @@ mod code;
 mod controller;
 mod exhibits;
 mod frame;
+mod goal_settings;
 mod handout;
 mod heading;
 mod identity;
@@ -55,6 +56,7 @@ impl Feature for Entry {
             Slot::AbovePanel if context.view.ui.shown_panel() != Some(Panel::Lesson) => {
                 lesson(context)
             }
+            Slot::SecondStage => plot::placed(context, plot::Place::MainArea)?,
             Slot::Notes => exhibits::exhibits(context.view.ui.study.as_ref()?),
             Slot::Home => frame::link(context.view.ui.study.as_ref()?),
             _ => return None,
@@ -166,9 +168,10 @@ impl<'a> Page<'a> {
     /// button.
     fn head(&self) -> Html {
         let (page, single) = (self.study.page, self.study.is_single());
+        let number = self.study.curriculum.reading_number(self.index);
         let title = match single {
             true => self.lesson.title.clone(),
-            false => format!("{} · {}", self.index + 1, self.lesson.title),
+            false => format!("{number} · {}", self.lesson.title),
         };
         let steps = (0..self.lesson.steps.len()).map(|step| self.step_button(step));
         html! {

@@ -2,17 +2,39 @@
 
 use crate::browser::window;
 use crate::features::{Id, Inset, loader};
+use crate::widgets::PageContext;
 use quorumscope_core::course::lesson::Step;
 use quorumscope_core::t;
 use quorumscope_model::action::{Action, UiAction};
+use quorumscope_model::study::Phase;
 use quorumscope_model::ui::{Dialog, SweepRequest};
 use std::rc::Rc;
 use yew::prelude::*;
 
+/// Where a plot stands.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Place {
+    /// With the stage.
+    MainArea,
+    /// In the reply, in a frame or on a page of one column.
+    Reply,
+}
+
+/// The plot of the open step, if it is answered and the layout puts the plot in this place.
+pub(super) fn placed(context: &PageContext, place: Place) -> Option<Html> {
+    let ui = &context.view.ui;
+    let study = ui.study.as_ref()?;
+    let step = study.step().filter(|step| step.plot.is_some())?;
+    let has_room = !ui.viewport.narrow && !ui.mode.embed && !ui.mode.hidden.contains(&"ring");
+    let is_answered = matches!(study.phase, Phase::Explained(_) | Phase::Reached(_));
+    (is_answered && has_room == (place == Place::MainArea))
+        .then(|| html! { <StepPlot step={Rc::clone(step)} act={context.act.clone()} /> })
+}
+
 #[derive(Properties)]
-pub(super) struct Props {
-    pub(super) step: Rc<Step>,
-    pub(super) act: Callback<Action>,
+struct Props {
+    step: Rc<Step>,
+    act: Callback<Action>,
 }
 
 // The page makes a new callback for every view, and all of them do the same.
@@ -24,7 +46,7 @@ impl PartialEq for Props {
 
 /// The step's plot, and a button that opens it in the sweep's dialog.
 #[component]
-pub(super) fn StepPlot(Props { step, act }: &Props) -> Html {
+fn StepPlot(Props { step, act }: &Props) -> Html {
     let has_failed = loader::use_feature(Id::Sweep);
     let Some(plot) = &step.plot else {
         return Html::default();

@@ -3,7 +3,7 @@
 use super::accusation::judgement;
 use super::exhibits::exhibits;
 use super::heading::focus;
-use super::plot::StepPlot;
+use super::plot::{self, Place};
 use super::{Page, learn};
 use crate::browser::icons::icon;
 use crate::browser::window;
@@ -82,24 +82,25 @@ pub(super) fn Reply(context: &PageContext) -> Html {
         .map(|it| it.figures.clone())
         .unwrap_or_default();
     let evidence = evidence(&page, step).filter(|_| is_revealed);
-    let plotted = is_revealed && step.plot.is_some();
+    let plot = plot::placed(context, Place::Reply).filter(|_| is_revealed);
     let empty = text.is_empty()
         && detail.is_none()
         && !explained
-        && !plotted
+        && plot.is_none()
         && evidence.is_none()
         && study.exhibits().is_empty();
     let class = good.map(|good| if good { "good" } else { "bad" });
     let sign = good.map(|good| icon(if good { "check" } else { "cross" }));
+    let is_answered = is_revealed || matches!(study.phase, Phase::Running(_));
     html! {
         <>
-            <div ref={element} class="replies" role="status" tabindex="-1">
+            <div ref={element} class={classes!("replies", is_answered.then_some("answered"))} role="status" tabindex="-1">
                 if !empty {
                     <div class={classes!("reply", class)}>
                         if !text.is_empty() { <p><b>{ sign }{ text }</b></p> }
                         { detail }
                         { exhibits(study) }
-                        if plotted { <StepPlot step={step.clone()} act={context.act.clone()} /> }
+                        { plot }
                         if explained { <div lang={page.lang()}>{ prose(&step.explanation, &figures, &page.images) }</div> }
                         { evidence }
                     </div>
@@ -278,12 +279,37 @@ fn use_scroll_and_focus(element: &NodeRef, phase: Option<Phase>, is_lab: bool) {
             focus(&element);
         }
         let has_failed = *phase == Some(Phase::Missed) && is_lab;
-        if (has_failed || matches!(phase, Some(Phase::Explained(_) | Phase::Reached(_))))
-            && !is_reading
-        {
+        let is_over = matches!(phase, Some(Phase::Explained(_) | Phase::Reached(_)));
+        if leads_the_panel(&element) {
+            show_with_stages(&element);
+        } else if (has_failed || is_over) && !is_reading {
             bring_into_view(&element);
         }
     });
+}
+
+/// Whether the style sheet has moved the reply before the question, to stand right below two stages.
+fn leads_the_panel(reply: &HtmlElement) -> bool {
+    let question = reply
+        .parent_element()
+        .and_then(|it| it.query_selector(".asks").ok()?);
+    question.is_some_and(|it| {
+        reply.get_bounding_client_rect().top() < it.get_bounding_client_rect().top()
+    })
+}
+
+/// Scrolls the page to the top of the stages, or further if the verdict would be below the screen.
+fn show_with_stages(reply: &HtmlElement) -> Option<()> {
+    /// The room for the verdict, in pixels.
+    const VERDICT: f64 = 64.0;
+    let root = window::document()?.document_element()?;
+    let stages = root
+        .query_selector(".stages")
+        .ok()??
+        .get_bounding_client_rect();
+    let hidden = reply.get_bounding_client_rect().top() + VERDICT - f64::from(root.client_height());
+    root.set_scroll_top(root.scroll_top() + stages.top().max(hidden) as i32);
+    Some(())
 }
 
 /// Scrolls the side panel or the page as little as possible, and never a host page.

@@ -1,6 +1,7 @@
 //! A step of a lesson: its question, the controls of its task, and the navigation buttons.
 
 use super::accusation::{AccusationForm, logs};
+use super::goal_settings::GoalSettings;
 use super::heading::Heading;
 use super::question::{Choices, NumberEntry, OwnWords};
 use super::reply::Reply;
@@ -103,15 +104,13 @@ fn goal_task(page: &Page<'_>, goal: &Goal, fixed_runs: usize) -> Html {
         _ if goal.is_lab() => {
             t!("Edit the program, then test it. A run that fails opens on the stage.")
         }
-        _ if goal.is_tested() => t!("Change the parameters in \"Settings\"."),
-        (true, true) => t!(
-            "Change parameters in \"Settings\" and inject faults in \"Faults\". Then play, or go to the end."
-        ),
+        _ if goal.is_tested() => "",
+        (true, true) => t!("Inject faults in \"Faults\". Then play, or go to the end."),
         (true, false) => t!(
             "Select a node, link or message and press \"Actions…\", or open \"Faults\". Undo removes a \
                 fault. Then play, or go to the end."
         ),
-        (false, true) => t!("Change parameters in \"Settings\". Then play, or go to the end."),
+        (false, true) => t!("After a change, play, or go to the end."),
         // The caption under the stage already says to press play.
         (false, false) => "",
     };
@@ -133,6 +132,7 @@ fn goal_task(page: &Page<'_>, goal: &Goal, fixed_runs: usize) -> Html {
     };
     html! {
         <>
+            if goal.allows_settings() { <GoalSettings ..page.context.clone() /> }
             <p class="hint" hidden={reached || how.is_empty()}>{ how }{ " " }{ max }</p>
             if let Some(score) = &goal.score {
                 <p class="hint">{ t!("Stars depend on the number of {some}: the fewer, the better.", some = score.counts) }</p>

@@ -7,7 +7,7 @@ mod regions;
 mod removed_rule;
 mod theory;
 
-use crate::features::{Feature, Slot};
+use crate::features::{Feature, Inset, Slot};
 use crate::widgets::fields::parameters::{self, ParameterGroup};
 use crate::widgets::fields::{byzantine, count, edit, forecast, loss_field};
 use crate::widgets::{Choice, NumberField, PageContext, collapsible};
@@ -29,6 +29,13 @@ impl Feature for Entry {
     fn view(&self, slot: Slot, context: &PageContext) -> Option<Html> {
         (slot == Slot::Panel(Panel::Settings)).then(|| settings(context))
     }
+
+    fn inset(&self, inset: Inset<'_>) -> Option<Html> {
+        let Inset::Fields(these, context) = inset else {
+            return None;
+        };
+        Some(field_list(context, these, false))
+    }
 }
 
 /// The Settings tab: the system's main settings first, then all others by section.
@@ -47,12 +54,7 @@ fn settings(context: &PageContext) -> Html {
         };
         section.push(one);
     }
-    let fields = |these: &[Field], leading| {
-        let each = these.iter().map(|one| {
-            html! { <div key={format!("{} {}", spec.name, one.name(spec))}>{ field(context, *one, leading) }</div> }
-        });
-        html! { <div class="fields">{ for each }</div> }
-    };
+    let fields = |these: &[Field], leading| field_list(context, these, leading);
     let rest = html! { <>{ fields(&more, false) }{ parameters::seed_and_end(context) }</> };
     html! {
         <>
@@ -70,6 +72,15 @@ fn settings(context: &PageContext) -> Html {
             <div key="metrics">{ metrics::metrics(context) }</div>
         </>
     }
+}
+
+/// Several fields; `leading` marks main settings.
+fn field_list(context: &PageContext, these: &[Field], leading: bool) -> Html {
+    let spec = context.view.scenario.spec;
+    let each = these.iter().map(|one| {
+        html! { <div key={format!("{} {}", spec.name, one.name(spec))}>{ field(context, *one, leading) }</div> }
+    });
+    html! { <div class="fields">{ for each }</div> }
 }
 
 /// One field; `leading` marks a main setting.

@@ -3,11 +3,12 @@
 use super::syntax::{Call, Expression, Operator};
 use super::{Query, Value, events, functions, measures};
 use quorumscope_engine::base::json::{clipped, quoted, unknown};
+use quorumscope_engine::base::time::Time;
 use quorumscope_engine::world::World;
 use quorumscope_engine::{t, text};
 use quorumscope_export::source::SourceError;
 use quorumscope_systems as systems;
-use std::cell::Cell;
+use std::cell::{Cell, RefCell};
 
 /// The maximum number of events that a step's queries may scan, since evaluation never yields.
 const MAX_VISITED: u64 = 100_000_000;
@@ -20,13 +21,20 @@ pub(in crate::lesson) struct Scope<'a> {
     runs_read: Cell<RunSet>,
     /// How many events its queries have gone through.
     visited: Cell<u64>,
+    /// The run and the time of each single event whose time a query has read.
+    timed: RefCell<Vec<(usize, Time)>>,
 }
 
 /// Some of a step's runs, one bit for each.
-#[derive(Clone, Copy, Default)]
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub(in crate::lesson) struct RunSet(u32);
 
 impl RunSet {
+    /// Whether it has the run with this index.
+    pub(in crate::lesson) const fn has(self, run: usize) -> bool {
+        self.0 >> run & 1 == 1
+    }
+
     /// The index of its run, if it has exactly one.
     pub(in crate::lesson) fn only(self) -> Option<usize> {
         self.0
@@ -54,6 +62,7 @@ impl<'a> Scope<'a> {
             figures,
             visited: Cell::new(0),
             runs_read: Cell::default(),
+            timed: RefCell::default(),
         };
         for (name, query) in named {
             let (value, runs) = scope.tracking(|| scope.read(query, |value| Ok(value.clone())));
@@ -88,6 +97,11 @@ impl<'a> Scope<'a> {
     pub(in crate::lesson) fn tracking<T>(&self, evaluate: impl FnOnce() -> T) -> (T, RunSet) {
         self.runs_read.take();
         (evaluate(), self.runs_read.take())
+    }
+
+    /// The run and the time of each single event whose time was read since the last call.
+    pub(in crate::lesson) fn take_timed(&self) -> Vec<(usize, Time)> {
+        self.timed.take()
     }
 
     fn note_read(&self, runs: RunSet) {
@@ -180,6 +194,9 @@ impl<'a> Scope<'a> {
                         None => reason,
                     })?;
                 let (run, list) = value.events()?;
+                if let ([event], "time_ms") = (list, call.name.as_str()) {
+                    self.timed.borrow_mut().push((run, event.at));
+                }
                 events::values(self.world(run)?, list, &call.name)
             }
         }

@@ -12,6 +12,8 @@ use quorumscope_core::engine::base::time::Time;
 
 /// The opacity factor of messages that are not highlighted.
 const DIMMED: f32 = 0.22;
+/// The room beside the outermost events, as a fraction of the time between them.
+const MARGIN: f64 = 0.08;
 /// The font size and row height of an interval's label.
 const SIZE: f32 = 13.0;
 const ROW: f32 = 19.0;
@@ -57,13 +59,33 @@ impl Window {
         } else {
             last
         };
-        let margin = (end - start) * 0.08;
+        let margin = (end - start) * MARGIN;
         let from = (start - margin).max(0.0);
         Some(Self {
             from,
             span: (end + margin - from).max(SPAN_LIMITS.0),
             ..self
         })
+    }
+
+    /// Widens the window to these `positions` on its axis, unless the user has panned or zoomed it.
+    #[must_use]
+    pub fn including(self, positions: impl Iterator<Item = f64>) -> Self {
+        let own = (self.from, self.from + self.span);
+        let (first, last) = positions.fold(own, |(first, last), at| (first.min(at), last.max(at)));
+        if (first, last) == own || self.default_span.is_none() || !self.follow {
+            return self;
+        }
+        let margin = |is_moved: bool| {
+            if is_moved {
+                (last - first) * MARGIN
+            } else {
+                0.0
+            }
+        };
+        let from = (first - margin(first < own.0)).max(0.0);
+        let span = last + margin(last > own.1) - from;
+        Self { from, span, ..self }
     }
 }
 

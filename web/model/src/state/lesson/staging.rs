@@ -167,6 +167,7 @@ impl State {
             self.show_bottom_panel(BottomPanel::SpaceTime);
         }
         let now = self.track.session.now();
+        self.update_study(|study| study.runs.shown_at = now);
         if let Some(evidence) = evidence.filter(|evidence| evidence.at <= now) {
             self.highlight(evidence);
         }

@@ -1,5 +1,7 @@
 //! Grading a step's answer against its run.
 
+mod at_rest;
+
 use super::*;
 use crate::action::{Navigation, UiAction};
 use crate::state::Signal;

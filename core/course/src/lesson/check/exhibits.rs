@@ -1,0 +1,60 @@
+//! Finds evidence that the stage contradicts, because it comes from after the step's stop.
+
+use super::Checker;
+use crate::lesson::evaluation::{self, recording};
+use crate::lesson::{Evaluation, Exhibit, Outcome, Step};
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::t;
+use quorumscope_engine::world::World;
+
+/// A run with more events is not repeated, because the editor would stall meanwhile.
+const MAX_REPEATED: u64 = 200_000;
+
+/// The exhibits as they would be measured if the displayed runs ended at `stop`.
+fn exhibits_at(step: &Step, finished: &[&dyn World], stop: Time) -> Option<Vec<Exhibit>> {
+    let repeat = |(index, world): (usize, &&dyn World)| {
+        let is_cheap = world.events() <= MAX_REPEATED && !world.scenario().spec.is_programmable();
+        (is_cheap && !step.runs[index].hidden && stop < world.now()).then(|| {
+            let mut again = recording(world.scenario());
+            again.run_until(stop, u64::MAX);
+            again
+        })
+    };
+    let stopped: Vec<_> = finished.iter().enumerate().map(repeat).collect();
+    let pairs = stopped.iter().zip(finished);
+    let worlds: Vec<_> = pairs
+        .map(|(it, whole)| it.as_deref().unwrap_or(*whole))
+        .collect();
+    Some(evaluation::outcome(step, &worlds, false).ok()?.exhibits)
+}
+
+impl<R: AsyncFnMut(&mut Evaluation)> Checker<'_, R> {
+    /// Warns of each exhibit that has events after the stop, or another value there.
+    pub(super) fn check_exhibits(&mut self, outcome: &Outcome, worlds: &[&dyn World]) {
+        let step = self.step;
+        if self.seed.is_some() || outcome.exhibits.is_empty() {
+            return;
+        }
+        let earlier = exhibits_at(step, worlds, outcome.stop).unwrap_or_default();
+        let is_aligned = earlier.len() == outcome.exhibits.len();
+        for (index, exhibit) in outcome.exhibits.iter().enumerate() {
+            let label = &exhibit.label;
+            let at_stop = earlier.get(index).filter(|_| is_aligned);
+            let warning = match at_stop {
+                _ if exhibit.run.is_none_or(|run| step.runs[run].hidden) => continue,
+                _ if exhibit.last > outcome.stop => t!(
+                    "\"{label}\" includes events after the moment where the step stops",
+                    label
+                ),
+                Some(at_stop) if at_stop.value != exhibit.value => t!(
+                    "\"{label}\" is {value} at the end of the run, but {earlier} where the step stops",
+                    label,
+                    value = exhibit.text(),
+                    earlier = at_stop.text()
+                ),
+                _ => continue,
+            };
+            self.warn(step.at, warning);
+        }
+    }
+}

@@ -1,0 +1,66 @@
+//! What the diagram shows once the run of an answered step rests.
+
+use super::*;
+use crate::state::diagram::Diagram;
+use crate::ui::BottomPanel;
+
+/// Answers a step, or solves its goal, and lets its run come to rest.
+fn answered(course: &Shared<Curriculum>, lesson: usize, index: usize) -> Page {
+    let mut page = Page::at_step(course, lesson, index);
+    page.state.ui.preferences.reduced_motion = true;
+    let step = &course.lessons[lesson].lesson.steps[index];
+    if let Some(solution) = step.solution().expect("a valid solution") {
+        page.finish(Change::Revise(solution.into()));
+        page.act(Navigation::End);
+    } else {
+        page.state.answer(Answer::Ungraded);
+    }
+    page.settle();
+    Diagram.on(&mut page.state, Signal::Painting);
+    page
+}
+
+fn is_in_window(page: &Page, at: Time) -> bool {
+    let window = page.state.ui.bottom.window;
+    let position = page.state.track.marks.scale.position(at.0 as f64);
+    (window.from..=window.from + window.span).contains(&position)
+}
+
+#[test]
+fn an_event_whose_time_the_explanation_gives_is_in_the_window() {
+    let course = Shared::new(library::course());
+    let page = answered(&course, course.find("mutex").unwrap(), 5);
+    // The second holder enters at 200 ms, long before the write that is rejected.
+    assert!(is_in_window(&page, Time(200_000)) && is_in_window(&page, page.now()));
+}
+
+#[test]
+#[ignore = "slow tier"]
+fn every_event_that_a_step_names_is_in_its_diagram() {
+    let course = Shared::new(library::course());
+    let (mut count, mut outside) = (0, Vec::new());
+    for (lesson, entry) in course.lessons.iter().enumerate() {
+        for (index, step) in entry.lesson.steps.iter().enumerate() {
+            if step.view.as_ref().is_some_and(|it| it.name != "spacetime") || step.runs.is_empty() {
+                continue;
+            }
+            let page = answered(&course, lesson, index);
+            if !page.state.ui.bottom.panel.has(BottomPanel::SpaceTime) {
+                continue;
+            }
+            let outcome = page.study().explained_outcome().expect(&step.name);
+            let marked = page.state.ui.exhibits().concat();
+            let marked = marked.iter().flat_map(|it| &it.events).map(|it| it.at);
+            let mut named = marked.chain(outcome.named_times.iter().copied());
+            let missed = named.find(|at| !is_in_window(&page, *at));
+            outside.extend(
+                missed.map(|at| format!("{} at {at}, resting at {}", step.name, page.now())),
+            );
+            count += 1;
+        }
+    }
+    assert!(
+        outside.is_empty() && count >= 60,
+        "of {count}: {outside:#?}"
+    );
+}

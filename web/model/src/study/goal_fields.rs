@@ -1,0 +1,160 @@
+//! The settings that a goal offers as controls in the lesson itself.
+
+use crate::edit::setup::Field;
+use quorumscope_core::course::lesson::Step;
+use quorumscope_core::engine::scenario::Scenario;
+
+/// The most controls under a goal; the rest stay in the Settings panel.
+const MAX_FIELDS: usize = 6;
+
+/// The paths by which a lesson may name a field; none for one that edits the script.
+fn paths(field: Field, scenario: &Scenario) -> Vec<String> {
+    let (spec, name) = (scenario.spec, field.name(scenario.spec));
+    match field {
+        Field::Count(index) => {
+            let role = &spec.roles[index];
+            let is_counted_by_nodes = scenario.cast.serving().0 == role.noun();
+            let short = if is_counted_by_nodes { "nodes" } else { name };
+            vec![format!("cast.{name}"), short.into()]
+        }
+        Field::Workload(_) => vec![format!("workload.{name}")],
+        Field::System(_) => vec![format!("settings.{name}"), name.into()],
+        Field::Latency | Field::Fifo => vec![name.into()],
+        Field::Loss | Field::Byzantine => Vec::new(),
+    }
+}
+
+/// Whether two scenarios of one system differ in a field.
+fn differs(field: Field, one: &Scenario, other: &Scenario) -> bool {
+    let name = field.name(one.spec);
+    match field {
+        Field::Count(index) => one.cast.count(index) != other.cast.count(index),
+        Field::Workload(_) => one.workload.0.get(name) != other.workload.0.get(name),
+        Field::System(_) => one.settings.0.get(name) != other.settings.0.get(name),
+        Field::Latency => one.latency != other.latency,
+        Field::Fifo => one.is_fifo() != other.is_fifo(),
+        Field::Loss | Field::Byzantine => false,
+    }
+}
+
+/// Whether one dotted path lies below another.
+fn is_below(path: &str, parent: &str) -> bool {
+    path.strip_prefix(parent)
+        .is_some_and(|rest| rest.starts_with('.'))
+}
+
+/// The fields that a goal is likely to need: those that its solution changes or its score reads.
+///
+/// If the solution resizes the cluster, all sizes and the quorum are offered, so that the choice of
+/// controls is not the answer. Without a solution, the system's main settings stand in.
+fn likely(step: &Step, given: &Scenario) -> Vec<Field> {
+    let (spec, mut fields) = (given.spec, Field::all(given.spec));
+    let solution = step.solution().ok().flatten().filter(|it| it.spec == spec);
+    let is_needed = |field: Field| match &solution {
+        Some(solution) => differs(field, given, solution),
+        None => Field::primary(given).contains(&field),
+    };
+    let resizes = solution.is_some()
+        && fields
+            .iter()
+            .any(|it| it.sizes_the_cluster(spec) && is_needed(*it));
+    let score = step.goal().map_or("", |goal| goal.score_query());
+    fields.retain(|field| {
+        let is_scored = |path: &String| score.contains(&format!("\"{path}\""));
+        let is_size = field.sizes_the_cluster(spec) || field.name(spec) == "quorum";
+        is_needed(*field) || resizes && is_size || paths(*field, given).iter().any(is_scored)
+    });
+    fields
+}
+
+/// The controls of a step's goal, whose first run is `given`.
+///
+/// They are the fields that `allow` names, and the likely ones of a section that it names whole.
+#[must_use]
+pub fn goal_fields(step: &Step, given: &Scenario) -> Vec<Field> {
+    let Some(goal) = step.goal().filter(|goal| goal.allows_settings()) else {
+        return Vec::new();
+    };
+    let (allowed, likely) = (goal.allowed_fields(), likely(step, given));
+    let mut fields = Field::all(given.spec);
+    fields.retain(|field| {
+        let is_likely = likely.contains(field);
+        let offers = |path: &String| match &allowed {
+            None => is_likely,
+            Some(allowed) => (allowed.iter())
+                .any(|it| it == path || is_below(it, path) || is_likely && is_below(path, it)),
+        };
+        paths(*field, given).iter().any(offers)
+    });
+    fields.truncate(MAX_FIELDS);
+    fields
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use quorumscope_core::course::lesson::Lesson;
+    use quorumscope_core::course::library;
+
+    fn names(step: &Step) -> Vec<&'static str> {
+        let given = &step.scenarios().expect("valid runs")[0];
+        let fields = goal_fields(step, given);
+        fields.iter().map(|it| it.name(given.spec)).collect()
+    }
+
+    #[test]
+    fn the_controls_of_every_goal_suffice_for_its_solution() {
+        let mut count = 0;
+        for step in library::lessons().flat_map(|it| it.steps.clone()) {
+            if !step.goal().is_some_and(|goal| goal.allows_settings()) {
+                continue;
+            }
+            let (given, solution) = (&step.scenarios().unwrap()[0], step.solution().unwrap());
+            let offered = goal_fields(&step, given);
+            let mut needed = Field::all(given.spec);
+            needed.retain(|it| differs(*it, given, solution.as_ref().unwrap()));
+            let suffice = needed.iter().all(|it| offered.contains(it));
+            assert!(suffice && !needed.is_empty(), "{}: {needed:?}", step.name);
+            println!("{} {:?}", step.name, names(&step));
+            count += 1;
+        }
+        assert!(count >= 10, "only {count} goals");
+    }
+
+    #[test]
+    fn controls_follow_what_is_allowed_solved_and_scored() {
+        for (task, expected) in [
+            ("allow: crash", &[][..]),
+            (
+                "allow: [settings.attempts, latency.ms]",
+                &["attempts", "latency"],
+            ),
+            ("allow: [cast.servers, clients]", &["servers", "clients"]),
+            (
+                "allow: settings\nsolution: { settings: { attempts: 2 } }",
+                &["attempts"],
+            ),
+            (
+                "allow: settings\nsolution: { cast: { balancers: 2 } }",
+                &["balancers", "servers", "providers"],
+            ),
+            (
+                "allow: workload\nsolution: { workload: { requests: 1 }, fifo: true }",
+                &["requests"],
+            ),
+            (
+                "allow: settings\nsolution: { fifo: true }\nscore: scenario(\"clients\")\nstars: [1, 2]",
+                &["clients", "fifo"],
+            ),
+            ("allow: settings", &["servers", "rate_per_s", "policy"]),
+        ] {
+            let run = "```run\nprotocol: service\n```";
+            let text = format!("# T\n## S\nDo it.\n{run}\n```task\ngoal: holds\n{task}\n```");
+            assert_eq!(
+                names(&Lesson::parse(&text).unwrap().steps[0]),
+                expected,
+                "{task}"
+            );
+        }
+    }
+}

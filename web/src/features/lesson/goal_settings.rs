@@ -1,0 +1,37 @@
+//! The settings of a goal, as controls under it. They are those of the Settings panel, whose code
+//! loads on demand.
+
+use crate::features::{Id, Inset, loader};
+use crate::widgets::PageContext;
+use quorumscope_core::t;
+use quorumscope_model::study::goal_fields::goal_fields;
+use yew::prelude::*;
+
+/// The controls, and where the goal's other settings are.
+#[component]
+pub(super) fn GoalSettings(context: &PageContext) -> Html {
+    let has_failed = loader::use_feature(Id::Settings);
+    let study = context.view.ui.study.as_ref();
+    let step = study.and_then(|it| it.step());
+    let given = study.and_then(|it| it.runs.given.clone());
+    let fields = use_memo(given.clone(), |given| {
+        let fields = step.zip(given.as_deref());
+        fields.map_or_else(Vec::new, |(step, given)| goal_fields(step, given))
+    });
+    // A field is an index into its system's parameters.
+    if given.is_none_or(|it| it.spec != context.view.scenario.spec) {
+        return Html::default();
+    }
+    let allowed = step.and_then(|it| it.goal()?.allowed_fields());
+    let has_more = allowed.is_none_or(|all| all.len() > fields.len());
+    html! {
+        <div class="goal-settings" role="group" aria-label={t!("Parameters of this goal")}>
+            if fields.is_empty() || has_failed {
+                <p class="hint">{ t!("Change the parameters in \"Settings\".") }</p>
+            } else {
+                { loader::inset(Inset::Fields(&fields, context)) }
+                <p class="hint" hidden={!has_more}>{ t!("The other parameters are in \"Settings\".") }</p>
+            }
+        </div>
+    }
+}
