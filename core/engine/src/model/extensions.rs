@@ -14,7 +14,7 @@ use crate::model::membership::Membership;
 use crate::model::programmable::Programmable;
 use crate::model::protocol::{Label, NodeId};
 use crate::model::spec::Spec;
-use crate::model::stage::{Card, Values};
+use crate::model::stage::{Card, Hue, Values};
 use crate::network::NodeAction;
 use crate::scenario::Scenario;
 use crate::world::World;
@@ -73,6 +73,9 @@ pub struct Extensions {
     /// The values that its messages state, if they can conflict.
     #[doc(hidden)]
     pub values: Option<&'static Values>,
+    /// The colours of its first kinds of message, where those should differ from the usual order.
+    #[doc(hidden)]
+    pub hues: &'static [Hue],
     /// Its own picture for the stage.
     pub illustration: Option<Illustrate>,
     /// How many rows of a node's `Card` are shown until it is expanded; two by default. The number
@@ -123,6 +126,7 @@ impl Extensions {
         cuts: None,
         stays: None,
         values: None,
+        hues: &[],
         illustration: None,
         summary_rows: |_| 2,
         elected: None,
@@ -150,6 +154,14 @@ impl Extensions {
     #[must_use]
     pub const fn values(mut self, values: &'static Values) -> Self {
         self.values = Some(values);
+        self
+    }
+
+    /// Gives kinds of message other colours, such as one for each value that they carry.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn hues(mut self, hues: &'static [Hue]) -> Self {
+        self.hues = hues;
         self
     }
 

@@ -517,6 +517,11 @@ pub trait Protocol: Clone + Debug + 'static {
         None
     }
 
+    /// Tells a node with a [`Self::clock_correction`] how many microseconds its clock is ahead of
+    /// true time, before and after each of its steps and each script action. For charts only.
+    #[doc(hidden)]
+    fn observe_clock(&mut self, _now: Time, _ahead: i64) {}
+
     /// The display name of a timer or a piece of work.
     fn timer_name(timer: Self::Timer) -> &'static str;
 

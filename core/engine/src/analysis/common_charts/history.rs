@@ -60,7 +60,7 @@ pub fn plot(world: &dyn World, converged: bool) -> Plot {
             from: one.called,
             to: one.returned.unwrap_or(world.now()),
             state: if one.writes { WRITES } else { READS },
-            name: label(Operations::of(world), &history, one),
+            name: label(world, &history, one),
             ticks: response_times(world, one),
         });
     }
@@ -86,13 +86,19 @@ fn counterexample(verdicts: &[(Model, Conformance)]) -> Option<Vec<usize>> {
 }
 
 /// A short label of what an operation wrote or read.
-fn label(names: Operations<'_>, history: &[Operation], one: &Operation) -> String {
+fn label(world: &dyn World, history: &[Operation], one: &Operation) -> String {
+    let names = Operations::of(world);
     let op = names.name(Op::plain(one.client, one.number, !one.writes));
     if one.writes {
         return op;
     }
     if one.returned.is_none() {
-        return t!("{op}: no response", op);
+        let requests = &world.event_log().asked[one.client.index()];
+        let request = requests.get((one.number as usize).wrapping_sub(1));
+        return match request.and_then(|it| it.failed) {
+            Some((at, _)) if at <= world.now() => t!("{op}: no response", op),
+            _ => t!("{op}: waiting", op),
+        };
     }
     let wrote = |other: &&Operation| other.writes && other.value == one.value;
     match (one.value, history.iter().find(wrote)) {

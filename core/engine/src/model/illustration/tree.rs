@@ -12,6 +12,8 @@ pub struct Tree {
     pub blocks: Vec<TreeBlock>,
     /// A line above the tree: `hidden branch leads by 2`.
     pub note: Text,
+    /// A line below the tree that explains the texts in its boxes.
+    pub key: Text,
 }
 
 impl Tree {

@@ -56,7 +56,14 @@ impl<P: Protocol> TypedNodes<P> {
     /// maximum lies just before or after one of them.
     #[inline(always)]
     fn watch_clock(&mut self, run: &Run, node: NodeId) {
-        if self.states[node.index()].clock_correction().is_some() {
+        if let Some(correction) = self.states[node.index()].clock_correction() {
+            let now = run.state.now;
+            let reading = run
+                .state
+                .network
+                .reading(node, now)
+                .saturating_add(correction);
+            self.states[node.index()].observe_clock(now, reading.saturating_sub(now.0 as i64));
             let worst = self.worst_clock_error(run, node).unwrap_or_default();
             self.clock_errors.resize(self.states.len(), Span::ZERO);
             self.clock_errors[node.index()] = worst;
