@@ -1,15 +1,19 @@
-//! The chart of each clock's error against true time, which only observers can see.
+//! The charts of each clock's error against true time, which only observers can see.
 
-use super::spec::{ERROR_BOUND, error};
+mod offsets;
+
+pub(crate) use offsets::Offsets;
+
+use super::spec::{ERROR_BOUND, error, skew_and_offset};
 use quorumscope_engine::analysis::chart::{Chart, Dial, Head, Plot, Shape, Source};
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::duration;
 use quorumscope_engine::t;
-use quorumscope_engine::text::language::decimal;
 use quorumscope_engine::world::World;
 
 /// All charts, in the order of their tabs.
-pub(super) const ALL: &[&Chart] = &[&CLOCKS];
+pub(super) const ALL: &[&Chart] = &[&CLOCKS, &offsets::OFFSETS];
 
 const CLOCKS: Chart = Chart {
     name: "clocks",
@@ -28,7 +32,7 @@ fn plot(world: &dyn World) -> Plot {
                 .fact(ERROR_BOUND)
                 .and_then(|text| text.parse::<f64>().ok());
             let off = error(world, node);
-            let by = Span(off.unsigned_abs()).rounded();
+            let by = duration(Span(off.unsigned_abs()));
             Dial {
                 head: Head {
                     name: membership.short(node),
@@ -45,18 +49,17 @@ fn plot(world: &dyn World) -> Plot {
             }
         })
         .collect();
-    let values = || dials.iter().map(|dial| dial.value);
-    let worst = values().fold(0.0_f64, |worst, off| worst.max(off.abs()));
-    let (low, high) = values().fold((f64::MAX, f64::MIN), |(low, high), off| {
-        (low.min(off), high.max(off))
-    });
     Plot {
-        says: t!(
-            "The clock skew is up to {apart} ms, and the largest offset from true time is {worst} ms. No \
-                node can observe this directly.",
-            apart = decimal(high - low, 1),
-            worst = decimal(worst, 1)
-        ),
+        says: caption(world),
         shape: Shape::Dials(dials),
     }
+}
+
+fn caption(world: &dyn World) -> String {
+    let (skew, offset) = skew_and_offset(world);
+    t!(
+        "The largest skew is {skew}, and the largest offset is {offset}. No node can observe this directly.",
+        skew = duration(skew),
+        offset = duration(offset)
+    )
 }

@@ -1,12 +1,13 @@
 //! The state machine of a node.
 
 use crate::average::AnsweredPoll;
+use crate::charts::Offsets;
 use crate::filter::Sample;
 use crate::message::Msg;
 use crate::polling::Reply;
 use crate::spec::{Config, Mode, SPEC};
 use crate::{flaw, rules, spec, stage};
-use quorumscope_engine::base::time::Span;
+use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::model::extensions::Extensions;
 use quorumscope_engine::model::knob::Args;
 use quorumscope_engine::model::membership::Membership;
@@ -75,6 +76,8 @@ pub struct ClockNode {
     pub(crate) last_round: Vec<(NodeId, i64)>,
     /// How far the clock was last stepped, in microseconds; for display only.
     pub(crate) last_step: Option<i64>,
+    /// What the observer has measured; for display only.
+    pub(crate) offsets: Offsets,
 }
 
 #[doc(hidden)]
@@ -115,6 +118,7 @@ impl Protocol for ClockNode {
             round: Vec::new(),
             last_round: Vec::new(),
             last_step: None,
+            offsets: Offsets::default(),
         }
     }
 
@@ -136,6 +140,7 @@ impl Protocol for ClockNode {
     fn rebooted(&self, kept: DiskState) -> Self {
         let fresh = Self {
             adjustments: self.adjustments,
+            offsets: self.offsets.clone(),
             ..Self::new(self.context.clone())
         };
         match kept {
@@ -152,6 +157,10 @@ impl Protocol for ClockNode {
 
     fn clock_correction(&self) -> Option<i64> {
         Some(self.offset)
+    }
+
+    fn observe_clock(&mut self, now: Time, ahead: i64) {
+        self.offsets.record(now, ahead);
     }
 
     fn sketch(&self) -> NodeSummary {
@@ -195,7 +204,7 @@ impl Protocol for ClockNode {
 }
 
 /// The maximum slew per tick, in microseconds: 500 ppm [5].
-const SLEW_PER_TICK: i64 = 50;
+pub(crate) const SLEW_PER_TICK: i64 = 50;
 const TICK: Span = Span::from_ms(100);
 
 impl ClockNode {

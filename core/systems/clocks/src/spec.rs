@@ -12,7 +12,7 @@ use quorumscope_engine::model::spec::{Sentences, Spec, Uses, Words};
 use quorumscope_engine::text;
 
 pub(super) use lessons::ALL as LESSONS;
-pub(super) use metrics::{ALL as METRICS, error};
+pub(super) use metrics::{ALL as METRICS, error, skew_and_offset};
 pub(super) use settings::read as settings;
 pub use settings::{Config, Mode, Settings};
 

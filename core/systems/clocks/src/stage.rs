@@ -5,7 +5,7 @@ pub(crate) mod conclusion;
 mod state;
 
 use super::polling::SyncFailure;
-use super::spec::{Mode, SERVERS, SPEC};
+use super::spec::{Mode, SERVERS, SPEC, skew_and_offset};
 use super::{ClockNode, Config, Msg};
 use quorumscope_engine::analysis::opening::{Opening, Panel};
 use quorumscope_engine::base::time::Span;
@@ -41,7 +41,7 @@ pub(crate) const OPENING: Opening = Opening {
     preset: Some("drift-and-resync"),
     speed: Some(35.0),
     still_ms: 70,
-    panel: Panel::Chart(0),
+    panel: Panel::Chart(1),
     settings: &["mode", "period_ms", "latency", "spread_ms", "slew", "nodes"],
 };
 
@@ -147,14 +147,8 @@ fn arrangement(run: &Run<'_>) -> Arrangement {
 
 fn headline(run: &Run<'_>) -> Headline {
     let mode = settings(run).mode;
-    let (mut min, mut max, mut wrong) = (i64::MAX, i64::MIN, false);
-    for node in (0..run.membership().total()).map(NodeId) {
-        let offset = offset(run, node);
-        (min, max) = (min.min(offset), max.max(offset));
-        wrong |= out_of_bounds(run, node);
-    }
-    let skew = Span(max.abs_diff(min));
-    let worst = Span(min.unsigned_abs().max(max.unsigned_abs()));
+    let wrong = (0..run.membership().total()).any(|node| out_of_bounds(run, NodeId(node)));
+    let (skew, worst) = skew_and_offset(run.world);
     let skew_exceeded = match (mode, run.world.scenario().latency.upper_bound()) {
         // The coordinator misreads each clock by half a message delay at most.
         (Mode::Berkeley, Some(longest)) => skew > longest,

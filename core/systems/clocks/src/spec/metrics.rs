@@ -1,6 +1,6 @@
 //! The metrics of clock synchronization: clock errors, which no node can observe.
 
-use super::OFFSET;
+use crate::ClockNode;
 use quorumscope_engine::analysis::metric::{DROPPED, Metric, Unit};
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::model::protocol::NodeId;
@@ -11,16 +11,20 @@ pub(crate) const ALL: &[&Metric] = &[&WORST, &ERROR, &SKEW, &MESSAGES, &DROPPED]
 
 /// How far the clock of a node is ahead of true time, in microseconds; behind if negative.
 pub(crate) fn error(world: &dyn World, node: NodeId) -> i64 {
-    let correction = world
-        .portrait(node)
-        .fact(OFFSET)
-        .and_then(|text| text.parse().ok());
-    world.node_status(node).ahead + correction.unwrap_or(0i64)
+    let nodes = world.node_states::<ClockNode>();
+    world.node_status(node).ahead + nodes.map_or(0, |it| it[node.index()].offset)
 }
 
-fn errors(world: &dyn World) -> Vec<i64> {
-    let nodes = (0..world.scenario().cast.total()).map(NodeId);
-    nodes.map(|node| error(world, node)).collect()
+/// The largest difference between two clocks, and between a clock and true time.
+pub(crate) fn skew_and_offset(world: &dyn World) -> (Span, Span) {
+    let errors = (0..world.scenario().cast.total()).map(|node| error(world, NodeId(node)));
+    let (min, max) = errors.fold((i64::MAX, i64::MIN), |(min, max), it| {
+        (min.min(it), max.max(it))
+    });
+    (
+        Span(max.abs_diff(min)),
+        Span(min.unsigned_abs().max(max.unsigned_abs())),
+    )
 }
 
 const WORST: Metric = Metric {
@@ -41,10 +45,7 @@ const ERROR: Metric = Metric {
     title: "Current offset",
     says: "The largest difference between any clock and true time at present (accuracy).",
     unit: Unit::Ms,
-    measure: |world| {
-        let worst = errors(world).into_iter().map(i64::unsigned_abs).max()?;
-        Some(worst as f64 / 1000.0)
-    },
+    measure: |world| Some(skew_and_offset(world).1.ms()),
 };
 
 const SKEW: Metric = Metric {
@@ -52,11 +53,7 @@ const SKEW: Metric = Metric {
     title: "Clock skew",
     says: "The largest difference between any two clocks at present (precision).",
     unit: Unit::Ms,
-    measure: |world| {
-        let errors = errors(world);
-        let (min, max) = (errors.iter().min()?, errors.iter().max()?);
-        Some((max - min) as f64 / 1000.0)
-    },
+    measure: |world| Some(skew_and_offset(world).0.ms()),
 };
 
 const MESSAGES: Metric = Metric {

@@ -1,13 +1,14 @@
 //! A clock's card: its reading against true time, what it measured, and how it was corrected.
 
 use super::{
-    Run, error_bound, followers, offset, out_of_bounds, signed, sources, sync_failure, time_of_day,
+    Run, error_bound, followers, offset, out_of_bounds, settings, signed, sources, sync_failure,
+    time_of_day,
 };
 use crate::ClockNode;
 use crate::average::{average, inliers};
 use crate::polling::SyncFailure;
 use crate::spec::{Mode, SERVERS};
-use quorumscope_engine::analysis::chart;
+
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::{
@@ -46,9 +47,31 @@ pub(super) fn card(run: &Run<'_>, id: NodeId) -> Card {
     card
 }
 
-/// The angle for a difference between clocks, on the scale of the chart.
-fn angle(micros: i64) -> f32 {
-    chart::Dial::logarithmic_turn(micros as f64 / 1000.0) as f32
+/// The offset in microseconds that the scenario makes usual. It does not change as the clocks do,
+/// so all dials keep one scale.
+fn usual_offset(run: &Run<'_>) -> f64 {
+    const LEAST: Span = Span::from_ms(60);
+    let (scenario, settings) = (run.world.scenario(), settings(run));
+    let delay = scenario.latency.upper_bound().unwrap_or_default();
+    let (initial, drifts_for) = match settings.mode {
+        Mode::None => (settings.spread.0, scenario.until.0.min(60_000_000)),
+        Mode::Berkeley => (settings.spread.0, settings.period.0),
+        Mode::Cristian | Mode::Ntp => (0, settings.period.0),
+    };
+    let drifts = scenario.script.iter().filter(|it| it.fault.name == "drift");
+    let ppm = drifts
+        .filter_map(|it| it.args.number("ppm"))
+        .map(i64::unsigned_abs)
+        .max();
+    let drifted = ppm.unwrap_or(0) as f64 * drifts_for as f64 / 1e6;
+    drifted.max(delay.times(2).max(LEAST).0.max(initial) as f64)
+}
+
+/// The angle for a difference between clocks, in turns: almost proportional up to the `usual` one,
+/// and less than half a turn for any.
+fn angle(micros: i64, usual: f64) -> f32 {
+    let ratio = micros as f64 / usual;
+    (0.48 * ratio / (1.0 + ratio * ratio).sqrt()) as f32
 }
 
 /// The error bound as of the last synchronization; drift may have added to the error since.
@@ -76,10 +99,11 @@ fn dial(run: &Run<'_>, id: NodeId) -> Row {
         }
     };
     let bound = error_bound(run.node(id)).filter(|_| up);
+    let usual = usual_offset(run);
     Row::Dial(Dial {
         hand: 0.0,
-        truth: Some(angle(-offset)),
-        bound: bound.map(|bound| angle(bound.0 as i64)),
+        truth: Some(angle(-offset, usual)),
+        bound: bound.map(|bound| angle(bound.0 as i64, usual)),
         reading: match up {
             true => time_of_day(run, run.now().0 as i64 + offset),
             false => "–".into(),

@@ -215,3 +215,52 @@ fn a_finished_run_also_shows_its_peak_offset() {
     assert_eq!(labels, ["final skew", "final offset", "peak offset"]);
     assert_ne!(figures[1].value.full, figures[2].value.full);
 }
+
+/// The points of the last clock's curve in the chart of offsets.
+fn last_curve(world: &dyn World) -> Vec<(f64, f64)> {
+    let Source::Run(plot) = charts_of("clocks")[1].plot else {
+        panic!("a chart of one run");
+    };
+    let Shape::Curves(mut chart) = plot(world).shape else {
+        panic!("a chart of curves");
+    };
+    chart.curves.pop().expect("a curve").points
+}
+
+#[test]
+fn the_curve_of_a_slow_clock_is_a_sawtooth_through_its_true_offsets() {
+    let points = last_curve(&*preset_at("drift-and-resync", 5500));
+    let jumps = points.windows(2).filter(|it| it[1].1 - it[0].1 > 30.0);
+    assert_eq!(jumps.count(), 4, "{points:?}");
+    for ms in (300..5500).step_by(400) {
+        let next = points.partition_point(|it| it.0 < ms as f64);
+        let (from, to) = (points[next - 1], points[next]);
+        let drawn = from.1 + (to.1 - from.1) * (ms as f64 - from.0) / (to.0 - from.0);
+        let measured = offsets(&*preset_at("drift-and-resync", ms))[3] as f64 / 1000.0;
+        assert!(
+            (drawn - measured).abs() < 0.1,
+            "{drawn} for {measured} at {ms} ms"
+        );
+    }
+}
+
+#[test]
+fn the_curve_of_a_long_run_has_few_points() {
+    let world = run(&read(&json!({
+        "protocol": "clocks", "cast": { "nodes": 1 }, "until_ms": 10_000_000,
+        "script": [{ "do": "drift", "node": 1, "ppm": -100_000 }],
+    })));
+    let count = last_curve(&*world).len();
+    assert!((500..3000).contains(&count), "{count}");
+}
+
+#[test]
+fn dials_tell_the_usual_offsets_of_a_run_apart() {
+    let world = preset_at("drift-and-resync", 4310);
+    assert_eq!(
+        [2, 3].map(|node| dial(&*world, node).note.full),
+        ["71 ms behind", "93 ms behind"]
+    );
+    let [less, more] = [2, 3].map(|node| dial(&*world, node).truth.unwrap());
+    assert!((more - less) * 360.0 > 15.0, "{less} {more}");
+}

@@ -1,0 +1,155 @@
+//! The chart of each clock's offset from true time, over the run so far.
+
+use crate::ClockNode;
+use crate::node::SLEW_PER_TICK;
+use crate::spec::{Mode, error};
+use quorumscope_engine::analysis::chart::{
+    Axis, Chart, Curve, Curves, Key, Look, Plot, Shape, Source, Stroke,
+};
+use quorumscope_engine::analysis::metric::Unit;
+use quorumscope_engine::base::persistent_list::PersistentList;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::knob::Value;
+use quorumscope_engine::world::World;
+use quorumscope_engine::{t, text};
+use std::cmp::Reverse;
+
+pub(super) const OFFSETS: Chart = Chart {
+    name: "offsets",
+    title: "Offset over time",
+    asks: "How do the clocks drift and get corrected?",
+    plot: Source::Run(plot),
+};
+
+/// One look for each curve. Of more clocks, the chart has those that were furthest off.
+const LOOKS: [Look; 5] = [Look::Main, Look::Warn, Look::Good, Look::Second, Look::Bad];
+/// After this many periods, a curve begins at its first synchronization: the initial offset would
+/// dwarf the later ones.
+const SETTLED_PERIODS: u64 = 3;
+
+/// An instant, and how many microseconds a clock was ahead of true time.
+type Sample = (Time, i64);
+
+/// The past offsets of one clock. Samples get sparser as the run goes on, so their number grows
+/// only with the logarithm of its length.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Offsets {
+    kept: PersistentList<Sample>,
+    latest: Sample,
+    /// When the clock last made a jump that was kept.
+    jumped: Time,
+    /// The index of the sample after its first jump since the start, if it has jumped.
+    first_jump: Option<usize>,
+    /// The largest offset since then.
+    peak: u64,
+}
+
+impl Offsets {
+    /// Takes note of a measurement. Two different ones at one instant are the ends of a jump.
+    pub(crate) fn record(&mut self, now: Time, ahead: i64) {
+        const JUMPS_PER_RUN: u64 = 256;
+        const SAMPLES_PER_RUN: u64 = 64;
+        let before = std::mem::replace(&mut self.latest, (now, ahead));
+        let is_jump = before.0 == now && before.1.abs_diff(ahead) > SLEW_PER_TICK.unsigned_abs();
+        let is_due = |last: Time, count| now.since(last).0 >= now.0 / count;
+        self.peak = self.peak.max(ahead.unsigned_abs());
+        if now == Time::ZERO {
+            self.kept.truncate(0);
+        } else if is_jump && is_due(self.jumped, JUMPS_PER_RUN) {
+            // The jump starts a microsecond early, because a table has one row for each instant.
+            while self.kept.last().is_some_and(|it| it.0 == now) {
+                self.kept.truncate(self.kept.len() - 1);
+            }
+            self.kept.push((Time(now.0 - 1), before.1));
+            self.jumped = now;
+            if self.first_jump.is_none() {
+                (self.first_jump, self.peak) = (Some(self.kept.len()), ahead.unsigned_abs());
+            }
+        } else if is_jump
+            || self
+                .kept
+                .last()
+                .is_some_and(|it| !is_due(it.0, SAMPLES_PER_RUN))
+        {
+            return;
+        }
+        self.kept.push(self.latest);
+    }
+}
+
+fn plot(world: &dyn World) -> Plot {
+    let nodes = world.node_states::<ClockNode>().unwrap_or_default();
+    let present = |node: &ClockNode| error(world, node.context.id());
+    let peak = |node: &ClockNode| node.offsets.peak.max(present(node).unsigned_abs());
+    // An exact time server would only repeat the line of true time.
+    let mut shown = Vec::from_iter(nodes.iter().filter(|it| !it.is_server() || peak(it) > 0));
+    let all = shown.len();
+    shown.sort_unstable_by_key(|it| (Reverse(peak(it)), it.context.id()));
+    shown.truncate(LOOKS.len());
+    shown.sort_unstable_by_key(|it| it.context.id());
+    let mut says = super::caption(world);
+    if shown.len() < all {
+        let note = t!(
+            "The chart has the {count} clocks that were furthest off.",
+            count = shown.len()
+        );
+        says = format!("{says} {note}");
+    }
+    let mut curves = vec![Curve {
+        key: Key {
+            name: text!("true time"),
+            look: Look::Faint,
+        },
+        stroke: Stroke::Theory,
+        points: vec![(0.0, 0.0), (world.now().ms(), 0.0)],
+    }];
+    curves.extend(
+        shown
+            .into_iter()
+            .zip(LOOKS)
+            .map(|(node, look)| curve(world, node, look)),
+    );
+    let axis = |title| Axis {
+        title,
+        unit: Unit::Ms,
+    };
+    Plot {
+        says,
+        shape: Shape::Curves(Curves {
+            x: axis(text!("time")),
+            y: axis(text!("ms ahead of true time")),
+            tenfold: false,
+            curves,
+            marks: Vec::new(),
+        }),
+    }
+}
+
+fn curve(world: &dyn World, node: &ClockNode, look: Look) -> Curve {
+    let (id, settings, offsets) = (node.context.id(), &node.context.settings, &node.offsets);
+    let period = settings.period;
+    let is_settled = matches!(settings.mode, Mode::Cristian | Mode::Ntp)
+        && !node.is_server()
+        && world.now().0 > period.times(SETTLED_PERIODS).0;
+    let is_early = |index: &usize| {
+        offsets
+            .kept
+            .get(*index)
+            .is_some_and(|it| it.0.0 <= period.0)
+    };
+    let first = offsets.first_jump.filter(|it| is_settled && is_early(it));
+    let samples = offsets.kept.since(first.unwrap_or(0)).copied();
+    let samples = samples.chain([(world.now(), error(world, id))]);
+    // A value interns its text, and the name of a curve must be static.
+    let name = match Value::text(&node.context.cast.short(id)) {
+        Value::Name(name) => name,
+        _ => "",
+    };
+    Curve {
+        key: Key { name, look },
+        stroke: Stroke::Joined,
+        points: samples
+            .map(|(at, ahead)| (at.ms(), ahead as f64 / 1000.0))
+            .collect(),
+    }
+}
