@@ -65,7 +65,10 @@ pub(crate) struct Client {
     pending: Vec<(usize, Origin)>,
     /// The operation that ended in this step.
     just_ended: Option<usize>,
+    /// How many requests of the workload were answered.
     answered: u64,
+    /// The same for all requests, probes and calls included.
+    all_answered: usize,
     is_probing: bool,
     /// How many probes have updated.
     updates: u32,
@@ -84,6 +87,7 @@ impl Client {
             pending: Vec::new(),
             just_ended: None,
             answered: 0,
+            all_answered: 0,
             is_probing: context.settings.requests == 0,
             updates: 0,
             last_read: None,
@@ -151,6 +155,16 @@ impl Client {
 
     pub(crate) fn history(&self) -> impl Iterator<Item = &Operation> {
         self.history.iter()
+    }
+
+    /// How many of its requests were answered, and how many it has sent, probes and calls included.
+    pub(crate) fn progress(&self) -> (usize, usize) {
+        (self.all_answered, self.history.len())
+    }
+
+    /// The request that it sent last.
+    pub(crate) fn latest(&self) -> Option<&Operation> {
+        self.history.last()
     }
 
     pub(crate) fn history_json(&self) -> Value {
@@ -295,6 +309,7 @@ impl Client {
         self.just_ended = Some(index);
         out.inform(&Event::Ended(operation.clone()));
         let (outcome, is_answered) = (operation.outcome(), operation.is_answered());
+        self.all_answered += usize::from(is_answered);
         if outcome == Outcome::Ok && operation.request_type() == "read" {
             self.last_read = Some(index);
         }

@@ -54,6 +54,10 @@ pub(crate) struct Server {
     pub(crate) has_failed: bool,
     pub(crate) received: u64,
     pub(crate) sent_to_servers: u64,
+    /// The type and the sender of the last message that it received.
+    pub(crate) last_received: Option<(Rc<str>, NodeId)>,
+    /// The type and the recipient of the last message that it sent to another node.
+    pub(crate) last_sent: Option<(Rc<str>, NodeId)>,
 }
 
 impl Server {
@@ -123,7 +127,10 @@ impl Server {
             }
             Input::Timer(Timer::Program(id)) => return Some(sandbox::Input::Timer(id)),
             Input::Timer(Timer::Loopback(index)) => (context.id(), self.loopback.get(index)?),
-            Input::Message { from, msg } => (from.sender(), &msg.body),
+            Input::Message { from, msg } => {
+                self.last_received = Some((Rc::clone(&msg.kind), from.sender()));
+                (from.sender(), &msg.body)
+            }
             _ => return None,
         };
         self.received += 1;
@@ -157,6 +164,7 @@ impl Server {
                     self.loopback.push(body);
                 } else {
                     self.sent_to_servers += u64::from(!context.cast.is_client(to));
+                    self.last_sent = Some((Rc::clone(&kind), to));
                     out.send(to, Msg { kind, body });
                 }
             }

@@ -1,17 +1,19 @@
 //! The user's program on the stage, in the inspector and in reports.
 
+mod cards;
+
 pub(crate) mod console;
 pub(crate) mod story;
 
 use crate::message::{Msg, parsed};
 use crate::node::{Node, Role};
-use crate::server::{CARD_FIELDS, Fields, Server};
+use crate::server::{Fields, Server};
 use crate::stage::console::RECENT_LINES;
 use quorumscope_engine::analysis::opening::Opening;
 use quorumscope_engine::base::json::clipped;
 use quorumscope_engine::model::protocol::{Facts, NodeId};
 use quorumscope_engine::model::stage::{
-    Card, Figure, Headline, MessageLabel, Observer, Row, Staging, Text, Tone,
+    Arrangement, Figure, Flow, Group, Headline, Link, MessageLabel, Observer, Staging, Text,
 };
 use quorumscope_engine::trace::Transit;
 use quorumscope_engine::{t, text};
@@ -27,8 +29,10 @@ const MAX_LABEL: usize = 18;
 const MAX_FACT: usize = 20_000;
 
 pub(crate) const STAGING: Staging<Node> = Staging {
+    arrangement,
     headline,
-    card,
+    card: cards::card,
+    shared_card: cards::shared_card,
     label,
     state,
     ..Staging::DEFAULT
@@ -41,51 +45,46 @@ pub(crate) const OPENING: Opening = Opening {
     ..Opening::DEFAULT
 };
 
+/// The servers in a ring. A few clients each have a card, and a line to the server that they use.
+fn arrangement(run: &Run<'_>) -> Arrangement {
+    const MAX_SEPARATE: u16 = 3;
+    const MAX_LINKED_SERVERS: u16 = 5;
+    let (servers, total) = (run.membership().servers(), run.membership().total());
+    if total - servers > MAX_SEPARATE || servers > MAX_LINKED_SERVERS {
+        return Arrangement::of_roles(run.membership());
+    }
+    let server_of = |client: u16| (client - servers) % servers;
+    let link = |from, to| Link {
+        ends: (NodeId(from), NodeId(to)),
+        label: String::new(),
+    };
+    let mut links = Vec::from_iter((servers..total).map(|it| link(it, server_of(it))));
+    links.extend((0..servers).flat_map(|to| (0..to).map(move |from| link(from, to))));
+    // The later servers are on the left of the ring, so their clients come first.
+    let (left, right): (Vec<u16>, Vec<u16>) =
+        (servers..total).partition(|it| 2 * server_of(*it) > servers);
+    let clients = Group::each(left.into_iter().chain(right), 130);
+    Arrangement {
+        links: Some(links),
+        ..Arrangement::new(
+            Flow::Ring,
+            vec![vec![clients], vec![Group::each(0..servers, 150)]],
+        )
+    }
+}
+
 fn headline(run: &Run<'_>) -> Headline {
     let mut headline = run.world.default_headline();
+    if run.membership().clients() > 0 {
+        let (done, asked) = cards::progress(run.nodes.iter());
+        headline.figures[0].value = format!("{done} / {asked}").into();
+    }
     let servers = run.nodes.iter().filter_map(Node::server);
     let sent: u64 = servers.map(|it| it.sent_to_servers).sum();
     headline
         .figures
         .push(Figure::new(t!("between servers"), sent.to_string()));
     headline
-}
-
-fn card(run: &Run<'_>, node: NodeId) -> Card {
-    let mut card = match run.node(node).server() {
-        Some(server) => server_card(server),
-        None => run.world.default_card(node),
-    };
-    card.title = run.membership().name(node).into();
-    card
-}
-
-/// The shown fields fill the left column, then the right one.
-fn server_card(server: &Server) -> Card {
-    const ROWS: usize = CARD_FIELDS / 2;
-    let field = |index: usize| {
-        let name = server.card_fields.get(index)?;
-        let value = clipped(unquoted(server.shown.get(name)?));
-        Some(Text::from(format!("{}: {value}", clipped(name))).or(value))
-    };
-    let row = |index| {
-        Row::Line(
-            field(index).unwrap_or_default(),
-            field(index + ROWS).unwrap_or_default(),
-        )
-    };
-    let mut card = Card {
-        rows: (0..ROWS).map(row).collect(),
-        ..Card::default()
-    };
-    if server.card_fields.is_empty() {
-        let count = server.received;
-        card.rows[0] = Row::line(Text::from(t!("{count} received", count)).or(count.to_string()));
-    }
-    if server.has_failed {
-        card.tag = Text::from(t!("error")).toned(Tone::Bad);
-    }
-    card
 }
 
 /// A JSON text without its quotes, if it is a string that has no escape.
@@ -110,10 +109,12 @@ fn label(_: &Run<'_>, _: &Transit, msg: &Msg) -> MessageLabel {
         return MessageLabel::faint(kind);
     }
     let mut fields = String::new();
-    for (name, value) in payload {
+    while let Some((name, value)) = payload.next() {
         let longer = format!("{fields} {}={value}", name.escape_debug());
         if longer.trim_start().chars().count() > MAX_LABEL {
-            fields += if fields.is_empty() { "" } else { " …" };
+            if !fields.is_empty() {
+                fields += &format!(" (+{})", payload.count() + 1);
+            }
             break;
         }
         fields = longer;

@@ -68,7 +68,7 @@ fn a_label_names_fields_in_the_programs_order() {
         }";
     let mut labels = labels(&document("echo", code, 100, &[]), 5);
     labels.sort();
-    assert_eq!(labels, ["append term=4 at=[{}] …", "long"]);
+    assert_eq!(labels, ["append term=4 at=[{}] (+1)", "long"]);
 }
 
 /// A host that has no room for an instance.

@@ -7,6 +7,7 @@ mod properties;
 #[path = "../../src/spec/properties/register.rs"]
 mod register;
 mod search;
+mod stage;
 mod storms;
 
 use serde_json::{Value, json};

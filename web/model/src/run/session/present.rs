@@ -148,6 +148,11 @@ fn one_way(world: &dyn World) -> Vec<(NodeId, NodeId)> {
 fn actor(world: &dyn World, id: NodeId) -> Actor {
     let membership = &world.scenario().cast;
     let mut status = world.node_status(id);
+    // Partitions spare the link from a client to a user's program, so both are on one side.
+    if membership.is_client(id) && world.scenario().spec.is_programmable() {
+        let server = (id.0 - membership.servers()) % membership.servers().max(1);
+        status.side = world.node_status(NodeId(server)).side;
+    }
     // Show initially Byzantine nodes before the first event.
     if world.events() == 0 {
         status.honest = world.scenario().behaviour_of(id, Time::ZERO).is_none();

@@ -1,0 +1,114 @@
+//! The cards of servers, with what their programs show, and of clients, with their last request.
+
+use super::{Run, unquoted};
+use crate::client::Client;
+use crate::history::{Operation, Outcome, summary};
+use crate::node::{Node, Role};
+use crate::server::{CARD_FIELDS, Server};
+use quorumscope_engine::base::json::clipped;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::{Card, Row, Text, Tone};
+use quorumscope_engine::t;
+
+pub(super) fn card(run: &Run<'_>, node: NodeId) -> Card {
+    let mut card = match &run.node(node).role {
+        Role::Server(server) => server_card(run, server),
+        Role::Client(client) => client_card(client),
+    };
+    card.title = run.membership().name(node).into();
+    card
+}
+
+pub(super) fn shared_card(run: &Run<'_>, nodes: &[NodeId]) -> Card {
+    let mut card = run.world.shared_title(nodes);
+    if nodes.iter().any(|it| run.world.sketch(*it).waiting > 0) {
+        card.tag = Text::from(t!("waiting")).toned(Tone::Active);
+    }
+    card.rows = vec![answered(progress(nodes.iter().map(|it| run.node(*it))))];
+    card
+}
+
+/// How many requests of the clients among these nodes were answered, and how many they have sent.
+pub(super) fn progress<'a>(nodes: impl Iterator<Item = &'a Node>) -> (usize, usize) {
+    let each = nodes.filter_map(Node::client).map(Client::progress);
+    each.fold((0, 0), |sum, it| (sum.0 + it.0, sum.1 + it.1))
+}
+
+fn answered((done, asked): (usize, usize)) -> Row {
+    Row::line(
+        Text::from(t!("{done} of {asked} answered", done, asked)).or(format!("{done}/{asked}")),
+    )
+}
+
+fn client_card(client: &Client) -> Card {
+    let request = client
+        .latest()
+        .map(|it| Text::from(summary(&it.request)).or(clipped(it.request_type())));
+    let request = request.unwrap_or_else(|| Text::from(t!("no request")).or("–"));
+    Card {
+        tag: client.latest().map(outcome).unwrap_or_default(),
+        rows: vec![Row::line(request), answered(client.progress())],
+        ..Card::default()
+    }
+}
+
+fn outcome(operation: &Operation) -> Text {
+    let (text, tone) = match (operation.outcome(), &operation.reply) {
+        _ if operation.ended == Time::NEVER => (t!("waiting"), Tone::Active),
+        (Outcome::Ok, _) => (t!("done"), Tone::Good),
+        (_, None) => (t!("no reply"), Tone::Warn),
+        (_, Some(_)) => (t!("error"), Tone::Warn),
+    };
+    Text::from(text).toned(tone)
+}
+
+/// The shown fields fill the left column, then the right one. Rows without a field have the last
+/// messages.
+fn server_card(run: &Run<'_>, server: &Server) -> Card {
+    const ROWS: usize = CARD_FIELDS / 2;
+    let field = |index: usize| {
+        let name = server.card_fields.get(index)?;
+        let value = clipped(unquoted(server.shown.get(name)?));
+        Some(Text::from(format!("{}: {value}", clipped(name))).or(value))
+    };
+    let right = |index| field(index + ROWS).unwrap_or_default();
+    let count = server.received;
+    let received = || Text::from(t!("{count} received", count)).or(count.to_string());
+    let mut rows = vec![Row::Value(field(0).unwrap_or_else(received), right(0))];
+    let mut traffic = last_messages(run, server).into_iter();
+    for index in 1..ROWS {
+        let left = field(index).or_else(|| traffic.next());
+        rows.push(Row::Line(left.unwrap_or_default(), right(index)));
+    }
+    let mut card = Card {
+        rows,
+        ..Card::default()
+    };
+    if server.has_failed {
+        card.tag = Text::from(t!("error")).toned(Tone::Bad);
+    }
+    card
+}
+
+/// The last message that a server has received, and the last that it has sent.
+fn last_messages(run: &Run<'_>, server: &Server) -> [Text; 2] {
+    let [received, sent] = [&server.last_received, &server.last_sent].map(|last| {
+        let (kind, node) = last.as_ref()?;
+        Some((clipped(kind), run.membership().short(*node)))
+    });
+    [
+        match received {
+            Some((some, node)) => {
+                Text::from(t!("got {some} from {node}", some, node)).or(format!("← {node}"))
+            }
+            None => Text::from(t!("nothing received")).or("–"),
+        },
+        match sent {
+            Some((some, node)) => {
+                Text::from(t!("sent {some} to {node}", some, node)).or(format!("→ {node}"))
+            }
+            None => Text::from(t!("nothing sent")).or("–"),
+        },
+    ]
+}
