@@ -1,7 +1,7 @@
 //! The specification of the caching system: roles, message kinds, settings and properties.
 
 mod lessons;
-mod metrics;
+pub(crate) mod metrics;
 mod properties;
 mod settings;
 

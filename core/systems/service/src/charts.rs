@@ -6,6 +6,7 @@ mod scaling;
 
 use super::balancer::Policy;
 use super::spec::settings;
+use super::stage::recent_rates;
 use super::{PROVIDERS, SERVERS};
 use quorumscope_engine::analysis::chart::{
     Axis, Bars, Chart, Head, Key, Look, Plot, Shape, Source,
@@ -24,7 +25,7 @@ use quorumscope_engine::{t, text};
 /// The charts, in tab order.
 pub(super) const ALL: &[&Chart] = &[
     &QUEUES,
-    &AVERAGED_RATES,
+    &RATES,
     &LATENCIES,
     &UPTIME,
     &scaling::SCALING,
@@ -32,6 +33,21 @@ pub(super) const ALL: &[&Chart] = &[
     &over_time::RENTED_SERVERS,
     &layers::LAYERS,
 ];
+
+/// The load chart. Until the run is over, its caption has the rates that the stage shows.
+const RATES: Chart = Chart {
+    plot: Source::Run(|world| {
+        let Source::Run(plot) = AVERAGED_RATES.plot else {
+            unreachable!("the load chart plots one run");
+        };
+        let plot = plot(world);
+        Plot {
+            says: recent_rates(world).unwrap_or(plot.says),
+            ..plot
+        }
+    }),
+    ..AVERAGED_RATES
+};
 
 const QUEUES: Chart = Chart {
     name: "queues",

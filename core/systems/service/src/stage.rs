@@ -7,6 +7,8 @@ mod machines;
 mod rpc;
 mod state;
 
+pub(super) use headline::recent_rates;
+
 use super::balancer::Policy;
 use super::{BALANCERS, Msg, PROVIDERS, SERVERS, Service, Settings};
 use crate::server::Procedure;

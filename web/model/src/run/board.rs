@@ -264,6 +264,12 @@ impl Present {
         self.board.changes = changes;
     }
 
+    /// A number that rises with each event and with the time between events, in which clocks and
+    /// rates change too.
+    pub(crate) const fn progress(&self) -> u64 {
+        self.events.wrapping_add(self.now.0)
+    }
+
     /// Whether cards need rebuilding at `now`, since their timers and clocks advance between
     /// events.
     #[must_use]

@@ -79,7 +79,7 @@ fn update_plots(state: &mut State) {
     }
     state.track.sweep = None;
     let pick = state.ui.pick();
-    let key = chart.map(|chart| (chart.name, state.track.present.events, pick));
+    let key = chart.map(|chart| (chart.name, state.track.present.progress(), pick));
     let cached = state.track.plot_key;
     // During playback, a slow chart is recomputed less often.
     let throttled = state.playback.playing

@@ -178,7 +178,7 @@ impl Comparison {
             return;
         };
         let pick = Pick { node: None, reveal };
-        let key = (chart.name, self.present.events, pick);
+        let key = (chart.name, self.present.progress(), pick);
         if self.plot.as_ref().is_some_and(|(cached, _)| *cached == key) {
             return;
         }

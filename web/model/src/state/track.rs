@@ -74,7 +74,7 @@ pub struct Track {
     pub(crate) details: Option<Rc<MessageDetails>>,
     /// The last message from each node that the viewpoint node has received.
     pub(crate) last_received: Option<Rc<[Option<LastReceived>]>>,
-    /// The open chart, and its cache key: name, event count and viewpoint.
+    /// The open chart, and its cache key: name, progress of the run and viewpoint.
     pub plot: Option<Rc<Plot>>,
     pub(crate) plot_key: Option<(&'static str, u64, Pick)>,
     /// How many more updates a slow chart skips before it is recomputed.

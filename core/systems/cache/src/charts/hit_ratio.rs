@@ -3,17 +3,17 @@
 use super::key;
 use super::theory::{self, Prediction};
 use crate::How;
+use crate::spec::metrics::percentage;
 use quorumscope_engine::analysis::chart::{
     Axis, Chart, Curve, Curves, Look, Plot, Shape, Source, Stroke, step,
 };
 use quorumscope_engine::analysis::metric::{Unit, issued_requests};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::check::consistency::{of_run, stale};
-use quorumscope_engine::text::template::{filled, list};
+
 use quorumscope_engine::trace::event_log::RequestRecord;
 use quorumscope_engine::world::World;
 use quorumscope_engine::{t, text};
-use std::iter;
 
 pub(super) const HIT_RATIO: Chart = Chart {
     name: "shares",
@@ -154,33 +154,31 @@ fn predicted_curves(theory: Prediction, now: Time) -> impl Iterator<Item = Curve
     })
 }
 
+/// The shares of all answered GETs, as in the metrics, and the number of the others.
 fn caption(world: &dyn World, stale_reads: usize, theory: bool) -> String {
     let count =
         |of: &dyn Fn(Option<u64>) -> bool| completed_gets(world).filter(|one| of(one.1)).count();
-    let all = count(&|_| true);
-    let share = |part: usize| format!("{:.0} %", 100.0 * part as f64 / all as f64);
-    let hits = share(count(&|answer| has_outcome(How::Hit, answer)));
-    let rest = [
-        (
-            count(&|answer| has_outcome(How::Old, answer)),
-            "{share} were served an expired entry",
-        ),
-        (count(&|answer| answer.is_none()), "{share} got no response"),
-        (stale_reads, "{share} were stale reads"),
-    ];
-    let rest = rest.iter().filter(|(count, _)| *count > 0);
-    let rest = rest.map(|(count, says)| filled(says, &[("share", &share(*count))]));
-    let parts: Vec<String> = iter::once(t!("{share} were cache hits", share = hits))
-        .chain(rest)
-        .collect();
-    let parts = list(&parts);
-    match (all, theory) {
-        (0, _) => t!("No response yet.").into(),
-        (_, true) => t!(
-            "Of {all} GETs, {parts}. Dashed lines: theoretical prediction.",
-            all,
-            parts
-        ),
-        (_, false) => t!("Of {all} GETs, {parts}.", all, parts),
+    let (all, failed) = (count(&|it| it.is_some()), count(&|it| it.is_none()));
+    if all == 0 {
+        return t!("No response yet.").into();
     }
+    let [hits, expired] = [How::Hit, How::Old].map(|how| count(&|it| has_outcome(how, it)));
+    let share = |part| percentage(part, all);
+    let sentences = [
+        Some(t!(
+            "The hit ratio is {share} of {all:# answered GET|# answered GETs}.",
+            share = share(hits),
+            all
+        )),
+        (expired > 0).then(|| {
+            t!(
+                "{share} were served an expired entry.",
+                share = share(expired)
+            )
+        }),
+        (stale_reads > 0).then(|| t!("{share} were stale.", share = share(stale_reads))),
+        (failed > 0).then(|| t!("{failed:# GET|# GETs} got no response.", failed)),
+        theory.then(|| t!("Dashed lines: theoretical prediction.").into()),
+    ];
+    Vec::from_iter(sentences.into_iter().flatten()).join(" ")
 }

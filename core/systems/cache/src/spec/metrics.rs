@@ -38,6 +38,12 @@ fn share(world: &dyn World, outcomes: &[How]) -> Option<f64> {
     (all > 0).then(|| matching as f64 / all as f64)
 }
 
+/// A share in whole percent, as the stage and the charts write it.
+pub(crate) fn percentage(part: usize, all: usize) -> String {
+    let percent = (part * 100 + all / 2).checked_div(all);
+    percent.map_or_else(|| "–".into(), |percent| format!("{percent} %"))
+}
+
 const HIT: Metric = Metric {
     name: "hit",
     title: "Hit ratio",

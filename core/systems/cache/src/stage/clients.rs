@@ -91,7 +91,7 @@ fn activity(run: &Run<'_>, nodes: &[NodeId]) -> Card {
     card.rows = vec![row];
     if let Some(op) = oldest.filter(|_| open > 1 || last.is_none()) {
         let text = match open {
-            1 => format!("{} …", name(run, op)),
+            1 => name(run, op),
             count => t!("{count} waiting", count),
         };
         card.tag = Text::from(text).toned(Tone::Active);
@@ -101,7 +101,7 @@ fn activity(run: &Run<'_>, nodes: &[NodeId]) -> Card {
         && let Some((began, _)) = times(run.world.event_log(), (op.client, op.number), run.now())
         && run.now().since(began) > settings(run).fetch_timeout
     {
-        let text = format!("{} … · {}", name(run, op), duration(run.now().since(began)));
+        let text = format!("{} · {}", name(run, op), duration(run.now().since(began)));
         card.rows = vec![Row::value(Text::from(text).toned(Tone::Warn))];
         card.tag = Text::from(t!("{count} waiting", count = open)).toned(Tone::Active);
     }

@@ -143,7 +143,7 @@ fn cell(run: &Run<'_>, key: u32, cached: Option<&Entry>, fetched: bool, now: i64
     let usable = cached.is_some_and(|cached| now < settings(run).usable_until(cached.expires_at));
     if fetched && !usable {
         return vacant(
-            Text::from(format!("{name} …")).or(&name),
+            Text::from(format!("{name}?")).or(&name),
             Hue::ORANGE,
             Fill::Tentative,
             t!("fetching"),

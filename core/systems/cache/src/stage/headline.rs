@@ -4,6 +4,7 @@ use super::super::route::Routing;
 use super::super::{EDGES, How, ORIGIN, SPEC};
 use super::clients::{completion, is_stale};
 use super::{Run, settings};
+use crate::spec::metrics::percentage;
 use quorumscope_engine::base::sorted::few_ascending;
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::check::consistency;
@@ -20,6 +21,7 @@ const SEARCHED: usize = 8;
 
 #[derive(Default)]
 struct Recent {
+    /// The GETs that were answered, as in the metrics.
     gets: usize,
     hits: usize,
     stale: usize,
@@ -59,8 +61,8 @@ fn recent(run: &Run<'_>) -> Recent {
                 break;
             }
             left -= 1;
-            sum.gets += 1;
             if let Some(result) = result {
+                sum.gets += 1;
                 sum.hits += usize::from(How::Hit.is_outcome_of(result));
                 sum.stale += usize::from(!ended && is_stale(run, request, result));
                 sum.latencies.push(at.since(request.at).0);
@@ -78,8 +80,10 @@ pub(super) fn headline(run: &Run<'_>) -> Headline {
     let Recent {
         gets, hits, stale, ..
     } = recent;
-    let ratio = (hits * 100 + gets / 2).checked_div(gets);
-    let ratio = ratio.map_or_else(|| "–".into(), |percent| format!("{percent} %"));
+    let labels = match recent.partial {
+        true => [t!("recent hit ratio"), t!("recent GET latency")],
+        false => [t!("hit ratio"), t!("median GET latency")],
+    };
     let latencies = few_ascending(recent.latencies.into_iter());
     let median = latencies.get(latencies.len().saturating_sub(1) / 2);
     let median = median.map_or_else(|| "–".into(), |median| duration(Span(*median)));
@@ -91,8 +95,8 @@ pub(super) fn headline(run: &Run<'_>) -> Headline {
     Headline {
         title: title(run),
         figures: vec![
-            Figure::new(t!("hit ratio"), ratio),
-            Figure::new(t!("median latency"), median),
+            Figure::new(labels[0], percentage(hits, gets)),
+            Figure::new(labels[1], median),
             Figure::new(t!("stale reads"), stale),
             Figure::new(t!("GETs"), counted),
         ],

@@ -96,14 +96,17 @@ fn figures_equal_the_metrics_while_the_window_holds_the_whole_run() {
     }
     let world = at("without-edges", 3000);
     let median = Span((metric(world.as_ref(), "latency_p50_ms") * 1000.0) as u64);
-    assert_eq!(figure(world.as_ref(), "median latency"), duration(median));
+    assert_eq!(
+        figure(world.as_ref(), "median GET latency"),
+        duration(median)
+    );
 }
 
 #[test]
 fn figures_of_a_long_run_are_recent_until_it_ends_and_hold_nothing_of_the_future() {
     let mut world = at("one-cache-less", 7300);
     assert_eq!(figure(world.as_ref(), "GETs"), "last 240");
-    let recent = figure(world.as_ref(), "hit ratio").replace(" %", "");
+    let recent = figure(world.as_ref(), "recent hit ratio").replace(" %", "");
     assert!(recent.parse::<f64>().unwrap() < metric(world.as_ref(), "hit") * 100.0 - 15.0);
     let shown = |world: &dyn World| (world.visuals().headline(), card(world, 0), card(world, 6));
     let (kept, before) = (world.save(), shown(world.as_ref()));
@@ -151,7 +154,7 @@ fn only_the_loss_of_the_origin_raises_the_alert() {
 fn a_client_that_is_stuck_shows_its_request_and_not_its_last_hit() {
     let world = at("a-lease-runs-out", 2800);
     let spoken = card(world.as_ref(), 4).spoken();
-    assert!(spoken.contains("put x = ") && spoken.contains(" … · 800 ms"));
+    assert!(spoken.contains("put x = ") && spoken.contains(" · 800 ms"));
     assert!(card(world.as_ref(), 0).spoken().contains("1 put waits"));
 }
 

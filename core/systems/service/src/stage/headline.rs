@@ -14,6 +14,7 @@ use quorumscope_engine::model::stage::{Figure, Headline, Text, Tone, duration};
 use quorumscope_engine::model::workload;
 use quorumscope_engine::shared::stage::Connectivity;
 use quorumscope_engine::t;
+use quorumscope_engine::world::World;
 
 /// The approximate limit on requests sampled for the latency shown during a run.
 const MAX_SAMPLES: usize = 512;
@@ -127,6 +128,31 @@ fn latest_fallback(run: &Run<'_>, clients: &[NodeId]) -> Option<Figure> {
     });
     let (_, is_fallback, latency) = ends.max()?;
     is_fallback.then(|| Figure::new(t!("last fallback"), Text::from(duration(latency))))
+}
+
+/// The rates of the headline and of the clients' card in a sentence; `None` once the run is over.
+pub(crate) fn recent_rates(world: &dyn World) -> Option<String> {
+    let nodes = world
+        .node_states::<Service>()
+        .filter(|_| !LoadPeriod::is_over(world))?;
+    if world.now().0 < FIRST_RATE.0 {
+        return Some(t!("No rates yet.").into());
+    }
+    let (run, membership) = (Run { world, nodes }, &world.scenario().cast);
+    let clients = Vec::from_iter((membership.servers()..membership.total()).map(NodeId));
+    let traffic = Traffic::of(&run, &clients);
+    let rates = [
+        Some((t!("offered"), traffic.first)),
+        (traffic.retries > 0.0).then(|| (t!("with retries"), traffic.first + traffic.retries)),
+        Some((t!("goodput"), traffic.goodput)),
+        (traffic.failures > 0.0).then(|| (t!("failures"), traffic.failures)),
+    ];
+    let rates = rates.into_iter().flatten();
+    let values = Vec::from_iter(rates.map(|(name, rate)| format!("{name} {}", per_second(rate))));
+    Some(t!(
+        "In the last second: {values}.",
+        values = values.join(", ")
+    ))
 }
 
 /// The latencies, in microseconds, of the requests that each client completed last.
