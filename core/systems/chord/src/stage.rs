@@ -109,7 +109,16 @@ fn card(run: &Run<'_>, id: NodeId) -> Card {
         } else {
             value
         };
-        let first = value.split_once(' ').map(|(first, _)| format!("{first} …"));
+        let first = value.split_once(' ');
+        // A list may already end in a count of further items, such as `+3`.
+        let items = |word: &str| {
+            word.strip_prefix('+')
+                .and_then(|it| it.parse().ok())
+                .unwrap_or(1)
+        };
+        let first = first.map(|(first, rest)| {
+            format!("{first} (+{})", rest.split(' ').map(items).sum::<usize>())
+        });
         Row::Line(
             label.into(),
             Text::from(value).or(first.unwrap_or_default()),

@@ -166,21 +166,20 @@ fn attempt_name(attempt: &Attempt) -> String {
     task_name(attempt.reduce, attempt.task)
 }
 
-/// The first two words with their counts, such as `the: 3, of: 2, …`; the short form has one.
+/// The first words with their counts, and how many others there are: `the: 3, of: 2 (+4)`. The short
+/// form has one word.
 fn counts_text(counts: &WordCounts) -> Text {
+    let all = counts.non_zero().count();
     let first = |limit: usize| {
-        let mut text = String::new();
-        for (index, (word, count)) in counts.non_zero().enumerate() {
-            if index == limit {
-                return format!("{text}, …");
-            }
-            let comma = if index > 0 { ", " } else { "" };
-            text = format!("{text}{comma}{word}: {count}");
+        let pairs = counts.non_zero().take(limit);
+        let text = Vec::from_iter(pairs.map(|(word, count)| format!("{word}: {count}"))).join(", ");
+        match all.saturating_sub(limit) {
+            0 => text,
+            others => format!("{text} (+{others})"),
         }
-        text
     };
-    match counts.non_zero().next() {
-        Some(_) => Text::from(first(2)).or(first(1)),
-        None => t!("no words").into(),
+    match all {
+        0 => t!("no words").into(),
+        _ => Text::from(first(2)).or(first(1)),
     }
 }

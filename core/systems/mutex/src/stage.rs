@@ -90,10 +90,12 @@ fn arrangement(run: &Run<'_>) -> Arrangement {
 
 fn headline(run: &Run<'_>) -> Headline {
     let (entries, most) = record(run.world).map_or((0, 0), |it| (it.entries.len(), it.most_inside));
-    // Until the end, the messages of waiting requests would distort the ratio.
-    let cost = messages_per_entry(run.world)
-        .filter(|_| run.world.ended())
-        .map_or("–".into(), |it| Unit::Count.shown(it));
+    let cost = messages_per_entry(run.world).map_or("–".into(), |it| Unit::Count.shown(it));
+    // Until the end, it includes the messages of requests that are still waiting.
+    let cost_label = match run.world.ended() {
+        true => t!("messages per entry"),
+        false => t!("messages per entry so far"),
+    };
     let name = t(algorithm(run).title());
     Headline {
         title: Text::from(t!("Mutual exclusion: {name}", name)).or(name),
@@ -103,7 +105,7 @@ fn headline(run: &Run<'_>) -> Headline {
                 t!("most inside"),
                 Text::from(most.to_string()).bad_if(most > 1).observed(),
             ),
-            Figure::new(t!("messages per entry"), cost),
+            Figure::new(cost_label, cost),
         ],
         alert: wait_for::alert(run),
     }

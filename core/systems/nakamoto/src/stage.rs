@@ -16,6 +16,7 @@ use quorumscope_engine::model::stage::{
     Observer, Row, Staging, Text,
 };
 use quorumscope_engine::t;
+use quorumscope_engine::text::language::decimal;
 use quorumscope_engine::trace::Transit;
 use serde_json::Value;
 
@@ -70,8 +71,11 @@ fn percentage(fraction: f64) -> String {
     format!("{} %", percent(fraction))
 }
 
+/// A miner's share of all power. Whole percentages could add up to 102 %.
 fn power(node: &Node) -> String {
-    percentage(node.miner.context.settings.share([node.id()]))
+    let share = node.miner.context.settings.share([node.id()]);
+    let is_whole = percent(share * 10.0).is_multiple_of(10);
+    format!("{} %", decimal(share * 100.0, usize::from(!is_whole)))
 }
 
 fn headline(run: &Run<'_>) -> Headline {
@@ -118,7 +122,7 @@ fn card(run: &Run<'_>, id: NodeId) -> Card {
         Row::Cells(Cells {
             label: t!("power").into(),
             cells: vec![Cell::new(
-                power(node),
+                Text::from(power(node)).or(power(node).replace(' ', "")),
                 miner_hue(id),
                 Fill::Solid,
                 power(node),

@@ -81,6 +81,8 @@ pub(super) struct Proposer {
     pub(super) next_slot: Option<u32>,
     pub(super) pending: VecDeque<Pending>,
     pub(super) decided: Decisions,
+    /// The last value that it was asked to propose; for display only.
+    pub(super) wanted: Option<Value>,
 }
 
 impl Proposer {
@@ -103,6 +105,7 @@ impl Proposer {
             next_slot: None,
             pending: VecDeque::new(),
             decided: Decisions::default(),
+            wanted: None,
         }
     }
 
@@ -141,6 +144,7 @@ impl Proposer {
             ..Proposal::default()
         };
         out.claim(reached(PROPOSED, proposed.label()));
+        self.wanted = Some(value);
         let multi = step.0.settings.multi;
         if !multi {
             self.pending.clear();

@@ -170,7 +170,7 @@ fn channel(run: &Run<'_>, recording: Option<&Recording>, from: NodeId) -> Cell {
             t!("from {sender}: not recorded", sender),
         ),
         (Some(true), true) => (
-            Text::from(t!("open")).or("…"),
+            Text::from(t!("open")).or("?"),
             Fill::Tentative,
             t!("from {sender}: recording", sender),
         ),

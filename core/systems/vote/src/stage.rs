@@ -28,7 +28,12 @@ pub(super) const STAGING: Staging<Voter> = Staging {
 
 /// A card's summary keeps all rows: it takes the estimate and both tallies to explain why a round
 /// ends without a decision.
-pub(super) const EXTENSIONS: &Extensions = &Extensions::NONE.summary_rows(|card| card.rows.len());
+pub(super) const EXTENSIONS: &Extensions = &Extensions::NONE
+    .summary_rows(|card| card.rows.len())
+    .hues(HUES);
+
+/// By kind of message. A value has one colour in reports, in proposals and in the chart.
+const HUES: &[Hue] = &[Hue::BLUE, Hue::ORANGE, Hue::BLUE, Hue::ORANGE, Hue::SLATE];
 
 pub(crate) const OPENING: Opening = Opening {
     preset: Some("four-slow-links"),
@@ -171,12 +176,27 @@ fn card(run: &Run<'_>, node: NodeId) -> Card {
             let decided = Text::from(decided).or(format!("✓ {}", u8::from(value)));
             Row::value(decided.toned(Tone::Good))
         }
-        None => {
-            Row::value(Text::from(t!("estimate {estimate}", estimate)).or(estimate.to_string()))
-        }
+        None => Row::Value(
+            Text::from(t!("estimate {estimate}", estimate)).or(estimate.to_string()),
+            origin(voter).into(),
+        ),
     };
     card.rows = vec![state, tally_row(voter, false), tally_row(voter, true)];
     card
+}
+
+/// Where the estimate of an undecided process comes from.
+fn origin(voter: &Voter) -> &'static str {
+    let last = &voter.counted[1];
+    let is_proposed = |value: bool| last.senders[usize::from(value)].count() > 0;
+    match () {
+        () if last.round == 0 => t!("initial value"),
+        () if is_proposed(voter.estimate) => t!("from a proposal"),
+        // A removed rule has let it ignore a proposal.
+        () if is_proposed(!voter.estimate) => "",
+        () if voter.context.settings.coin => t!("from a coin toss"),
+        () => t!("by default"),
+    }
 }
 
 /// A cell for each report or proposal that a process needs, its own first.
@@ -204,7 +224,7 @@ fn tally_row(voter: &Voter, proposes: bool) -> Row {
             );
             let cell = Cell {
                 key: Some(sender.0.into()),
-                ..Cell::new(text, Hue(msg.kind() as u8), fill, what)
+                ..Cell::new(text, HUES[msg.kind()], fill, what)
             };
             cells.insert(if sender == me { 0 } else { cells.len() }, cell);
         }
@@ -239,17 +259,14 @@ fn tally_row(voter: &Voter, proposes: bool) -> Row {
     })
 }
 
-/// A message's label; greyed out if the recipient has already finished the message's phase.
+/// A message's label; faint if the recipient has already finished the message's phase.
 fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel {
     let recipient = run.node(transit.to);
     let value = msg.value.map_or("?", |value| if value { "1" } else { "0" });
     let kind = run.world.default_label(transit).text;
     if (msg.round, msg.proposes) < (recipient.round, recipient.proposed) {
         let text = Text::from(t!("{value}: too late", value)).or(t!("late"));
-        return MessageLabel {
-            hue: Some(Hue::SLATE),
-            ..MessageLabel::new(text)
-        };
+        return MessageLabel::faint(text);
     }
     MessageLabel::new(match msg.value {
         Some(_) => kind.or(value),

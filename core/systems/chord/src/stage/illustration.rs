@@ -138,8 +138,8 @@ impl CircleView<'_> {
         for run in state.fingers.chunk_by(|one, other| one == other) {
             let marks: Vec<String> = distances.by_ref().take(run.len()).collect();
             let label = match &marks[..] {
-                [first, _, _, .., last] => format!("{first} … {last}"),
-                few => few.join(" "),
+                [first, _, .., last] => format!("{first}…{last}"),
+                few => few.join(", "),
             };
             if run[0] != state.me {
                 let arrow = Arrow::new(state.me.node, run[0].node, Route::Inward);

@@ -58,7 +58,7 @@ fn fingers_and_hops_are_labelled() {
     });
     assert_eq!(
         Vec::from_iter(marks),
-        ["+1 +2 +4", "+8", "+16", "+32", "1", "2", "3"]
+        ["+1…+4", "+8", "+16", "+32", "1", "2", "3"]
     );
     assert_eq!(labels(&*at("chord-join", 235)), ["K24"]);
 }

@@ -1,12 +1,11 @@
-//! The textbook's picture of an election: the ring, or the bully algorithm's fans of messages.
+//! The textbook's picture of an election: the ring, or who waits for whom in the bully algorithm.
 
 use super::{Run, live, named_leader, tone};
-use crate::message::{COORDINATOR, ELECTION, OK};
 use crate::node::{Node, Status};
 use crate::spec::settings::Algorithm;
 use quorumscope_engine::model::illustration::{Arrow, Disc, Illustration, Placement, Route, Shape};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{Hue, Text, Tone};
+use quorumscope_engine::model::stage::{Text, Tone};
 use quorumscope_engine::text::template::{Fields, say};
 use quorumscope_engine::world::World;
 use quorumscope_engine::{t, text};
@@ -61,11 +60,11 @@ fn disc(run: &Run<'_>, node: &Node, is_disputed: bool) -> Disc {
     disc
 }
 
-/// The arrows of a node's current phase: its challenges, the replies, or the announcement.
+/// Grey pointers to those that a node depends on: whose reply it awaits, the highest node that has
+/// replied, or its leader. Only messages have colour.
 fn draw_phase(run: &Run<'_>, node: &Node, picture: &mut Illustration) {
     let id = node.context.id();
-    let mut draw =
-        |from, to, kind| picture.arrow(Arrow::new(from, to, Route::Direct).hue(Some(Hue(kind))));
+    let mut draw = |to| picture.arrow(Arrow::new(id, to, Route::Direct));
     let is_in_office = |leader: &NodeId| {
         let other = run.node(*leader);
         *leader != id
@@ -74,21 +73,18 @@ fn draw_phase(run: &Run<'_>, node: &Node, picture: &mut Illustration) {
             && run.world.node_status(*leader).up
     };
     match node.status {
-        Status::Electing => node
-            .context
-            .settings
-            .above(id)
-            .for_each(|to| draw(id, to, ELECTION)),
+        Status::Electing => node.context.settings.above(id).for_each(draw),
         // The announcement is on its way, which ends the phase of replies.
         Status::Waiting if node.recent.replied.iter().any(|it| is_in_office(&it)) => {}
-        Status::Waiting => node
-            .recent
-            .replied
-            .iter()
-            .for_each(|from| draw(from, id, OK)),
+        Status::Waiting => {
+            let replied = node.recent.replied.iter();
+            if let Some(highest) = replied.max_by_key(|it| node.context.settings.identifier(*it)) {
+                draw(highest);
+            }
+        }
         Status::Idle => {
             if let Some(leader) = node.leader.filter(is_in_office) {
-                draw(leader, id, COORDINATOR);
+                draw(leader);
             }
         }
     }

@@ -30,11 +30,11 @@ fn shapes(name: &str, ms: u64) -> String {
 }
 
 #[test]
-fn the_bully_shows_the_arrows_of_each_phase_in_identifier_order() {
-    assert_eq!(shapes("election-bully", 5), "4E5 4E6 4E7");
-    assert_eq!(shapes("election-bully", 100), "5O4 6O4 6O5 6E7");
+fn the_bully_shows_whom_each_node_depends_on_in_identifier_order() {
+    assert_eq!(shapes("election-bully", 5), "4>5 4>6 4>7");
+    assert_eq!(shapes("election-bully", 100), "4>6 5>6 6>7");
     assert_eq!(shapes("election-bully", 165), "");
-    assert_eq!(shapes("election-bully", 170), "6C0 6C1 6C2 6C3 6C4 6C5");
+    assert_eq!(shapes("election-bully", 170), "0>6 1>6 2>6 3>6 4>6 5>6");
     let world = run_with(scripted("bully", 3, &[]), &json!({ "ids": [9, 2, 5] }));
     assert_eq!(
         picture(&*world).placement,

@@ -31,6 +31,8 @@ pub(in super::super) struct Namespace {
     states: Vec<BlockState>,
     /// The output blocks of unfinished jobs, discarded when the log was replayed.
     pub(super) orphans: Vec<Block>,
+    /// The blocks of output files, in ascending order; for display only.
+    outputs: Vec<Block>,
 }
 
 impl Namespace {
@@ -84,6 +86,9 @@ impl Namespace {
     fn add_block(&mut self, file: File, index: usize, new: (Block, u32)) -> Vec<Block> {
         self.set_state(new.0, BlockState::UnderConstruction);
         let File::Input(op_id) = file else {
+            if let Err(place) = self.outputs.binary_search(&new.0) {
+                self.outputs.insert(place, new.0);
+            }
             return vec![new.0];
         };
         if !self.inputs.contains_key(&op_id) {
@@ -215,6 +220,17 @@ impl Namespace {
             matches!(state, BlockState::UnderConstruction | BlockState::Complete)
         };
         self.states.iter().filter(used).count()
+    }
+
+    /// Whether a reduce task wrote this block.
+    pub(in super::super) fn is_output(&self, block: Block) -> bool {
+        self.outputs.binary_search(&block).is_ok()
+    }
+
+    /// How many of the blocks in use belong to output files.
+    pub(in super::super) fn outputs_in_use(&self) -> usize {
+        let used = |block: &&Block| self.state(**block) != BlockState::Deleted;
+        self.outputs.iter().filter(used).count()
     }
 
     /// A job's output blocks.

@@ -58,9 +58,17 @@ pub(super) fn card(run: &Run<'_>, node: NodeId, datanode: &DataNode) -> Card {
 
 /// The newest blocks on its disk, then those that it is writing.
 fn blocks(run: &Run<'_>, datanode: &DataNode, up: bool) -> Row {
-    let cell = |block: Block, fill, description| Cell {
-        key: Some(block.into()),
-        ..Cell::new(block_name(block), Hue::nth(block.into()), fill, description)
+    let namespace = current_namenode(run).map(|(_, it)| &it.namespace);
+    let cell = |block: Block, fill, description| {
+        let name = block_name(block);
+        let text = match namespace.is_some_and(|it| it.is_output(block)) {
+            true => Text::from(t!("{block} out", block = &name)).or(name),
+            false => name.into(),
+        };
+        Cell {
+            key: Some(block.into()),
+            ..Cell::new(text, Hue::nth(block.into()), fill, description)
+        }
     };
     let more = datanode.disk.len().saturating_sub(MAX_ITEMS);
     let mut cells = Vec::new();

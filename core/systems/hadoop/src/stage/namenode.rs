@@ -122,6 +122,7 @@ fn storage(run: &Run<'_>, namenode: &NameNode, up: bool) -> Row {
         namenode.context.settings.replication,
     );
     let blocks = t!("{count:# block|# blocks}", count);
+    let outputs = namenode.namespace.outputs_in_use();
     let text = match namenode.replicas.pending.first().filter(|_| up) {
         Some(replication) => {
             let block = block_name(replication.block);
@@ -129,6 +130,15 @@ fn storage(run: &Run<'_>, namenode: &NameNode, up: bool) -> Row {
             text.or(t!("copying {block}", block)).toned(Tone::Active)
         }
         None if count == 0 => t!("no blocks").into(),
+        None if outputs > 0 => {
+            let inputs = count.saturating_sub(outputs);
+            Text::from(t!(
+                "{inputs} input + {outputs:# output block|# output blocks}",
+                inputs,
+                outputs
+            ))
+            .or(blocks)
+        }
         None => {
             let text = t!(
                 "{blocks} × {replicas:# replica|# replicas}",

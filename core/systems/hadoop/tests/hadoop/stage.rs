@@ -60,7 +60,7 @@ fn a_datanode_card_matches_the_blocks_and_task_in_its_details() {
                 let shown = cells(world, node, 0).cells.into_iter();
                 let shown = shown.filter(|cell| cell.fill == Fill::Solid);
                 let shown: Vec<_> = shown
-                    .map(|one| (one.text.full, one.flag.is_some()))
+                    .map(|one| (one.text.full.replace(" out", ""), one.flag.is_some()))
                     .collect();
                 assert_eq!(shown, stored.collect::<Vec<_>>(), "{preset}");
                 corrupted += shown.iter().filter(|(_, flagged)| *flagged).count();
@@ -202,6 +202,18 @@ fn datanodes_show_word_counts_during_the_shuffle() {
     let pairs = [1, 2, 3].map(|node| world.visuals().card(NodeId(node)).rows[1].spoken());
     assert_eq!(
         pairs,
-        ["the: 3, and: 1", "of: 2, to: 1", "of: 3, and: 1, …"]
+        ["the: 3, and: 1", "of: 2, to: 1", "of: 3, and: 1 (+1)"]
     );
+}
+
+#[test]
+fn output_blocks_are_told_from_input_blocks() {
+    let world = at("fifteen-words", 3000);
+    let rows = |node| world.visuals().card(NodeId(node)).rows;
+    assert_eq!(rows(0)[2].spoken(), "3 input + 2 output blocks");
+    let Row::Cells(disk) = &rows(1)[0] else {
+        panic!("a DataNode shows its disk first");
+    };
+    let names = Vec::from_iter(disk.cells.iter().map(|it| it.text.full.as_str()));
+    assert_eq!(names, ["b1", "b4 out"]);
 }

@@ -93,18 +93,20 @@ fn possession(node: &Node) -> &'static str {
     }
 }
 
-/// The timestamp of the node's request and its permissions so far, or else its clock.
+/// The node's request, written like the message, and its permissions so far; or else its clock.
 fn request(node: &Node, permissions: String) -> Row {
     if node.status == Status::Released {
-        return Row::line(t!("clock {number}", number = node.clock));
+        let clock = t!("clock {number}", number = node.clock);
+        return Row::Line(t!("no request").into(), clock.into());
     }
+    let kind = t!("request");
     let short = format!(
         "{}/{}",
         node.permissions.count_ones(),
         node.permissions_needed()
     );
     Row::Line(
-        format!("T = {}", node.timestamp).into(),
+        Text::from(format!("{kind}({})", node.timestamp)).or(format!("({})", node.timestamp)),
         Text::from(permissions).or(short),
     )
 }

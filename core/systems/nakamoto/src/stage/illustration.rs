@@ -26,6 +26,7 @@ pub(crate) fn illustrate(world: &dyn World, _: Option<NodeId>) -> Illustration {
         let mut window = Window::of(nodes, &main.tip);
         attackers(world).for_each(|(_, it)| window.mark_attack(it));
         tree.blocks = window.boxes(nodes, main.context.settings.confirmations);
+        tree.key = key(main);
         picture.description = describe(world, main, &tree);
     }
     let leads: Vec<Text> = attackers(world).filter_map(lead).collect();
@@ -33,6 +34,17 @@ pub(crate) fn illustrate(world: &dyn World, _: Option<NodeId>) -> Illustration {
     picture.description.extend(leads);
     picture.panel = Some(Panel::Tree(tree));
     picture
+}
+
+/// Explains the name and the count in a box, by examples.
+fn key(miner: &Miner) -> Text {
+    let (cast, needed) = (&miner.context.cast, miner.context.settings.confirmations);
+    let last = NodeId(cast.total() - 1);
+    let (block, node) = (format!("{}.1", last.0), cast.short(last));
+    let mut clauses = vec![t!("{block}: first block of {node}", block, node)];
+    clauses.extend((needed > 1).then(|| t!("1/{needed}: one of {needed} confirmations", needed)));
+    clauses.push(t!("filled: confirmed").into());
+    clauses.join(" · ").into()
 }
 
 fn disc(node: &Node) -> Disc {

@@ -96,3 +96,17 @@ fn the_tree_stays_small_when_an_attacker_is_far_ahead() {
         );
     }
 }
+
+#[test]
+fn the_key_explains_the_boxes_and_the_powers_add_up() {
+    assert_eq!(
+        tree(&*at("nakamoto-double-spend", 550)).key.full,
+        "3.1: first block of M3 · 1/3: one of 3 confirmations · filled: confirmed"
+    );
+    let discs = picture(&*at("nakamoto-attacker", 1)).discs;
+    let shares = discs
+        .iter()
+        .map(|it| it.caption.full.trim_end_matches(" %"));
+    let sum: f64 = shares.map(|it| it.parse::<f64>().unwrap()).sum();
+    assert!((sum - 100.0).abs() < 0.25, "{sum}");
+}

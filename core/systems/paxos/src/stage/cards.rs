@@ -27,26 +27,25 @@ pub(super) fn card(run: &Run<'_>, id: NodeId) -> Card {
     card
 }
 
-/// A ballot's number, and its proposer, which breaks ties.
-fn written(run: &Run<'_>, ballot: Ballot) -> Text {
-    let number = ballot.number;
-    Text::from(t!(
-        "ballot {number} of {node}",
-        number,
-        node = run.membership().short(ballot.proposer)
-    ))
-    .or(ballot.name(run.membership()))
+/// A ballot by its number, as in messages and in the diagram.
+fn written(Ballot { number, .. }: Ballot) -> Text {
+    Text::from(t!("ballot {number}", number)).or(number.to_string())
 }
 
 fn nothing() -> Text {
     Text::from(t!("nothing")).or("–")
 }
 
+/// The promised ballot, and its proposer, which breaks ties between equal numbers.
 fn promised_row(run: &Run<'_>, acceptor: &Acceptor) -> Row {
-    let ballot = acceptor.promised().map_or_else(nothing, |it| {
-        Text::from(it.name(run.membership())).or(it.number.to_string())
-    });
-    Row::Line(t!("promised").into(), ballot)
+    let Some(Ballot { number, proposer }) = acceptor.promised() else {
+        return Row::Line(t!("promised").into(), nothing());
+    };
+    let node = run.membership().short(proposer);
+    Row::Line(
+        Text::from(t!("promised ballot {number}", number)).or(t!("promised {number}", number)),
+        Text::from(t!("to {node}", node)).or(node),
+    )
 }
 
 fn accepted_row(run: &Run<'_>, acceptor: &Acceptor) -> Row {
@@ -191,18 +190,28 @@ fn fill_proposer(run: &Run<'_>, proposer: &Proposer, card: &mut Card) {
         )
     });
     let (held, of, hue, text) = counted.unwrap_or_default();
-    card.tag = proposer
-        .ballot
-        .map(|it| written(run, it))
-        .unwrap_or_default();
+    card.tag = proposer.ballot.map(written).unwrap_or_default();
     let replaced = own.filter(|it| !is_multi(run) && proposed.is_some_and(|other| other != *it));
     let replaced = replaced.map(|it| {
         Text::from(t!("not its own {some}", some = it.name()))
             .or(t!("not {some}", some = short(it)))
             .toned(Tone::Warn)
     });
+    let is_done = proposed.or(own).is_none() && !is_multi(run);
+    let wanted = proposer
+        .wanted
+        .zip(proposer.decided.get(1))
+        .filter(|_| is_done);
+    let wanted = wanted.map(|(own, decided)| {
+        let tone = if own == decided {
+            Tone::Plain
+        } else {
+            Tone::Warn
+        };
+        Text::from(t!("wanted {some}", some = short(own))).toned(tone)
+    });
     card.rows = vec![
-        Row::Value(value, replaced.unwrap_or_default()),
+        Row::Value(value, replaced.or(wanted).unwrap_or_default()),
         Row::Arc {
             held,
             of,

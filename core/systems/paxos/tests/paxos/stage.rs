@@ -14,7 +14,7 @@ fn cards_show_ballots_values_and_replies() {
         &adopt,
         5,
         3,
-        &["phase 1", "wants X", "ballot 1 of P3", "promise 0 of 2"],
+        &["phase 1", "wants X", "ballot 1", "promise 0 of 2"],
     );
     assert_card(&adopt, 25, 3, &["phase 2", "proposes X", "accepted 0 of 2"]);
     assert_card(&adopt, 35, 0, &["X for slot 1 in ballot 1", "chosen"]);
@@ -25,9 +25,10 @@ fn cards_show_ballots_values_and_replies() {
         &adopt,
         115,
         2,
-        &["promised, (2, P4)", "X for slot 1 in ballot 1"],
+        &["promised ballot 2, to P4", "X for slot 1 in ballot 1"],
     );
     assert_card(&adopt, 125, 4, &["proposes X", "not its own Y"]);
+    assert_card(&adopt, 145, 4, &["decided X", "wanted Y"]);
     let multi = preset("multi");
     assert_card(&multi, 150, 3, &["leader", "proposes B", "accepted 1 of 2"]);
     assert_card(&multi, 290, 6, &["A in slot 1; undecided; C in slot 3"]);

@@ -154,7 +154,12 @@ fn election_timer(run: &Run<'_>, server: &Server, voters: Option<&Voters>) -> Ro
 fn replication(server: &Server, lead: &LeaderState) -> Row {
     let last = server.log.last_index();
     if last <= server.commit_index {
-        return Row::meter(if last == 0 { "" } else { t!("all committed") }, None);
+        return Row::Meter {
+            label: if last == 0 { "" } else { t!("all committed") }.into(),
+            level: (last > 0).then_some(1.0),
+            tone: Tone::Good,
+            note: Text::default(),
+        };
     }
     // Only an entry of the leader's own term commits by counting replicas (Raft §5.4.2).
     let own = server.log.last_term() == lead.term;

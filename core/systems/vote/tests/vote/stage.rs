@@ -3,7 +3,7 @@
 use quorumscope_engine::analysis::opening::Opening;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{Fill, Row};
+use quorumscope_engine::model::stage::{Fill, Hue, Row};
 use quorumscope_engine::registry::presets::find;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::trace::EventKind;
@@ -54,9 +54,12 @@ fn cards_and_figures_follow_the_events_of_every_preset() {
                         panic!("no cells: {row:?}");
                     };
                     let solid = row.cells.iter().filter(|cell| cell.fill == Fill::Solid);
-                    let kinds: Vec<u8> = solid.map(|cell| cell.hue.0).collect();
+                    let shown = Vec::from_iter(solid.map(|cell| (&*cell.text.full, cell.hue)));
                     let counted = first_two(&*world, node, round, proposals);
-                    assert_eq!(kinds, counted, "{} at {ms} ms", preset.name);
+                    let looks = [("0", Hue::BLUE), ("1", Hue::ORANGE), ("?", Hue::SLATE)];
+                    let look = |kind: &u8| looks[usize::from(kind - 2 * u8::from(proposals))];
+                    let counted = Vec::from_iter(counted.iter().map(look));
+                    assert_eq!(shown, counted, "{} at {ms} ms", preset.name);
                     assert_eq!(row.cells.len(), 2);
                 }
             }
@@ -128,7 +131,17 @@ fn the_opening_stays_bivalent_round_after_round() {
         assert_eq!(label.text.full.ends_with(": too late"), is_late);
         let title = world.kinds()[transit.kind as usize].title;
         assert!(is_late || label.text.full == title.replace("PROPOSE(?)", "? = no majority"));
+        assert_eq!(label.faint, is_late);
         late += u32::from(is_late);
     });
     assert_eq!(late, 4);
+}
+
+#[test]
+fn a_card_says_where_its_estimate_comes_from() {
+    let estimate =
+        |ms, node| at("four-slow-links", ms).visuals().card(NodeId(node)).rows[0].spoken();
+    assert_eq!(estimate(5, 0), "estimate 0, initial value");
+    assert_eq!(estimate(54, 0), "estimate 0, by default");
+    assert_eq!(estimate(54, 2), "estimate 1, from a proposal");
 }
