@@ -56,7 +56,7 @@ pub fn message_icon(spec: &Spec, kind: u8, letter: char) -> Html {
     let size = format!("{:.1}", letter_size(kind) * 9.6);
     let y = format!("{:.1}", 12.4 + f64::from(letter_offset(kind)) * 9.0);
     // The letter has the same colour as on the stage, in both themes.
-    let ink = if matches!(hue, 2) {
+    let ink = if matches!(hue, 2 | 5) {
         "var(--on-blue)"
     } else {
         "#10161d"

@@ -15,7 +15,7 @@ use super::layout::{GROWTH, Layout};
 use super::measure::abridged;
 use super::pen::{FittedText, Pen};
 use super::stage_view::StageView;
-use super::{Align, Ink, Scene, node};
+use super::{Align, Ink, Mark, Scene, node};
 use crate::geometry::{Rect, at, rect};
 use crate::run::board::Change;
 use crate::run::present::Present;
@@ -79,7 +79,25 @@ pub(super) fn draw_all(
     layout: &Layout,
     view: &StageView<'_>,
 ) {
-    let board = &present.board;
+    let first = (scene.marks.len(), scene.hit_regions.len());
+    // The nodes of a role all have their full names, or all their short ones.
+    let shortened = draw_each(scene, present, (layout, view), 0);
+    if shortened != 0 {
+        scene.marks.truncate(first.0);
+        scene.hit_regions.truncate(first.1);
+        draw_each(scene, present, (layout, view), shortened);
+    }
+}
+
+/// Draws the cards, with short names for the roles whose bits are set in `short`. Returns the roles
+/// that have both forms of name.
+fn draw_each(
+    scene: &mut Scene,
+    present: &Present,
+    (layout, view): (&Layout, &StageView<'_>),
+    short: u32,
+) -> u32 {
+    let (board, mut forms) = (&present.board, [0; 2]);
     let slots = board.arrangement.slots().zip(&board.cards);
     for (index, ((slot, card), place)) in slots.zip(&layout.cards).enumerate() {
         let changed = |row, key| {
@@ -94,14 +112,22 @@ pub(super) fn draw_all(
         };
         // Rivals for leadership, such as Paxos proposers, have no crown.
         style.status.leads &= card.central || view.viewpoint.is_some();
-        draw(
-            scene,
-            &local_view(card, &slot.nodes, present, view),
-            *place,
-            &style,
+        let role = 1 << (present.membership.role_index(slot.nodes[0]) % 32);
+        let (mut card, first) = (
+            local_view(card, &slot.nodes, present, view),
+            scene.marks.len(),
         );
+        if short & role != 0 && !card.title.short.is_empty() {
+            let title = &mut card.to_mut().title;
+            title.full = title.short.clone();
+        }
+        draw(scene, &card, *place, &style);
+        let is_full =
+            |mark: &Mark| matches!(mark, Mark::Text { text, .. } if *text == card.title.full);
+        forms[usize::from(scene.marks[first..].iter().any(is_full))] |= role;
         scene.hit_rect(*place, Target::Node(slot.nodes[0]));
     }
+    forms[0] & forms[1]
 }
 
 /// Draws the expanded card of the focused node, unless the card is already fully visible.

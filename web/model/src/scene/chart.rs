@@ -41,9 +41,10 @@ fn fits_bold(text: &str, room: f32) -> bool {
     width(text, SMALL, true) <= room
 }
 
-/// Truncates a text with an ellipsis to fit in `room` pixels.
+/// Fits a text in `room` pixels: without what follows its comma, or else with an ellipsis.
 fn clipped(text: &str, room: f32) -> String {
-    let mut text = text.to_owned();
+    let first = text.split_once(", ").filter(|_| text_width(text) > room);
+    let mut text = first.map_or(text, |it| it.0).to_owned();
     if text_width(&text) > room {
         while text_width(&text) + text_width("…") > room && text.pop().is_some() {}
         text.push('…');

@@ -37,7 +37,9 @@ pub fn colour(kind: u8) -> u8 {
 /// The colour and the shape of a system's kind of message, as arguments of [`colour`] and [`shape`].
 #[must_use]
 pub fn style(spec: &Spec, kind: u8) -> (u8, u8) {
-    Look::of_kind(spec, kind).map_or((colour(kind), kind), |look| (look.hue().0, look.shape()))
+    let own = spec.extensions().hues.get(usize::from(kind));
+    let hue = colour(own.map_or(kind, |it| it.0));
+    Look::of_kind(spec, kind).map_or((hue, kind), |look| (look.hue().0, look.shape()))
 }
 
 /// The downward offset of the letter from the shape's centre, in radii.

@@ -278,6 +278,7 @@ pub fn spacetime(sources: &Sources<'_>, window: Window, size: (f32, f32)) -> Sce
         (time_axis::breaks(&figure.grid).next())
             .map(|_| t!("zigzag: idle time, compressed").into()),
         cone.is_some().then(|| t(cone::LEGEND).into()),
+        (figure.shows_only_news()).then(|| t!("only the messages that brought news").into()),
         detail.map(|detail| detail.note(&shorter(LINE + 1.0)).into()),
     ];
     let footnotes = footnotes.into_iter().flatten().chain(cuts::legend(&cuts));
@@ -343,13 +344,37 @@ fn highlight_selection(scene: &mut Scene, sources: &Sources<'_>, grid: &Grid) {
 fn draw_lanes(scene: &mut Scene, labels: &mut Labels, sources: &Sources<'_>, grid: &Grid) {
     let stride = (3.0 / grid.lane_height()).ceil().max(1.0) as usize;
     let mut last_label_y = f32::NEG_INFINITY;
-    for node in sources.present.membership.lanes().step_by(stride) {
+    // Where one column has too little room for all names, every second one stands further left.
+    let column = (grid.left() - 2.0) / 2.0;
+    let fits = |actor| width(&sources.present.short(actor), SMALL, false) <= column;
+    let is_staggered =
+        (LINE / 2.0..LINE).contains(&grid.lane_height()) && sources.present.actors.iter().all(fits);
+    for (row, node) in sources
+        .present
+        .membership
+        .lanes()
+        .step_by(stride)
+        .enumerate()
+    {
         let Some(actor) = sources.present.actors.get(node.index()) else {
             continue;
         };
         lifeline(scene, sources, grid, actor);
         let y = grid.y(node);
-        if y - last_label_y >= LINE {
+        if is_staggered {
+            let end = at(grid.left() - 1.0 - column * (row % 2) as f32, y);
+            scene
+                .line(end, at(grid.left(), y), Ink::Edge, 1.0)
+                .faded(0.5);
+            scene.text(
+                end,
+                sources.present.short(actor),
+                SMALL,
+                Ink::Ink,
+                Align::End,
+            );
+            labels.reserve(rect(0.0, y - LINE / 2.0, grid.left(), LINE));
+        } else if y - last_label_y >= LINE {
             last_label_y = y;
             let name = sources.present.short(actor);
             let (size, margin) = match width(&name, 12.0, false) <= grid.left() - 9.0 {

@@ -3,7 +3,7 @@
 use super::lane::Lane;
 use super::layout::Layout;
 use super::measure::{SMALL, width};
-use super::shapes::{colour, letter_offset, shape, star};
+use super::shapes::{colour, letter_offset, shape, star, style};
 use super::stage_view::StageView;
 use super::traffic::{is_visible, progress};
 use super::{Ink, Scene, conflict};
@@ -80,7 +80,7 @@ pub(super) fn draw(
                 continue;
             }
             let look = conflict::flight_look(present, view, index, label);
-            let Some(mut token) = Token::new(flight, (label, look), layout, view) else {
+            let Some(mut token) = Token::new(flight, (label, look), present, (layout, view)) else {
                 continue;
             };
             token.faint = faint;
@@ -94,11 +94,7 @@ pub(super) fn draw(
             tokens.push(token);
         }
     }
-    for token in tokens.iter_mut().filter(|token| token.label.is_none()) {
-        let letter = Rect::from_center(token.position(), (13.0, 14.0));
-        token.has_letter = radius >= 10.0 && !token.faint && is_free(letter, layout, taken);
-        taken.extend(token.has_letter.then_some(letter));
-    }
+    place_letters(&mut tokens, radius, (present, layout), taken);
     let crowded = tokens.len() > MAX_TRAILS;
     for token in &tokens {
         token.trail(scene, view, crowded);
@@ -114,6 +110,35 @@ pub(super) fn draw(
     layer
 }
 
+/// Gives the glyphs their letters where those are free, and adds the glyphs to `taken`.
+fn place_letters(
+    tokens: &mut [Token<'_>],
+    radius: f32,
+    (present, layout): (&Present, &Layout),
+    taken: &mut Vec<Rect>,
+) {
+    // Dots and their crowns are drawn above the messages.
+    let is_hidden = |letter: Rect| {
+        let mut nodes = layout.nodes.iter().zip(&present.actors);
+        layout.cards.is_empty()
+            && nodes.any(|(place, actor)| {
+                let crown =
+                    Rect::from_center(place.at.offset(0.0, -place.radius - 15.0), (26.0, 26.0));
+                place.bounds().intersects(letter) || actor.summary.leads && crown.intersects(letter)
+            })
+    };
+    for token in tokens.iter_mut().filter(|token| token.label.is_none()) {
+        let letter = Rect::from_center(token.position(), (13.0, 14.0));
+        token.has_letter =
+            radius >= 10.0 && !token.faint && is_free(letter, layout, taken) && !is_hidden(letter);
+        // The next letter keeps clear of the whole glyph.
+        taken.extend(token.has_letter.then_some(letter.inflate(4.0)));
+    }
+    // The labels of links come later, and must not lie under a glyph without a letter either.
+    let glyphs = tokens.iter().filter(|token| token.label.is_none());
+    taken.extend(glyphs.map(|token| Rect::from_center(token.position(), (12.0, 12.0))));
+}
+
 /// Whether a rectangle is within the stage and overlaps nothing.
 pub(super) fn is_free(bounds: Rect, layout: &Layout, taken: &[Rect]) -> bool {
     let stage = rect(0.0, 0.0, layout.size.0, layout.size.1);
@@ -124,8 +149,8 @@ impl<'a> Token<'a> {
     fn new(
         flight: &'a InFlight,
         (label, look): (Option<&MessageLabel>, Option<Look>),
-        layout: &Layout,
-        view: &StageView<'_>,
+        present: &Present,
+        (layout, view): (&Layout, &StageView<'_>),
     ) -> Option<Self> {
         let transit = flight.transit;
         let hue = look.map(Look::hue).or(label.and_then(|label| label.hue));
@@ -133,7 +158,7 @@ impl<'a> Token<'a> {
             flight,
             lane: Lane::between(layout, transit.from, transit.to)?,
             fraction: progress(flight, view),
-            hue: colour(hue.map_or(transit.kind, |hue| hue.0)),
+            hue: colour(hue.map_or(style(present.spec, transit.kind).0, |hue| hue.0)),
             look,
             faint: false,
             label: None,

@@ -7,7 +7,7 @@ use super::{Ink, Scene, conflict};
 use crate::geometry::{Point, Rect};
 use crate::run::conflict::Look;
 use crate::run::present::{FlashKind, Present};
-use crate::scene::shapes::{COLOURS, colour, shape, style};
+use crate::scene::shapes::{COLOURS, shape, style};
 use crate::ui::Target;
 use quorumscope_core::engine::base::rng::mix;
 use quorumscope_core::engine::base::time::Time;
@@ -117,7 +117,9 @@ pub(super) fn density(scene: &mut Scene, present: &Present, layout: &Layout, vie
     for (index, flight) in present.flights.iter().enumerate() {
         if let Some(lane) = lane(layout, &flight.transit).filter(|_| is_visible(flight, view)) {
             let look = looks.get(index).copied().flatten();
-            let hue = look.map_or(colour(flight.transit.kind), |look| look.hue().0);
+            let hue = look.map_or(style(present.spec, flight.transit.kind).0, |look| {
+                look.hue().0
+            });
             let (point, transit) = (lane.at(progress(flight, view)), flight.transit);
             let key = mix(transit.message.0 << 16 | u64::from(transit.to.0));
             match look.filter(|look| *look != Look::Other && key.is_multiple_of(stride)) {

@@ -202,34 +202,35 @@ pub(super) fn bar(scene: &mut Scene, track: Rect, level: Option<f32>, ink: Ink) 
 }
 
 fn dial(scene: &mut Scene, dial: &Dial, bounds: Rect, (pen, style): (Pen, &CardStyle<'_>)) {
-    const RADIUS: f32 = 22.0;
-    let middle = at(bounds.x + RADIUS, bounds.center().y);
+    // On a narrow card, the face leaves room for the texts beside it.
+    let radius = (bounds.w.max(100.0) / 2.0 - 36.0).min(22.0);
+    let middle = at(bounds.x + radius, bounds.center().y);
     let tip = |turn: f32, length: f32| -> Point {
         let (x, y) = on_circle(turn, length);
         middle.offset(x, y)
     };
-    scene.disc(middle, RADIUS, Some(Ink::Raised), Some((Ink::Edge, 1.25)));
+    scene.disc(middle, radius, Some(Ink::Raised), Some((Ink::Edge, 1.25)));
     // With true time at the top, a clock that is behind points to the left of it.
     let hand = dial.hand - dial.truth.unwrap_or(0.0);
     if let Some(bound) = dial.bound {
         let angle = |turn: f32| (turn - 0.25) * TAU;
         let (from, to) = (hand - bound.min(0.49), hand + bound.min(0.49));
-        let arc = Seg::Arc(middle, RADIUS - 1.0, angle(from), angle(to));
+        let arc = Seg::Arc(middle, radius - 1.0, angle(from), angle(to));
         let wedge = vec![Seg::Move(middle), arc, Seg::Close];
         scene.path(wedge, Some(Ink::Kind(0)), None).faded(0.45);
     }
     for hour in 0..12_u8 {
         let turn = f32::from(hour) / 12.0;
-        scene.line(tip(turn, RADIUS - 3.5), tip(turn, RADIUS), Ink::Edge, 1.0);
+        scene.line(tip(turn, radius - 3.5), tip(turn, radius), Ink::Edge, 1.0);
     }
     if dial.truth.is_some() {
-        let end = tip(0.0, RADIUS - 1.0);
+        let end = tip(0.0, radius - 1.0);
         scene.line(middle, end, Ink::Observer, 1.5);
         scene.disc(end, 2.5, Some(Ink::Observer), None);
     }
-    scene.line(middle, tip(hand, RADIUS - 5.0), pen.ink, 2.5);
+    scene.line(middle, tip(hand, radius - 5.0), pen.ink, 2.5);
     scene.disc(middle, 2.5, Some(pen.ink), None);
-    let (x, none) = (middle.x + RADIUS + 8.0, Text::default());
+    let (x, none) = (middle.x + radius + 8.0, Text::default());
     let line = |y: f32| rect(x, middle.y + y - 8.0, bounds.right() - x, 16.0);
     text_with_note(scene, (pen, &dial.reading), &none, line(-9.0), style);
     text_with_note(scene, (Pen::NOTE, &dial.note), &none, line(10.0), style);

@@ -9,6 +9,8 @@ pub(super) struct Axes {
     /// The maxima of the x and y axes.
     pub(super) x: f64,
     pub(super) y: f64,
+    /// The minimum of the y axis, which is at most zero.
+    pub(super) min_y: f64,
     /// The smallest positive value, where a logarithmic axis starts.
     pub(super) min_positive: f64,
 }
@@ -21,6 +23,7 @@ impl Axes {
         Self {
             x: own.x.max(other.x),
             y: own.y.max(other.y),
+            min_y: own.min_y.min(other.min_y),
             min_positive: own.min_positive.min(other.min_positive),
         }
     }
@@ -29,6 +32,7 @@ impl Axes {
         let horizontal = |x| Self {
             x,
             y: 1.0,
+            min_y: 0.0,
             min_positive: 1.0,
         };
         match shape {
@@ -38,6 +42,7 @@ impl Axes {
                 Self {
                     x,
                     y,
+                    min_y: values.clone().fold(0.0, f64::min),
                     min_positive: values.filter(|it| *it > 0.0).fold(y, f64::min),
                 }
             }

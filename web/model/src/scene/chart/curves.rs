@@ -74,6 +74,7 @@ pub(super) fn legend(shape: &Curves, width: f32) -> Vec<&'static str> {
 fn tick_label(shape: &Curves, tick: f64) -> String {
     match shape.y.unit {
         Unit::Share => format!("{} %", number(tick * 100.0)),
+        _ if tick < 0.0 => format!("−{}", number(-tick)),
         _ => number(tick),
     }
 }
@@ -83,6 +84,8 @@ fn tick_label(shape: &Curves, tick: f64) -> String {
 struct Scale {
     /// The minimum of a logarithmic scale; `None` if linear.
     min: Option<f64>,
+    /// The minimum of a linear scale.
+    low: f64,
     max: f64,
 }
 
@@ -92,6 +95,7 @@ impl Scale {
         let min = 10.0_f64.powf(min.log10().floor());
         Self {
             min: shape.tenfold.then_some(min),
+            low: axes.min_y,
             max,
         }
     }
@@ -100,7 +104,7 @@ impl Scale {
     fn y(self, value: f64, frame: Frame) -> f32 {
         let fraction = match self.min {
             Some(min) => (value.max(min) / min).log10() / (self.max / min).log10().max(1e-9),
-            None => value / self.max,
+            None => (value - self.low) / (self.max - self.low),
         };
         frame.bottom - frame.height() * fraction as f32
     }
@@ -108,7 +112,11 @@ impl Scale {
     /// The tick values.
     fn ticks(self) -> Vec<f64> {
         let Some(min) = self.min else {
-            return ticks(self.max, 3);
+            let mut all = ticks(self.max - self.low, 3);
+            let below = Vec::from_iter(all[1..].iter().map(|it| -it).filter(|it| *it >= self.low));
+            all.retain(|it| *it <= self.max * 1.001);
+            all.extend(below);
+            return all;
         };
         let decades = (self.max / min).log10().floor() as i32;
         let stride = decades / 4 + 1;

@@ -4,7 +4,7 @@ use super::{Frame, LINE, SMALL, number, text_width};
 use crate::geometry::{Point, at, sin_cos};
 use crate::scene::{Align, Ink, Scene, Seg};
 use crate::ui::Target;
-use quorumscope_core::analysis::chart::Dial;
+use quorumscope_core::analysis::chart::{Dial, scale, step};
 use quorumscope_core::t;
 use std::f32::consts::TAU;
 
@@ -29,13 +29,16 @@ pub(super) fn draw(scene: &mut Scene, dials: &[Dial], frame: Frame) {
     let radius = ((cell.1 - text) / 2.0).min(cell.0 / 2.4).max(4.0);
 
     let fits = |text: &str| lines > 1.0 && text_width(text) + 4.0 <= cell.0;
+    let bounds = dials.iter().filter_map(|dial| dial.within);
+    let widest = step((2000.0 * bounds.fold(0.0, f64::max)) as u64, 1) as f64 / 1000.0;
+    let full_scale = scale(dials).max(widest).max(1.0);
     let notes_fit = dials.iter().all(|dial| fits(t(&dial.head.note)));
     for (index, dial) in dials.iter().enumerate() {
         let middle = at(
             frame.left + cell.0 * ((index % columns) as f32 + 0.5),
             4.0 + cell.1 * ((index / columns) as f32 + 0.5) - text / 2.0,
         );
-        draw_dial(scene, dial, (middle, radius));
+        draw_dial(scene, dial, (middle, radius), full_scale);
         let below = middle.offset(0.0, radius + 9.0);
         let name = crate::scene::measure::short_name(&dial.head.name);
         scene.text(below, name, SMALL, Ink::Ink, Align::Middle);
@@ -53,7 +56,10 @@ pub(super) fn draw(scene: &mut Scene, dials: &[Dial], frame: Frame) {
             scene.text(anchor, note, SMALL, Ink::Muted, Align::Middle);
         }
     }
-    let caption = t!("top: true time · logarithmic scale");
+    let caption = t!(
+        "top: true time · half a turn: {ms} ms",
+        ms = number(full_scale)
+    );
     let anchor = at(4.0, frame.bottom + 13.0);
     scene.text(anchor, caption, SMALL, Ink::Muted, Align::Start);
 }
@@ -64,12 +70,12 @@ fn polar(middle: Point, turn: f32, length: f32) -> Point {
     middle.offset(sin * length, -cos * length)
 }
 
-fn draw_dial(scene: &mut Scene, dial: &Dial, (middle, radius): (Point, f32)) {
+fn draw_dial(scene: &mut Scene, dial: &Dial, (middle, radius): (Point, f32), full_scale: f64) {
     scene.disc(middle, radius, Some(Ink::Node), Some((Ink::Edge, 1.25)));
-    let turn = Dial::logarithmic_turn(dial.value) as f32;
+    let turn = Dial::turn(dial.value, full_scale) as f32;
     if let Some(within) = dial.within {
         // The error bound on both sides of the hand. Arc angles start at the x axis.
-        let half = Dial::logarithmic_turn(within) as f32;
+        let half = Dial::turn(within, full_scale) as f32;
         let (from, to) = ((turn - half - 0.25) * TAU, (turn + half - 0.25) * TAU);
         let arc = Seg::Arc(middle, radius - 1.0, from, to);
         let wedge = vec![arc, Seg::Line(middle), Seg::Close];

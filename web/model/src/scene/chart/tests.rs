@@ -1,10 +1,12 @@
 //! Tests that every system's charts render legibly at any size and have a description.
 
 use super::*;
-use crate::geometry::Rect;
 use crate::scene::Mark;
+use crate::scene::stage::legibility::{text_problems, texts};
 use quorumscope_core::analysis::chart::sweep::{Sweep, Sweeping};
-use quorumscope_core::analysis::chart::{Axis, Bars, Chart, Head, Lanes, Pick, Piece, Source};
+use quorumscope_core::analysis::chart::{
+    Axis, Bars, Chart, Curve, Curves, Head, Lanes, Pick, Piece, Source, Stroke,
+};
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::engine::world::{World, open};
@@ -38,40 +40,16 @@ fn plot_of(system: &str, name: &str) -> Plot {
     plotted(chart, world.as_ref())
 }
 
-/// The chart's body on a desktop and on a phone.
-const SIZES: [(f32, f32); 2] = [(890.0, 150.0), (370.0, 190.0)];
-
-/// The texts of a scene that are too small, leave the picture, or overlap another.
-fn illegible(scene: &Scene, (width, height): (f32, f32)) -> Vec<String> {
-    let (mut problems, mut taken) = (Vec::new(), Vec::<(Rect, &str)>::new());
-    for mark in &scene.marks {
-        let (Mark::Text { text, size, .. }, Some(bounds)) = (mark, mark.text_bounds()) else {
-            continue;
-        };
-        if text.is_empty() {
-            continue;
-        }
-        if *size < 11.0 {
-            problems.push(format!("{text:?} is too small"));
-        }
-        if bounds.x < 0.0 || bounds.y < 0.0 || bounds.right() > width || bounds.bottom() > height {
-            problems.push(format!("{text:?} leaves the picture"));
-        }
-        if let Some((_, other)) = taken.iter().find(|(other, _)| bounds.intersects(*other)) {
-            problems.push(format!("{text:?} overlaps {other:?}"));
-        }
-        taken.push((bounds, text));
-    }
-    problems
-}
+/// The chart's body on a desktop, on a phone and in an iframe.
+const SIZES: [(f32, f32); 3] = [(890.0, 150.0), (370.0, 190.0), (620.0, 120.0)];
 
 #[test]
-fn the_charts_of_every_preset_are_legible_on_a_desktop_and_on_a_phone() {
+fn the_charts_of_every_preset_are_legible_at_every_size() {
     let mut problems = Vec::new();
     for spec in systems::known() {
         for (index, preset) in systems::presets_of(spec.name).iter().enumerate() {
             let mut world = open(&preset.scenario());
-            for steps in [60, 3000] {
+            for steps in [60, 400, 3000] {
                 world.run_until(Time::NEVER, steps);
                 for one in systems::charts_of(spec.name) {
                     // A sweep takes many runs, and its labels differ little between presets.
@@ -80,7 +58,7 @@ fn the_charts_of_every_preset_are_legible_on_a_desktop_and_on_a_phone() {
                     }
                     let plot = plotted(one, world.as_ref());
                     for size in SIZES {
-                        let found = illegible(&chart(&plot, size, None), size);
+                        let found = text_problems(&chart(&plot, size, None), size);
                         let (preset, chart) = (preset.name, one.name);
                         let describe = |fault| format!("{preset}, {chart}, {size:?}: {fault}");
                         problems.extend(found.first().map(describe));
@@ -202,7 +180,7 @@ fn cursor_rows_match_the_labels_of_sixteen_logs() {
     let plot = plotted(systems::charts_of("raft")[0], world.as_ref());
     for size in SIZES {
         let (scene, frame) = (chart(&plot, size, None), Frame::of(&plot, size));
-        assert_eq!(illegible(&scene, size), [""; 0]);
+        assert_eq!(text_problems(&scene, size), [""; 0]);
         for row in 0..16 {
             let name = scene.marks.iter().find_map(|mark| match mark {
                 Mark::Text { text, at, .. } if *text == format!("S{row}") => Some(*at),
@@ -256,7 +234,7 @@ fn concurrent_intervals_keep_their_labels_in_low_rows() {
         let is_label = |mark: &&Mark| matches!(mark, Mark::Text { text, .. } if text == name);
         assert_eq!(scene.marks.iter().filter(is_label).count(), 6, "{name}");
     }
-    assert_eq!(illegible(&scene, SIZES[0]), [""; 0]);
+    assert_eq!(text_problems(&scene, SIZES[0]), [""; 0]);
 }
 
 #[test]
@@ -275,5 +253,43 @@ fn a_short_outage_is_drawn_over_its_neighbours() {
             _ => None,
         });
         assert_eq!(topmost, Some(Ink::Bad), "{rows} rows");
+    }
+}
+
+#[test]
+fn negative_values_lie_below_zero_and_inside_the_frame() {
+    let curve = Curve {
+        key: Key {
+            name: "a",
+            look: Look::Main,
+        },
+        stroke: Stroke::Joined,
+        points: vec![(0.0, -90.0), (10.0, 30.0)],
+    };
+    let axis = Axis {
+        title: "b",
+        unit: Unit::Ms,
+    };
+    let shape = Shape::Curves(Curves {
+        x: axis,
+        y: axis,
+        tenfold: false,
+        curves: vec![curve],
+        marks: Vec::new(),
+    });
+    let plot = Plot {
+        says: String::new(),
+        shape,
+    };
+    let (scene, frame) = (chart(&plot, SIZES[0], None), Frame::of(&plot, SIZES[0]));
+    let level = |wanted| {
+        texts(&scene)
+            .iter()
+            .find(|it| it.0 == wanted)
+            .map(|it| it.2.center().y)
+    };
+    let expected = [0.25, 80.0 / 120.0].map(|it| frame.top + frame.height() * it);
+    for (tick, expected) in ["0", "−50"].into_iter().zip(expected) {
+        assert!((level(tick).unwrap() - expected).abs() < 0.01, "{tick}");
     }
 }

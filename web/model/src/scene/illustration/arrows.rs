@@ -7,7 +7,7 @@ use crate::scene::lane::Lane;
 use crate::scene::measure::{SMALL, width};
 use crate::scene::shapes::colour;
 use crate::scene::{Align, Ink, Seg};
-use quorumscope_core::engine::model::illustration::{Arrow, Route};
+use quorumscope_core::engine::model::illustration::{Arrow, Route, Shape};
 
 /// The points of a curve that is defined from 0 to 1.
 fn sample(steps: u8, curve: &dyn Fn(f32) -> Point) -> Vec<Point> {
@@ -84,8 +84,22 @@ impl Drawing<'_> {
         Some(())
     }
 
-    /// Writes a label on a free part of an arrow.
-    pub(super) fn arrow_label(&mut self, arrow: &Arrow, label: &str) -> Option<()> {
+    /// The paths of the labelled arrows among some shapes.
+    pub(super) fn labelled_routes(&self, shapes: &[Shape]) -> Vec<Vec<Point>> {
+        let route = |shape: &Shape| match shape {
+            Shape::LabelledArrow(arrow, _) => self.route(arrow),
+            _ => None,
+        };
+        shapes.iter().filter_map(route).collect()
+    }
+
+    /// Writes a label on a free part of an arrow, if possible clear of the other `routes`.
+    pub(super) fn arrow_label(
+        &mut self,
+        arrow: &Arrow,
+        label: &str,
+        routes: &[Vec<Point>],
+    ) -> Option<()> {
         let is_shown = !label.is_empty() && (!arrow.wrong || self.observes());
         let points = self.route(arrow).filter(|_| is_shown)?;
         let text = width(label, SMALL, arrow.bold);
@@ -96,9 +110,18 @@ impl Drawing<'_> {
         };
         let (anchors, middle) = ([50, 62, 38, 74, 26, 84], self.layout.middle);
         let anchors = anchors.map(|percent| points[points.len() * percent / 100]);
-        let mut anchors = [0.0, 0.12, 0.24]
+        let is_clear = |anchor: &Point| {
+            let area = Rect::from_center(*anchor, size).inflate(2.0);
+            !routes
+                .iter()
+                .filter(|it| **it != points)
+                .flatten()
+                .any(|it| area.contains(*it))
+        };
+        let shifted = [0.0, 0.12, 0.24]
             .into_iter()
             .flat_map(|by| anchors.map(|it| it.lerp(middle, by)));
+        let mut anchors = anchors.into_iter().filter(is_clear).chain(shifted);
         let centre = anchors.find(|it| self.reserve(Rect::from_center(*it, size)))?;
         if arrow.bold {
             let edge = arrow.hue.map_or(Ink::Edge, |hue| Ink::Kind(colour(hue.0)));

@@ -47,9 +47,10 @@ impl Drawing<'_> {
                 _ => {}
             }
         }
+        let routes = self.labelled_routes(shapes);
         for shape in shapes.iter().rev() {
             match shape {
-                Shape::LabelledArrow(arrow, label) => self.arrow_label(arrow, label),
+                Shape::LabelledArrow(arrow, label) => self.arrow_label(arrow, label, &routes),
                 Shape::Tags(node, tags) => self.node_tags(*node, tags),
                 Shape::Discarded(node, text, age) => self.discarded(*node, text, *age),
                 Shape::Conflict(a, b, text) if self.observes() => self.conflict(*a, *b, text),

@@ -19,6 +19,8 @@ pub(super) const BLOCK_HEIGHT: f32 = 30.0;
 const LINE: f32 = 16.0;
 /// The room for markers to the right of the last column.
 const MARKER_ROOM: f32 = 64.0;
+/// A short chain is drawn up to this much larger, to fill the stage.
+const MAX_ZOOM: f32 = 1.5;
 /// The sides of a block.
 const RIGHT: (f32, f32) = (1.0, 0.0);
 const ABOVE: (f32, f32) = (0.0, -1.0);
@@ -57,10 +59,12 @@ pub(super) fn block(scene: &mut Scene, area: Rect, block: &TreeBlock) {
             )
             .faded(0.8);
     }
+    let zoom = (area.h / BLOCK_HEIGHT).max(1.0);
     let up = if block.count.is_empty() { 0.5 } else { -6.0 };
-    scene.plain_text(centre.offset(0.0, up), &block.name, (12.0, !is_faded), ink);
+    let [name, count] = [up, 7.0].map(|y| centre.offset(0.0, y * zoom));
+    scene.plain_text(name, &block.name, ((12.0 * zoom).floor(), !is_faded), ink);
     if !block.count.is_empty() {
-        scene.plain_text(centre.offset(0.0, 7.0), &block.count, (SMALL, false), ink);
+        scene.plain_text(count, &block.count, ((SMALL * zoom).floor(), false), ink);
     }
 }
 
@@ -102,7 +106,8 @@ fn parent_arrow(scene: &mut Scene, (tail, tip): (Point, Point), gap: f32, branch
 
 impl Drawing<'_> {
     pub(super) fn tree(&mut self, area: Rect, tree: &Tree) {
-        let blocks = self.known_blocks(tree);
+        let (blocks, below_key) = (self.known_blocks(tree), self.tree_key(area, tree));
+        let area = below_key.unwrap_or(area);
         let text_width =
             |it: &TreeBlock| width(&it.name, 12.0, true).max(width(&it.count, SMALL, false));
         let (least, gap) = if area.w > 540.0 {
@@ -113,9 +118,6 @@ impl Drawing<'_> {
         let box_width = blocks.iter().map(text_width).fold(least, f32::max).ceil() + 8.0;
         let columns = ((area.w - MARKER_ROOM) / (box_width + gap)) as usize;
         let heights = grid::heights(&blocks, columns.clamp(1, Tree::HEIGHTS as usize));
-        let x = |column: usize| area.x + gap + box_width / 2.0 + column as f32 * (box_width + gap);
-        self.height_axis(&heights, &|column| at(x(column), area.y + 4.0));
-
         let body = rect(area.x, area.y + 12.0, area.w, area.h - 12.0);
         let rows = grid::rows(&blocks, &heights, (body.h / (BLOCK_HEIGHT + 4.0)) as i16);
         // Where there is room, the main chain does not move for the first fork on either side.
@@ -125,21 +127,51 @@ impl Drawing<'_> {
             .iter()
             .flatten()
             .fold(spare, |bottom, row| bottom.max(*row));
-        let pitch = (body.h / f32::from(bottom - top + 1)).min(70.0);
+        let pitch = (body.h / f32::from(bottom - top + 1)).min(70.0 * MAX_ZOOM);
+        let across = (area.w - MARKER_ROOM) / (heights.len() as f32 * (box_width + gap));
+        let zoom = across
+            .min((pitch - LINE) / BLOCK_HEIGHT)
+            .clamp(1.0, MAX_ZOOM);
+        let (size, gap) = ((box_width * zoom, BLOCK_HEIGHT * zoom), gap * zoom);
+        let x = |column: usize| area.x + gap + size.0 / 2.0 + column as f32 * (size.0 + gap);
+        self.height_axis(&heights, &|column| at(x(column), area.y + 4.0));
         let (mut boxes, mut omitted) = (Vec::new(), 0);
         for (block, row) in blocks.iter().zip(rows) {
             let column = heights.binary_search(&block.height).ok();
             omitted += usize::from(column.is_some() && row.is_none());
             boxes.push(column.zip(row).map(|(column, row)| {
                 let y = body.center().y + f32::from(2 * row - top - bottom) / 2.0 * pitch;
-                Rect::from_center(at(x(column), y.round()), (box_width, BLOCK_HEIGHT))
+                Rect::from_center(at(x(column), y.round()), size)
             }));
         }
         self.blocks(&blocks, &boxes, gap);
-        self.corner_note(body, &tree.note);
+        if below_key.is_none() {
+            self.corner_note(body, &tree.note);
+        }
         if omitted > 0 {
             self.corner_note(body, &t!("{more} more", more = omitted).into());
         }
+    }
+
+    /// Writes the key and the note in a line at the top of an area, and returns what remains; `None`
+    /// if there is no key, or a fork needs that room.
+    fn tree_key(&mut self, area: Rect, tree: &Tree) -> Option<Rect> {
+        if tree.key.is_empty() || area.h < 3.0 * (BLOCK_HEIGHT + 4.0) + 12.0 + LINE {
+            return None;
+        }
+        let (y, mut room) = (area.y + 2.0, area.w - 2.0);
+        if let Some(note) = Pen::LINE
+            .fit(&tree.note, room)
+            .filter(|_| self.shows(&tree.note))
+        {
+            room -= note.width + LINE;
+            note.draw(self.above, at(area.right(), y), Align::End);
+        }
+        if let Some(key) = Pen::NOTE.fit(&tree.key, room) {
+            key.draw(self.above, at(area.x + 2.0, y), Align::Start);
+        }
+        self.taken.push(rect(area.x, y - 6.0, area.w, 12.0));
+        Some(rect(area.x, area.y + LINE, area.w, area.h - LINE))
     }
 
     /// The blocks that may be shown. The markers of a hidden block move to its public ancestor.

@@ -5,7 +5,7 @@ use super::Sources;
 use super::figure::{Arrow, Figure};
 use super::markers::event_radius;
 use crate::geometry::{Point, at};
-use crate::scene::shapes::{COLOURS, colour, star};
+use crate::scene::shapes::{COLOURS, star, style};
 use crate::ui::Target;
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::trace::DropReason;
@@ -55,7 +55,9 @@ fn hue(figure: &Figure<'_>, arrow: &Arrow) -> u8 {
     let conflict = present.board.conflict_for(viewpoint.is_some());
     let known = conflict.zip(present.spec.extensions().values);
     let look = known.and_then(|(it, values)| it.look_of(event_log, values, &arrow.transit));
-    look.map_or(colour(arrow.transit.kind), |look| look.hue().0)
+    look.map_or(style(present.spec, arrow.transit.kind).0, |look| {
+        look.hue().0
+    })
 }
 
 /// Highlights a message by drawing its arrow over a wide translucent line.

@@ -5,30 +5,30 @@ use super::figure::Figure;
 use super::{FOOTER, HEADER};
 use crate::geometry::{Rect, at};
 use crate::run::sorting::insertion_sort_by_key;
-use crate::scene::measure::width;
-use crate::scene::shapes::colour;
+use crate::scene::measure::{bounds, width};
+use crate::scene::shapes::style;
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::t;
 
 /// With more visible phases than this, none is drawn: they would be indistinguishable.
 const MAX_BANDS: usize = 90;
 
-/// The maximum distance of a phase label from the start of its bar.
-const MAX_LABEL_SHIFT: f32 = 80.0;
-
+/// The room for the swatch before a label, which has the colour of its bar.
+const SWATCH: f32 = 9.0;
 const BAR_HEIGHT: f32 = 3.0;
 
-/// A phase's name and x coordinate.
+/// A phase's name, x coordinate and colour.
 pub(super) struct PhaseLabel {
     text: &'static str,
     left: f32,
+    ink: Ink,
 }
 
 /// Identifies a phase: message kind, sequence number and view.
 type Key = (u8, u64, u32);
 
 pub(super) fn draw(scene: &mut Scene, figure: &Figure<'_>) -> Vec<PhaseLabel> {
-    let mut names = Vec::new();
+    let mut names: Vec<PhaseLabel> = Vec::new();
     let mut label_end = figure.grid.left();
     let mut lanes = [0.0_f32; 3];
     let bands = bands(figure);
@@ -43,7 +43,7 @@ pub(super) fn draw(scene: &mut Scene, figure: &Figure<'_>) -> Vec<PhaseLabel> {
         if right - left < 2.0 {
             continue;
         }
-        let ink = Ink::Kind(colour(kind));
+        let ink = Ink::Kind(style(figure.sources.present.spec, kind).0);
         let (top, bottom) = (HEADER, figure.grid.size.1 - FOOTER);
         rect(scene, (left, top), (right, bottom), ink, 0.07);
         // Phases overlap: each has a bar of its own.
@@ -55,12 +55,17 @@ pub(super) fn draw(scene: &mut Scene, figure: &Figure<'_>) -> Vec<PhaseLabel> {
         let text = kinds
             .get(usize::from(kind))
             .map_or("", |kind| t(kind.title));
-        // Shift a label past the previous one, as long as it stays near its bar.
+        // Each kind is named once. Its label may give way to the previous one, but stays on its bar.
         let free = left.max(label_end);
-        let end = free + width(text, 11.0, false) + 2.0;
-        if free - left <= MAX_LABEL_SHIFT && right - left > 18.0 && end <= figure.grid.size.0 {
-            label_end = end + 8.0;
-            names.push(PhaseLabel { text, left: free });
+        let end = free + SWATCH + width(text, 11.0, false);
+        let is_on_bar = free == left || free + 2.0 * SWATCH <= right;
+        if is_on_bar && end <= figure.grid.size.0 && names.iter().all(|it| it.text != text) {
+            label_end = end + 6.0;
+            names.push(PhaseLabel {
+                text,
+                left: free,
+                ink,
+            });
         }
     }
     names
@@ -68,15 +73,18 @@ pub(super) fn draw(scene: &mut Scene, figure: &Figure<'_>) -> Vec<PhaseLabel> {
 
 /// Draws the phase labels, on top of the playhead.
 pub(super) fn draw_labels(scene: &mut Scene, names: &[PhaseLabel], taken: &[Rect]) {
-    for PhaseLabel { text, left } in names {
-        let anchor = at(left + 2.0, HEADER - 16.0);
-        let text_width = width(text, 11.0, false);
-        let area = Rect::from_center(
-            anchor.offset(text_width / 2.0, 0.0),
-            (text_width + 6.0, 11.0),
-        );
-        if !taken.iter().any(|it| it.intersects(area)) {
-            scene.text(anchor, *text, 11.0, Ink::Muted, Align::Start);
+    for &PhaseLabel { text, left, ink } in names {
+        let anchor = at(left + SWATCH, HEADER - 16.0);
+        let area = bounds(anchor, text, (11.0, false), Align::Start);
+        if !taken.iter().any(|it| it.intersects(area.inflate(1.0))) {
+            rect(
+                scene,
+                (left, anchor.y - 3.0),
+                (left + 6.0, anchor.y + 3.0),
+                ink,
+                1.0,
+            );
+            scene.text(anchor, text, 11.0, Ink::Muted, Align::Start);
         }
     }
 }

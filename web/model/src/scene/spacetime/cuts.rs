@@ -61,7 +61,8 @@ pub(super) fn draw(scene: &mut Scene, figure: &Figure<'_>, cuts: &Cuts) {
                 .faded(0.35);
         }
     }
-    let half_height = (grid.lane_height() / 4.0).min(10.0);
+    // Steps between the lanes: a slanted line would lie on the message that caused the next point.
+    let half_height = grid.lane_height() / 2.0;
     for cut in &cuts.all {
         let corners = cut.corners().map(|(node, when)| grid.point(when, node));
         let points: Vec<_> = corners

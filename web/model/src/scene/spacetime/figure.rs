@@ -147,8 +147,51 @@ impl<'a> Figure<'a> {
         }
     }
 
+    /// Whether only the messages that changed their recipient are drawn. In a large population, the
+    /// others would hide them.
+    pub(super) fn shows_only_news(&self) -> bool {
+        const MAX_NODES: usize = 20;
+        let Sources {
+            present,
+            exhibits,
+            viewpoint,
+            ..
+        } = self.sources;
+        present.board.is_field()
+            && present.actors.len() > MAX_NODES
+            && exhibits.is_empty()
+            && viewpoint.is_none()
+    }
+
+    /// Adds the message that led to each marked step.
+    fn add_news(&mut self) {
+        const MAX_CAUSES: usize = 4;
+        for index in 0..self.markers.len() {
+            let LaneMarker {
+                ref marker,
+                is_ghost,
+                alpha,
+            } = self.markers[index];
+            let causes = self
+                .sources
+                .event_log
+                .causal_chain(marker.event)
+                .take(MAX_CAUSES);
+            let at = marker.at;
+            let arrival = causes
+                .take_while(|it| it.at == at)
+                .find_map(space_time::Arrow::of);
+            if let Some(arrow) = arrival.filter(|_| !is_ghost) {
+                self.add_arrow(arrow.transit, at, (None, true), alpha);
+            }
+        }
+    }
+
     /// Adds delivered messages, sampled if there are many.
     fn add_deliveries(&mut self) {
+        if self.shows_only_news() {
+            return;
+        }
         let event_log = self.sources.event_log;
         let window = self.window(event_log);
         let max = if window.len() > MAX_EVENTS {
@@ -263,8 +306,11 @@ impl<'a> Figure<'a> {
         (!self.sources.hides_faults || !withheld).then_some(arrow)
     }
 
-    /// Adds in-flight messages, sampled if there are many.
+    /// Adds in-flight messages, sampled if there are many; or else the news.
     fn add_in_flight(&mut self) {
+        if self.shows_only_news() {
+            return self.add_news();
+        }
         let flights = &self.sources.present.flights;
         // Sample by identity, not index, so that the sample is stable between frames.
         let max = if self.stride > 1 {

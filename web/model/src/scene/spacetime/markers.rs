@@ -9,6 +9,7 @@ use crate::scene::measure::width;
 use crate::scene::shapes::{polygon, star};
 use crate::ui::Target;
 use quorumscope_core::analysis::space_time::{self, Kind, Marker};
+use quorumscope_core::engine::trace::Event;
 
 /// The radius of event dots in systems whose events are scripted one by one, such as logical
 /// clocks; otherwise 0.
@@ -101,6 +102,8 @@ pub(super) fn reserve(labels: &mut Labels, figure: &Figure<'_>) {
 pub(super) fn label_stages(scene: &mut Scene, labels: &mut Labels, figure: &Figure<'_>) {
     /// With less width per marker, labels would hide the arrows.
     const MIN_SPACING: f32 = 7.0;
+    const CROWD_WIDTH: f32 = 100.0;
+    const LOW_LANE: f32 = 28.0;
     let (sources, grid) = (figure.sources, &figure.grid);
     if grid.lane_height() < 14.0 || figure.markers.len() as f32 * MIN_SPACING > grid.size.0 {
         return;
@@ -110,8 +113,19 @@ pub(super) fn label_stages(scene: &mut Scene, labels: &mut Labels, figure: &Figu
         .iter()
         .filter(|it| !it.is_ghost && it.marker.event < sources.present.events);
     let mut events = past.filter_map(|it| sources.event_log.event(it.marker.event));
-    for (event, text) in space_time::stage_labels(&mut events, sources.scenario) {
-        let (point, width) = (grid.point(event.at, event.node), width(&text, 11.0, false));
+    let all = space_time::stage_labels(&mut events, sources.scenario);
+    for (index, (event, text)) in all.iter().enumerate() {
+        let (point, width) = (grid.point(event.at, event.node), width(text, 11.0, false));
+        // Between low lanes, a crowd of equal labels would hide the arrows, so the first stands for all.
+        let is_twin = |it: &&(&Event, String)| {
+            it.1 == *text && (grid.x(it.0.at) - point.x).abs() < CROWD_WIDTH
+        };
+        if grid.lane_height() < LOW_LANE
+            && all[..index].iter().any(|it| is_twin(&it))
+            && all.iter().filter(is_twin).count() > 3
+        {
+            continue;
+        }
         let offset = width / 2.0 + 4.0;
         let candidates = [
             (offset, -9.0),

@@ -1,12 +1,17 @@
-//! Tests that every preset is legible at every stage size, and that cards show their data.
+//! Tests that the stage and the diagram of every preset are legible at every size, and that cards
+//! show their data.
 
 use super::*;
 use crate::geometry::{at, rect};
 use crate::run::board::ActiveNodes;
+use crate::run::focus::Focus;
+use crate::run::marks::Marks;
 use crate::run::session::Session;
+use crate::scene::Seg;
 use crate::scene::lane::Lane;
 use crate::scene::layout::SizeRequest;
 use crate::scene::measure::SMALL;
+use crate::scene::spacetime::{Extent, Sources, Window, spacetime};
 use crate::ui::{StepDirection, StepUnit, Target};
 use quorumscope_core::analysis::opening::Opening;
 use quorumscope_core::analysis::preset;
@@ -27,15 +32,61 @@ pub(in crate::scene) fn seek(session: &mut Session, at: Time) -> Present {
     session.present(Span::ZERO)
 }
 
-/// The states at 5, 40 and 90 % of the precomputed part of a run.
-fn sample_states(scenario: &Scenario) -> [Present; 3] {
+/// Diagram sizes on a desktop, in an iframe and on a phone.
+const DIAGRAMS: [(f32, f32); 3] = [(940.0, 165.0), (640.0, 120.0), (390.0, 200.0)];
+
+/// Six states from the precomputed part of a run, and the problems of its diagram.
+fn sample_states(scenario: &Scenario) -> ([Present; 6], Vec<String>) {
     let (mut session, mut slices) = (Session::open(scenario), 0);
     session.precompute(&mut || {
         slices += 1;
         slices < 30
     });
-    let end = session.horizon().0.0;
-    [5, 40, 90].map(|percent| seek(&mut session, Time(end / 100 * percent)))
+    let (end, mut marks, mut found) = (session.horizon().0.0, Marks::default(), Vec::new());
+    let states = [5, 17, 40, 63, 90, 100].map(|percent| {
+        let present = seek(&mut session, Time(end / 100 * percent));
+        marks.update(&session.reader());
+        for size in DIAGRAMS {
+            let faults = text_problems(&diagram(&session, &marks, &present, size), size);
+            let place = format!("diagram at {} on {size:?}", present.now);
+            found.extend(faults.iter().map(|fault| format!("{place}: {fault}")));
+        }
+        present
+    });
+    (states, found)
+}
+
+/// The diagram of a paused run, in the window that the page fits to it.
+pub(in crate::scene) fn diagram(
+    session: &Session,
+    marks: &Marks,
+    present: &Present,
+    size: (f32, f32),
+) -> Scene {
+    let scenario = &session
+        .reader()
+        .with_world(|world| world.scenario().clone());
+    let delay = scenario.latency.upper_bound().unwrap_or(Span::from_ms(50));
+    let extent = Extent::of(session, present, false);
+    let window = Window::initial(scenario, delay).fitted(&[extent], present.now, true);
+    session.reader().event_log(|event_log| {
+        let sources = Sources {
+            present,
+            event_log,
+            ghost: None,
+            now: present.now,
+            timestamps: None,
+            marks,
+            scenario,
+            diverged_at: Time::ZERO,
+            focus: Focus::default(),
+            viewpoint: None,
+            hides_faults: false,
+            hides_future: false,
+            exhibits: &[],
+        };
+        spacetime(&sources, window, size)
+    })
 }
 
 pub(in crate::scene) fn render(present: &Present, size: (f32, f32)) -> (Layout, Scene) {
@@ -52,26 +103,111 @@ pub(in crate::scene) fn texts(scene: &Scene) -> Vec<(&str, f32, Rect)> {
     texts.collect()
 }
 
-/// Lists texts that are too small, clipped or overlapping, and overlapping cards.
-pub(in crate::scene) fn problems(layout: &Layout, scene: &Scene) -> Vec<String> {
-    /// Allows for rounding errors.
-    const TOLERANCE: f32 = 0.3;
-    let (stage, texts) = (rect(0.0, 0.0, layout.size.0, layout.size.1), texts(scene));
-    let inside = |inner: Rect, outer: Rect| inner.clamp_to(outer.inflate(TOLERANCE)) == inner;
+/// Allows for rounding errors.
+const TOLERANCE: f32 = 0.3;
+
+fn inside(inner: Rect, outer: Rect) -> bool {
+    inner.clamp_to(outer.inflate(TOLERANCE)) == inner
+}
+
+/// Lists the texts of any picture that are too small, cut off or overlapping.
+pub(in crate::scene) fn text_problems(scene: &Scene, size: (f32, f32)) -> Vec<String> {
+    let (picture, mut texts) = (rect(0.0, 0.0, size.0, size.1), texts(scene));
+    texts.retain(|it| !it.0.is_empty());
     let mut problems = Vec::new();
     for (index, (text, size, place)) in texts.iter().enumerate() {
-        let elided = text
-            .strip_suffix('…')
-            .is_some_and(|start| start.len() > 2 && !start.ends_with(' '));
-        let crosses = |card: &Rect| card.gap(*place) < -TOLERANCE && !inside(*place, *card);
-        if elided || !inside(*place, stage) || layout.cards.iter().any(crosses) {
-            problems.push(format!("`{text}` is clipped"));
+        if text.ends_with('…') || !inside(*place, picture) {
+            problems.push(format!("`{text}` is cut off"));
         }
         problems.extend((*size < SMALL).then(|| format!("`{text}` has {size} px")));
         let under = texts[..index]
             .iter()
             .filter(|other| other.2.gap(*place) < -TOLERANCE);
         problems.extend(under.map(|other| format!("`{text}` overlaps `{}`", other.0)));
+    }
+    problems
+}
+
+/// Lists the texts outside cards on which a later shape lies, such as a message or its label.
+fn covered(layout: &Layout, scene: &Scene) -> Vec<String> {
+    let (mut earlier, mut problems) = (Vec::<(&str, Rect)>::new(), Vec::new());
+    for mark in &scene.marks {
+        match (mark, mark.text_bounds()) {
+            (Mark::Text { text, .. }, Some(place))
+                if !layout.cards.iter().any(|it| it.intersects(place)) =>
+            {
+                earlier.push((text, place))
+            }
+            (
+                Mark::Path {
+                    segs,
+                    fill: Some(_),
+                    alpha: 1.0,
+                    ..
+                },
+                _,
+            ) => {
+                let corners = segs.iter().flat_map(|seg| match *seg {
+                    Seg::Move(to) | Seg::Line(to) | Seg::Quad(_, to) => vec![to],
+                    Seg::Arc(centre, radius, ..) => vec![
+                        centre.offset(-radius, -radius),
+                        centre.offset(radius, radius),
+                    ],
+                    Seg::Close => Vec::new(),
+                });
+                let (low, high) = corners.fold(
+                    (at(f32::MAX, f32::MAX), at(f32::MIN, f32::MIN)),
+                    |(low, high), it| {
+                        (
+                            at(low.x.min(it.x), low.y.min(it.y)),
+                            at(high.x.max(it.x), high.y.max(it.y)),
+                        )
+                    },
+                );
+                // A shape need not fill the corners of its bounds.
+                let shape = rect(low.x, low.y, high.x - low.x, high.y - low.y);
+                let under = earlier.iter().filter(|it| it.1.gap(shape) < -4.0);
+                problems.extend(under.map(|it| format!("`{}` is covered", it.0)));
+            }
+            _ => {}
+        }
+    }
+    problems
+}
+
+/// Lists the roles whose cards mix full names, such as `Replica 0`, with short ones, such as `R1`.
+fn mixed_names(present: &Present, layout: &Layout, scene: &Scene) -> Vec<String> {
+    let (texts, board, mut forms) = (texts(scene), &present.board, Vec::new());
+    for ((slot, card), place) in board
+        .arrangement
+        .slots()
+        .zip(&board.cards)
+        .zip(&layout.cards)
+    {
+        let is_full = texts
+            .iter()
+            .any(|it| it.0 == card.title.full && place.intersects(it.2));
+        if card.title.full != card.title.short && !card.title.short.is_empty() {
+            forms.push((present.membership.role(slot.nodes[0]).plural, is_full));
+        }
+    }
+    let mixed = forms
+        .iter()
+        .filter(|it| !it.1 && forms.contains(&(it.0, true)));
+    mixed
+        .map(|it| format!("the {} have both forms of name", it.0))
+        .collect()
+}
+
+/// Lists the problems of a stage's texts, and overlapping cards.
+pub(in crate::scene) fn problems(layout: &Layout, scene: &Scene) -> Vec<String> {
+    let stage = rect(0.0, 0.0, layout.size.0, layout.size.1);
+    let mut problems = text_problems(scene, layout.size);
+    for (text, _, place) in texts(scene) {
+        let crosses = |card: &Rect| card.gap(place) < -TOLERANCE && !inside(place, *card);
+        if layout.cards.iter().any(crosses) {
+            problems.push(format!("`{text}` crosses the edge of a card"));
+        }
     }
     for (index, card) in layout.cards.iter().enumerate() {
         if !inside(*card, stage)
@@ -89,14 +225,21 @@ pub(in crate::scene) fn problems(layout: &Layout, scene: &Scene) -> Vec<String> 
 fn no_text_overlaps_is_clipped_or_is_small_and_no_card_moves() {
     let mut found = Vec::new();
     for preset in presets::known() {
-        let all = sample_states(&preset.scenario());
+        let (all, in_diagram) = sample_states(&preset.scenario());
+        found.extend(in_diagram.iter().map(|it| format!("{}, {it}", preset.name)));
         for (present, size) in all.iter().flat_map(|now| STAGES.map(|size| (now, size))) {
             let (layout, scene) = render(present, size);
             assert!(texts(&scene).len() > 4, "{}", preset.name);
             let place = format!("{} at {} on {size:?}", preset.name, present.now);
+            let faults = [
+                problems(&layout, &scene),
+                covered(&layout, &scene),
+                mixed_names(present, &layout, &scene),
+            ];
             found.extend(
-                problems(&layout, &scene)
+                faults
                     .iter()
+                    .flatten()
                     .map(|fault| format!("{place}: {fault}")),
             );
         }

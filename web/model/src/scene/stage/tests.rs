@@ -1,5 +1,8 @@
 //! Queues, losses and lagging nodes are drawn in the right places.
 
+mod pictures;
+mod quantities;
+
 use super::super::Mark;
 use super::super::layout::dots::layout;
 use super::*;

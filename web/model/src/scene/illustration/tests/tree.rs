@@ -41,9 +41,10 @@ fn position(scene: &Scene, name: &str) -> Point {
 
 /// Whether a node's marker is just right of a block.
 fn is_marked(scene: &Scene, block: &str, node: u16) -> bool {
-    scene
-        .hits(position(scene, block).offset(36.0, 0.0))
-        .contains(&Target::Node(NodeId(node)))
+    let hits = |right| scene.hits(position(scene, block).offset(right, 0.0));
+    [36.0, 52.0]
+        .into_iter()
+        .any(|it| hits(it).contains(&Target::Node(NodeId(node))))
 }
 
 #[test]
