@@ -46,6 +46,7 @@ fn sample_states(scenario: &Scenario) -> ([Present; 6], Vec<String>) {
     let states = [5, 17, 40, 63, 90, 100].map(|percent| {
         let present = seek(&mut session, Time(end / 100 * percent));
         marks.update(&session.reader());
+        marks.compress_idle_time(Time::NEVER);
         for size in DIAGRAMS {
             let faults = text_problems(&diagram(&session, &marks, &present, size), size);
             let place = format!("diagram at {} on {size:?}", present.now);
@@ -67,8 +68,9 @@ pub(in crate::scene) fn diagram(
         .reader()
         .with_world(|world| world.scenario().clone());
     let delay = scenario.latency.upper_bound().unwrap_or(Span::from_ms(50));
-    let extent = Extent::of(session, present, false);
-    let window = Window::initial(scenario, delay).fitted(&[extent], present.now, true);
+    let extent = Extent::of(session, present, false).on(&marks.scale);
+    let now = Time(marks.scale.position(present.now.0 as f64) as u64);
+    let window = Window::initial(scenario, delay).fitted(&[extent], now, true);
     session.reader().event_log(|event_log| {
         let sources = Sources {
             present,
