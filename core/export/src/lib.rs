@@ -2,7 +2,7 @@
 //!
 //! Each format is a file in `formats/` and an entry in [`ALL`]. Every export is a pure
 //! function of the event log and a time range, so the page and the command line write the same
-//! bytes.
+//! bytes. All diagrams are written from one description, in `diagram.rs`.
 //!
 //! This crate is internal: programs use it as `quorumscope_core::export`.
 
@@ -13,10 +13,13 @@ use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::trace::Event;
 use quorumscope_engine::world::World;
 
+mod diagram;
+mod fitting;
 pub mod foreign;
 mod formats;
 pub mod link;
 pub mod recorded;
+mod size;
 pub mod source;
 pub mod sweep;
 pub mod trace_json;
@@ -24,10 +27,12 @@ mod values;
 mod writing;
 pub mod yaml;
 
+pub use fitting::{Exported, Refusal, export_at};
 #[doc(hidden)]
 pub use formats::csv::inert;
 pub use formats::space_time::escape;
 pub use quorumscope_engine::report;
+pub use size::Size;
 pub use writing::{Piece, Writing};
 
 /// Every format: those of [`NAMES`], then those of [`LOGICAL_NAMES`].
@@ -35,7 +40,7 @@ pub const ALL: &[&Format] = &[
     &formats::space_time::SVG,
     &formats::space_time::STAMPS,
     &formats::mermaid::MERMAID,
-    &formats::tikz::TIKZ,
+    &formats::space_time::TIKZ,
     &formats::events_csv::EVENTS_CSV,
     &formats::events_jsonl::EVENTS_JSONL,
     &formats::metrics_csv::METRICS_CSV,

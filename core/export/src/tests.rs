@@ -58,8 +58,8 @@ fn mermaid_of_the_normal_case() {
             "participant r1 as replica 1",
             "participant r2 as replica 2",
             "participant r3 as replica 3",
-            "c4->>r0: REQUEST 1",
-            "r0->>r1: PRE-PREPARE 1",
+            "c4->>r0: REQUEST m1",
+            "r0->>r1: PRE-PREPARE m1",
         ]
     );
     let arrows = lines.iter().filter(|line| line.contains("->>")).count();
@@ -73,10 +73,9 @@ fn tikz_of_the_normal_case() {
     let text = written("tikz", normal_case().as_ref());
     assert!(text.contains("\\documentclass[tikz"));
     assert!(text.contains("\\begin{tikzpicture}") && text.contains("\\end{tikzpicture}"));
-    let arrows = text.lines().filter(|line| line.contains("\\draw[message]"));
+    let arrows = text.lines().filter(|line| line.contains(",->,message]"));
     assert_eq!(arrows.count(), 1 + 3 + 9 + 12 + 4);
-    assert!(text.contains("\\draw[message] (0.00,-0.30) -- node[letter] {R} (2.60,-0.60);"));
-    assert!(text.contains("{executed 1: request 1 of C4}"));
+    assert!(text.contains("{replica 0}") && text.contains("{executed}"));
     let open = text.matches('{').count() - text.matches("\\{").count();
     assert_eq!(
         open,
@@ -128,9 +127,9 @@ fn what_is_lost_is_marked_in_every_picture() {
     let svg = written("svg", world.as_ref());
     assert!(svg.contains("href=\"#lost\"") && svg.contains("<title>crashed</title>"));
     let mermaid = written("mermaid", world.as_ref());
-    assert!(mermaid.contains("r0-xr2: PRE-PREPARE 1 (crashed)"));
+    assert!(mermaid.contains("r0-xr2: PRE-PREPARE m1 (crashed)"));
     assert!(mermaid.contains("Note over r2: crash"));
-    assert!(written("tikz", world.as_ref()).contains("message,lost"));
+    assert!(written("tikz", world.as_ref()).contains("{lost}"));
 }
 
 #[test]
@@ -259,7 +258,8 @@ fn a_stretch_holds_what_ends_in_it() {
     let text = export(mermaid, world.as_ref(), ms(15, 25)).unwrap();
     assert_eq!(text.matches("->>").count(), 3);
     let svg = export(find("svg").unwrap(), world.as_ref(), ms(15, 25)).unwrap();
-    assert_eq!(svg.matches("marker-end").count(), 3 + 9);
+    assert_eq!(svg.matches("marker-end").count(), 3);
+    assert_eq!(svg.matches("class=\"message\"").count(), 3 + 9);
 }
 
 #[test]
@@ -274,13 +274,13 @@ fn the_end_that_a_refusal_advises_is_accepted() {
 }
 
 #[test]
-fn a_tikz_picture_wider_than_tex_can_draw_is_refused() {
+fn a_tikz_picture_larger_than_tex_can_draw_is_refused() {
     let tikz = |nodes: u16| {
         let world = document(&format!(r#"{{ "nodes": {nodes}, "until_ms": 1 }}"#));
         export(find("tikz").unwrap(), world.as_ref(), ms(0, 1))
     };
-    assert!(tikz(199).is_ok());
-    assert_eq!(tikz(250).unwrap_err().path, "nodes");
+    assert!(tikz(700).is_ok());
+    assert_eq!(tikz(800).unwrap_err().path, "nodes");
 }
 
 #[test]
@@ -321,7 +321,7 @@ fn mermaid_names_rival_blocks_and_merged_values() {
     for (preset, line) in [
         ("nakamoto-fork", "m0->>m2: block 0.1\n"),
         ("nakamoto-fork", "m1->>m2: block 1.1\n"),
-        ("gossip-naive-set", "Note over n2: merged ({A})\n"),
+        ("gossip-naive-set", "Note over n2: merged: #123;A#125;\n"),
     ] {
         let world = recorded(&presets::find(preset).unwrap().scenario());
         let text = written("mermaid", world.as_ref());

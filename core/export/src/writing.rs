@@ -8,7 +8,7 @@ pub(super) mod notes;
 pub(super) mod signs;
 pub(super) mod text;
 
-use super::{Format, Stretch, Way, export};
+use super::{Format, Size, Stretch, Way, export_at};
 use lines::Lines;
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::base::time::Time;
@@ -25,6 +25,8 @@ pub struct Writing {
     format: &'static Format,
     stretch: Stretch,
     lines: Lines,
+    size: Option<Size>,
+    warnings: Vec<String>,
 }
 
 /// The output of one call to [`Writing::go_on`].
@@ -58,7 +60,21 @@ impl Writing {
             format,
             stretch,
             lines: Lines::new(format, scenario),
+            size: None,
+            warnings: Vec::new(),
         })
+    }
+
+    /// Fits a figure to a size; other formats ignore it.
+    #[must_use]
+    pub fn with_size(self, size: Option<Size>) -> Self {
+        Self { size, ..self }
+    }
+
+    /// The warnings about the file, once it is complete.
+    #[must_use]
+    pub fn warnings(&self) -> &[String] {
+        &self.warnings
     }
 
     /// Advances the run by at most `steps` steps.
@@ -99,7 +115,10 @@ impl Writing {
         self.world.events()
     }
 
-    fn whole(&self) -> Result<String, Problem> {
-        export(self.format, self.world.as_ref(), self.stretch)
+    fn whole(&mut self) -> Result<String, Problem> {
+        let file = export_at(self.format, self.world.as_ref(), self.stretch, self.size);
+        let file = file.map_err(|refusal| refusal.problem)?;
+        self.warnings = file.warnings;
+        Ok(file.text)
     }
 }

@@ -4,12 +4,17 @@
 //! same layout, so the blank one has room for each answer.
 
 mod diagram;
-mod drawing;
+pub(super) mod drawing;
 mod sheet;
 mod svg;
 mod tikz;
 
-use crate::{Format, Way};
+use crate::fitting::{Writers, refuse, text_of};
+use crate::writing::arrows;
+use crate::{Exported, Format, Refusal, Size, Stretch, Way};
+use drawing::{Drawing, SIZE};
+use quorumscope_engine::base::problem::Problem;
+use quorumscope_engine::world::World;
 
 pub(crate) const EXAM_SVG: Format = Format {
     name: "exam-svg",
@@ -17,14 +22,14 @@ pub(crate) const EXAM_SVG: Format = Format {
     says: "For logical clocks: the diagram and a table of its events, without timestamps.",
     mime: "image/svg+xml",
     extension: "svg",
-    write: Way::Whole(|world, stretch| Ok(svg::write(&sheet::of(world, stretch, false)?))),
+    write: Way::Whole(|world, stretch| text_of(as_svg::<false>(world, stretch, None))),
 };
 
 pub(crate) const SOLUTION_SVG: Format = Format {
     name: "solution-svg",
     title: "Exam solution (SVG)",
     says: "The exam sheet with all Lamport timestamps and vector clocks filled in.",
-    write: Way::Whole(|world, stretch| Ok(svg::write(&sheet::of(world, stretch, true)?))),
+    write: Way::Whole(|world, stretch| text_of(as_svg::<true>(world, stretch, None))),
     ..EXAM_SVG
 };
 
@@ -34,13 +39,76 @@ pub(crate) const EXAM_TIKZ: Format = Format {
     says: "The exam sheet, for LaTeX.",
     mime: "application/x-tex",
     extension: "tex",
-    write: Way::Whole(|world, stretch| tikz::write(&sheet::of(world, stretch, false)?)),
+    write: Way::Whole(|world, stretch| text_of(as_tikz::<false>(world, stretch, None))),
 };
 
 pub(crate) const SOLUTION_TIKZ: Format = Format {
     name: "solution-tikz",
     title: "Exam solution (TikZ)",
     says: "The exam solution, for LaTeX.",
-    write: Way::Whole(|world, stretch| tikz::write(&sheet::of(world, stretch, true)?)),
+    write: Way::Whole(|world, stretch| text_of(as_tikz::<true>(world, stretch, None))),
     ..EXAM_TIKZ
 };
+
+pub(crate) const WRITERS: Writers = &[
+    (EXAM_SVG.name, as_svg::<false>),
+    (SOLUTION_SVG.name, as_svg::<true>),
+    (EXAM_TIKZ.name, as_tikz::<false>),
+    (SOLUTION_TIKZ.name, as_tikz::<true>),
+];
+
+fn as_svg<const SOLVED: bool>(
+    world: &dyn World,
+    stretch: Stretch,
+    size: Option<Size>,
+) -> Result<Exported, Refusal> {
+    let (drawing, zoom) = match size {
+        Some(size) => fitted(world, stretch, SOLVED, size)?,
+        None => (sheet::of(world, stretch, SOLVED, None)?, 1.0),
+    };
+    Ok(svg::write(&drawing, zoom).into())
+}
+
+/// Without a size, the sheet fits an A4 page if it is readable there, and else gets a warning.
+fn as_tikz<const SOLVED: bool>(
+    world: &dyn World,
+    stretch: Stretch,
+    size: Option<Size>,
+) -> Result<Exported, Refusal> {
+    let target = size.unwrap_or(Size::Column);
+    match fitted(world, stretch, SOLVED, target) {
+        Ok((drawing, zoom)) => Ok(tikz::write(&drawing, zoom * target.points_per_pixel())?.into()),
+        Err(refusal) if size.is_none() => Ok(Exported {
+            text: tikz::write(&sheet::of(world, stretch, SOLVED, None)?, 0.75)?,
+            warnings: vec![refusal.problem.message.clone()],
+        }),
+        Err(refusal) => Err(refusal),
+    }
+}
+
+/// The sheet for a size, and the factor by which it is enlarged.
+fn fitted(
+    world: &dyn World,
+    stretch: Stretch,
+    solved: bool,
+    size: Size,
+) -> Result<(Drawing, f64), Refusal> {
+    let draw = |stretch| -> Result<_, Problem> {
+        // The blank sheet gets the scale of the solution, which also has the notes.
+        let whole = sheet::of(world, stretch, true, Some(size))?;
+        let (width, height) = size.pixels();
+        let zoom = (width / whole.size.0).min(height / whole.size.1);
+        Ok((zoom * SIZE >= size.least_type()).then_some((whole, zoom)))
+    };
+    match draw(stretch) {
+        Ok(Some(sheet)) if solved => Ok(sheet),
+        Ok(Some((_, zoom))) => Ok((sheet::of(world, stretch, false, Some(size))?, zoom)),
+        Err(problem) if problem.path != "span" => Err(problem.into()),
+        _ => {
+            let events = arrows::events(world, stretch).iter();
+            let instants = Vec::from_iter(events.map(|event| event.at));
+            let mut fits = |stretch| matches!(draw(stretch), Ok(Some(_)));
+            Err(refuse(size, stretch, &instants, &mut fits))
+        }
+    }
+}

@@ -3,12 +3,11 @@
 use crate::Stretch;
 use crate::writing::signs::{self, Sign};
 use crate::writing::{arrows, names};
-use quorumscope_engine::analysis::logical_time::format_vector;
 use quorumscope_engine::analysis::logical_time::timeline::{Action, NodeEvent, Timeline};
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::protocol::{Claim, NodeId};
-use quorumscope_engine::trace::{DropReason, Event, EventId, EventKind, Transit};
+use quorumscope_engine::trace::{Event, EventId, EventKind, Transit};
 use quorumscope_engine::world::World;
 
 /// One element of a diagram.
@@ -16,7 +15,7 @@ pub(crate) enum Item<'a> {
     /// An event, with the message that it receives, if any.
     Event(&'a NodeEvent, Option<&'a Transit>),
     /// A message to one recipient is lost.
-    Loss(&'a Transit, DropReason),
+    Loss(&'a Transit),
     /// A fault, or a violated property.
     Sign(Sign),
 }
@@ -64,7 +63,7 @@ fn item<'a>(world: &dyn World, timeline: &'a Timeline, record: &'a Event) -> Opt
     Some(match (&record.what, timeline.started_by(record.id)) {
         (EventKind::Delivered(transit), Some(event)) => Item::Event(event, Some(transit)),
         (_, Some(event)) => Item::Event(event, None),
-        (EventKind::Dropped(transit, reason), _) => Item::Loss(transit, *reason),
+        (EventKind::Dropped(transit, _), _) => Item::Loss(transit),
         (EventKind::Claimed(Claim::Reached { .. }), _) => return None,
         (EventKind::Ordered(index), _) if places_event(*index) => return None,
         _ => Item::Sign(signs::sign(world, record)?),
@@ -77,28 +76,19 @@ pub(crate) fn message<'a>(timeline: &'a Timeline, transit: &Transit) -> &'a str 
     send.map_or("", |send| &send.message)
 }
 
-/// The timestamps of an event: `L=2 [2,0,0]`.
-pub(crate) fn stamps(event: &NodeEvent) -> String {
-    format!("L={} {}", event.lamport, format_vector(&event.vector))
-}
-
-/// An event in words: `b: sends m1 to n1`. All names go through `escape`.
-pub(crate) fn words(world: &dyn World, event: &NodeEvent, escape: fn(&str) -> String) -> String {
-    let does = action(event, &|node| names::brief(world, node), escape);
+/// An event in words: `b: sends m1 to n1`.
+pub(crate) fn words(world: &dyn World, event: &NodeEvent) -> String {
+    let does = action(event, &|node| names::brief(world, node));
     match event.name {
-        Some(name) => format!("{}: {does}", escape(name)),
+        Some(name) => format!("{name}: {does}"),
         None => does,
     }
 }
 
 /// What an event does: `sends m1 to n1`.
-pub(crate) fn action(
-    event: &NodeEvent,
-    name: &dyn Fn(NodeId) -> String,
-    escape: fn(&str) -> String,
-) -> String {
-    let peers = event.peers().iter().map(|node| escape(&name(*node)));
-    let (message, peers) = (escape(&event.message), Vec::from_iter(peers).join(", "));
+pub(crate) fn action(event: &NodeEvent, name: &dyn Fn(NodeId) -> String) -> String {
+    let peers = event.peers().iter().map(|node| name(*node));
+    let (message, peers) = (&event.message, Vec::from_iter(peers).join(", "));
     match event.action {
         Action::Local => "local event".into(),
         Action::Send(_) => format!("sends {message} to {peers}"),

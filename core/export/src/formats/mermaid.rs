@@ -3,19 +3,14 @@
 //! Mermaid gives each message its own row. Rows are in order of arrival, so that no effect is drawn
 //! above its cause.
 
-use super::logical::{self, Entry, Item};
-use crate::writing::signs::{self, Sign};
-use crate::writing::{arrows, names, notes, text};
+use crate::diagram::{Diagram, Mark, Message};
+use crate::writing::arrows::{self, Arrow};
+use crate::writing::{names, text};
 use crate::{Format, Stretch, Way, at_most};
-use quorumscope_engine::analysis::logical_time::timeline::Timeline;
-use quorumscope_engine::analysis::space_time::stage_label;
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::model::protocol::Claim;
-use quorumscope_engine::text::language::t;
-use quorumscope_engine::trace::{Event, EventKind, Transit};
+use quorumscope_engine::trace::EventId;
 use quorumscope_engine::world::World;
-use quorumscope_systems::declared;
 use std::fmt::Write;
 
 pub(crate) const MERMAID: Format = Format {
@@ -33,30 +28,18 @@ const MOST: usize = 800;
 const MAX_LETTERS: usize = 48_000;
 
 fn write(world: &dyn World, stretch: Stretch) -> Result<String, Problem> {
-    let mut lines: Vec<(Time, String)> = if let Some(timeline) = Timeline::of(world)? {
-        let entries = logical::entries(world, &timeline, stretch);
-        let lines = entries.iter().flat_map(|entry| {
-            let own = logical_lines(world, &timeline, entry).into_iter().flatten();
-            own.map(|line| (entry.at, line))
-        });
-        lines.collect()
-    } else {
-        let events = arrows::events(world, stretch).iter();
-        let lines = events.filter_map(|event| Some((event.at, line(world, event)?)));
-        lines.collect()
-    };
-    for note in notes::of(world, stretch).iter().rev() {
-        let place = lines.partition_point(|(at, _)| *at < note.at);
-        lines.insert(place, (note.at, caption(world, &note.text)));
+    // What comes after too many messages is only counted.
+    let ends = arrows::events(world, stretch).iter().filter_map(Arrow::of);
+    let mut ends = ends.map(|arrow| arrow.ended);
+    let to = ends.nth(MOST).unwrap_or(stretch.to);
+    let diagram = Diagram::of(world, Stretch { to, ..stretch })?;
+    let (mut text, mut lines) = (head(world), lines(&diagram, true));
+    if fitting(&text, &lines) < lines.len() {
+        lines = self::lines(&diagram, false);
     }
-    let mut text = head(world);
-    let mut letters = text.len();
-    let fitting = lines.iter().take_while(|(_, line)| {
-        letters += line.len() + 3;
-        letters <= MAX_LETTERS
-    });
-    let instants: Vec<_> = lines.iter().map(|(at, _)| *at).collect();
-    let most = MOST.min(fitting.count());
+    let instants = lines.iter().map(|(at, _)| *at);
+    let instants = Vec::from_iter(instants.chain(ends.filter(|at| *at > to)));
+    let most = fitting(&text, &lines);
     at_most(most, "messages and notes", &instants, stretch)?;
     for (_, line) in lines {
         let _ = writeln!(text, "  {line}");
@@ -64,16 +47,62 @@ fn write(world: &dyn World, stretch: Stretch) -> Result<String, Problem> {
     Ok(text)
 }
 
+/// How many of the lines Mermaid can render after the head.
+fn fitting(head: &str, lines: &[(Time, String)]) -> usize {
+    let mut letters = head.len();
+    let fitting = lines.iter().take(MOST).take_while(|(_, line)| {
+        letters += line.len() + 3;
+        letters <= MAX_LETTERS
+    });
+    fitting.count()
+}
+
+/// The statements of a diagram with their times, with or without its minor marks.
+fn lines(diagram: &Diagram<'_>, with_minor: bool) -> Vec<(Time, String)> {
+    let (world, stretch) = (diagram.world, diagram.stretch);
+    let mut all: Vec<(Time, EventId, String)> = Vec::new();
+    for message in &diagram.messages {
+        let at = message.arrow.ended;
+        all.extend((message.end).map(|end| (at, end, arrow(world, message))));
+    }
+    for mark in &diagram.marks {
+        if with_minor || !mark.is_minor() {
+            all.push((mark.at, mark.event, note(world, mark)));
+        }
+    }
+    for bar in &diagram.bars {
+        let ([(start, entry), (end, exit)], node) = (bar.ends, names::short(world, bar.node));
+        let (start, end) = (start.max(stretch.from), end.min(stretch.to));
+        let entry = entry.unwrap_or(0);
+        all.push((start, entry, format!("activate {node}")));
+        if let Some(remark) = bar.remark() {
+            let note = format!("Note over {node}: {}", escape(remark));
+            all.push((start, entry, note));
+        }
+        let exit = exit.unwrap_or(EventId::MAX);
+        all.push((end, exit, format!("deactivate {node}")));
+    }
+    all.sort_by_key(|(at, event, _)| (*at, *event));
+    // An action and the step that it causes may have the same name.
+    all.dedup_by(|one, other| one.2.starts_with("Note") && (one.0, &one.2) == (other.0, &other.2));
+    let mut lines = Vec::from_iter(all.into_iter().map(|(at, _, line)| (at, line)));
+    for note in diagram.notes.iter().rev() {
+        let place = lines.partition_point(|(at, _)| *at < note.at);
+        lines.insert(place, (note.at, caption(world, &note.text)));
+    }
+    lines
+}
+
 /// The title, the participants and the description.
 fn head(world: &dyn World) -> String {
     let scenario = world.scenario();
     let mut head = String::from("sequenceDiagram\n");
     if !scenario.title().is_empty() {
-        let _ = writeln!(head, "  title {}", escape_prose(&scenario.title()));
+        let _ = writeln!(head, "  title {}", escape(&scenario.title()));
     }
     for node in names::order(world) {
         let (short, long) = (names::short(world, node), names::long(world, node));
-        let _ = writeln!(head, "  participant {short} as {}", escape_prose(&long));
+        let _ = writeln!(head, "  participant {short} as {}", escape(&long));
     }
     if !scenario.description().is_empty() {
         let _ = writeln!(head, "  {}", caption(world, &scenario.description()));
@@ -86,80 +115,25 @@ fn caption(world: &dyn World, words: &str) -> String {
     // Mermaid draws participants 200 pixels apart, and notes in a font of 16 pixels.
     let width = 200.0 * world.nodes().saturating_sub(1).clamp(1, 4) as f64;
     let lines = text::wrap(words, 16.0, width);
-    let lines = Vec::from_iter(lines.iter().map(|line| escape_prose(line)));
+    let lines = Vec::from_iter(lines.iter().map(|line| escape(line)));
     format!("Note over {}: {}", everyone(world), lines.join("<br/>"))
 }
 
-/// Whether the system's messages and steps are told apart by a value, not by a sequence number.
-fn is_about_values(world: &dyn World) -> bool {
-    declared::labels_by_value(world.scenario().spec.name)
-}
-
-fn line(world: &dyn World, event: &Event) -> Option<String> {
-    let (transit, arrow, why) = match &event.what {
-        EventKind::Delivered(transit) => (transit, "->>", String::new()),
-        EventKind::Dropped(transit, reason) => (transit, "-x", format!(" ({})", reason.name())),
-        EventKind::Claimed(Claim::Reached { stage, .. }) if is_about_values(world) => {
-            let step = t(world.scenario().spec.stages.get(usize::from(*stage))?.name);
-            let value = escape(&stage_label(event, world.scenario())?);
-            let node = names::short(world, event.node);
-            return Some(format!("Note over {node}: {step} ({value})"));
-        }
-        _ => return note(world, &signs::sign(world, event)?),
-    };
-    let (from, to) = (
-        names::short(world, transit.from),
-        names::short(world, transit.to),
-    );
-    let kind = t(world.kinds()[usize::from(transit.kind)].title);
-    let label = transit.label;
-    let value = (world.scenario().spec.extensions().value_name)(label.digest);
-    let subject = match (value.filter(|_| label.digest != 0), is_about_values(world)) {
-        (Some(value), true) => format!(" {}", escape(&value)),
-        (None, true) => String::new(),
-        (Some(value), false) if label.sequence == 0 => format!(" {}", escape_name(&value)),
-        _ => format!(" {}", label.sequence),
-    };
-    Some(format!("{from}{arrow}{to}: {}{subject}{why}", escape(kind)))
-}
-
-/// The Mermaid lines for one entry of a logical time diagram: its incoming arrow and its note.
-fn logical_lines(world: &dyn World, timeline: &Timeline, entry: &Entry<'_>) -> [Option<String>; 2] {
-    let short = |node| names::short(world, node);
-    let arrow = |transit: &Transit, head: &str| {
-        let name = escape_name(logical::message(timeline, transit));
-        format!("{}{head}{}: {name}", short(transit.from), short(transit.to))
-    };
-    match &entry.item {
-        Item::Event(event, received) => {
-            let (node, stamps) = (short(event.node), logical::stamps(event));
-            let words = logical::words(world, event, escape_name);
-            // The timestamps come first: Mermaid takes `wrap:` at the start for a directive.
-            let note = format!("Note over {node}: {stamps} {words}");
-            [received.map(|transit| arrow(transit, "->>")), Some(note)]
-        }
-        Item::Loss(transit, reason) => {
-            let lost = format!("{} ({})", arrow(transit, "-x"), reason.name());
-            [Some(lost), None]
-        }
-        Item::Sign(sign) => [None, note(world, sign)],
+fn arrow(world: &dyn World, message: &Message) -> String {
+    let transit = &message.arrow.transit;
+    let [from, to] = [transit.from, transit.to].map(|node| names::short(world, node));
+    let says = escape(&message.says());
+    match message.arrow.lost {
+        None => format!("{from}->>{to}: {says}"),
+        Some(reason) => format!("{from}-x{to}: {says} ({})", reason.name()),
     }
 }
 
-fn note(world: &dyn World, sign: &Sign) -> Option<String> {
-    if !sign.kind.notable() {
-        return None;
-    }
-    let over = match sign.node {
-        Some(node) => names::short(world, node),
-        None => everyone(world),
-    };
-    // The text may contain the name of a client.
-    let says = match world.scenario().cast.given_names().next() {
-        Some(_) => escape_prose(&sign.says),
-        None => escape(&sign.says),
-    };
-    Some(format!("Note over {over}: {says}"))
+fn note(world: &dyn World, mark: &Mark) -> String {
+    let over = (mark.node).map_or_else(|| everyone(world), |node| names::short(world, node));
+    let stamps = mark.timestamps.as_ref().map(|it| format!("{it} "));
+    let (stamps, says) = (stamps.unwrap_or_default(), escape(&mark.says));
+    format!("Note over {over}: {stamps}{says}")
 }
 
 fn everyone(world: &dyn World) -> String {
@@ -173,36 +147,22 @@ fn everyone(world: &dyn World) -> String {
     ends.join(",")
 }
 
-/// `#` begins an entity and `;` ends a statement.
-fn escape(text: &str) -> String {
-    let mut plain = String::with_capacity(text.len());
-    for letter in text.chars() {
-        match letter {
-            '#' | ';' | '<' | '>' => {
-                let _ = write!(plain, "#{};", u32::from(letter));
-            }
-            '\n' | '\r' => plain.push(' '),
-            _ => plain.push(letter),
+/// Writes the punctuation that could be markup, a comment or a directive as entities.
+pub(crate) fn escape(words: &str) -> String {
+    let mut plain = String::with_capacity(words.len());
+    for letter in text::one_line(words).chars() {
+        let is_harmless = match letter {
+            // `wrap:` and `nowrap:` are directives, and a scheme such as `javascript:` is removed.
+            ':' => !["wrap", "script"]
+                .iter()
+                .any(|it| plain.to_lowercase().ends_with(it)),
+            _ => !letter.is_ascii_punctuation() || "().,!?'-=[]/_".contains(letter),
+        };
+        if is_harmless {
+            plain.push(letter);
+        } else {
+            let _ = write!(plain, "#{};", u32::from(letter));
         }
     }
     plain
-}
-
-/// Escapes user text, in which any punctuation could be markup, a comment or a directive.
-fn escape_name(name: &str) -> String {
-    entities(name, "()")
-}
-
-/// Like `escape_name`, but keeps harmless punctuation so that sentences stay readable.
-fn escape_prose(words: &str) -> String {
-    entities(&text::one_line(words), "().,!?'-")
-}
-
-/// Replaces all ASCII punctuation but `kept` with entities.
-fn entities(words: &str, kept: &str) -> String {
-    let letter = |letter: char| match letter.is_ascii_punctuation() && !kept.contains(letter) {
-        true => format!("#{};", u32::from(letter)),
-        false => letter.into(),
-    };
-    words.chars().map(letter).collect()
 }

@@ -2,18 +2,18 @@
 //!
 //! Vector clocks count from the start of the time range, so a message sent before it carries no
 //! clock. A system with scripted events has one entry per event. The scenario's title is the label
-//! of the execution, and its notes are appended to entries, so that they add no events.
+//! of the execution, and its notes are appended to entries, so that they add no events. So are the
+//! marks that are no event of a node, such as a partition.
 
-use super::logical;
-use crate::writing::{arrows, names, notes, text};
+use crate::diagram::{Diagram, MarkKind, Message};
+use crate::writing::{arrows, names, text};
 use crate::{Format, Stretch, Way, at_most};
 use quorumscope_engine::analysis::logical_time::timeline::Timeline;
-use quorumscope_engine::analysis::space_time;
+use quorumscope_engine::analysis::space_time::{Kind, Marker};
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::model::protocol::{Claim, Kind, NodeId};
-use quorumscope_engine::t;
-use quorumscope_engine::trace::{Event, EventKind, MessageId, Recipients};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::trace::{Event, EventId, EventKind, MessageId, Recipients};
 use quorumscope_engine::world::World;
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -36,26 +36,86 @@ const LABEL: &str = "=== (?<trace>.*) ===";
 const MOST: usize = 1_000_000;
 
 type Clock = BTreeMap<NodeId, u64>;
-/// An event with its vector clock and its description.
+/// An event of a node, with its vector clock and its description.
 type Entry = (Time, NodeId, Clock, String);
 
+/// The most recipients of a multicast to a whole role that are named one by one.
+const MAX_NAMED: u16 = 8;
+
 fn write(world: &dyn World, stretch: Stretch) -> Result<String, Problem> {
-    if let Some(timeline) = Timeline::of(world)? {
-        return write_own_events(world, &timeline, stretch);
-    }
-    let events = arrows::events(world, stretch);
-    let told: Vec<(&Event, String)> = events
-        .iter()
-        .filter_map(|event| Some((event, tell(world, event)?)))
-        .collect();
-    let instants: Vec<_> = told.iter().map(|(event, _)| event.at).collect();
+    let events = arrows::events(world, stretch).iter();
+    let is_told = |event: &&Event| {
+        matches!(event.what, EventKind::Sent { .. } | EventKind::Delivered(_))
+            || Marker::of(event, world.scenario()).is_some()
+    };
+    let instants = Vec::from_iter(events.filter(is_told).map(|event| event.at));
     at_most(MOST / world.nodes().max(1), "entries", &instants, stretch)?;
+    let diagram = Diagram::of(world, stretch)?;
+    let (mut told, mut remarks) = (BTreeMap::new(), Vec::new());
+    for mark in &diagram.marks {
+        let ms = mark.at.ms();
+        let says = format!("{} at {ms} ms", mark.says);
+        match (&mark.timestamps, mark.node) {
+            (Some(stamps), _) => told.insert(mark.event, format!("{says}, {stamps}")),
+            (None, Some(_))
+                if diagram.timeline.is_none() && mark.kind != MarkKind::Sign(Kind::Broken) =>
+            {
+                told.insert(mark.event, says)
+            }
+            (None, node) => {
+                let node = node.map(|it| names::brief(world, it) + ": ");
+                remarks.push((mark.at, node.unwrap_or_default() + &says));
+                None
+            }
+        };
+    }
+    for bar in &diagram.bars {
+        let node = names::brief(world, bar.node);
+        remarks.extend((bar.remark()).map(|it| (bar.ends[0].0, format!("{node}: {it}"))));
+    }
+    let notes = diagram.notes.iter();
+    remarks.extend(notes.map(|note| (note.at, format!("note: {}", note.text))));
+    remarks.sort_by_key(|(at, _)| *at);
+    let entries = match &diagram.timeline {
+        Some(timeline) => own_entries(&diagram, timeline, told),
+        None => entries(&diagram, told),
+    };
+    Ok(log(world, &entries, &remarks))
+}
+
+/// The entries of sends, of deliveries, and of the marks in `told`.
+fn entries(diagram: &Diagram<'_>, mut told: BTreeMap<EventId, String>) -> Vec<Entry> {
+    let world = diagram.world;
+    let mut sent: BTreeMap<MessageId, &Message> = BTreeMap::new();
+    for message in &diagram.messages {
+        let transit = &message.arrow.transit;
+        sent.entry(transit.message).or_insert(message);
+        if let Some(end) = message.end.filter(|_| message.arrow.lost.is_none()) {
+            let (from, ms) = (names::brief(world, transit.from), message.arrow.ended.ms());
+            let says = format!("receives {} from {from} at {ms} ms", message.says());
+            told.insert(end, says);
+        }
+    }
     let mut clocks = vec![Clock::new(); world.nodes()];
     let mut carried: BTreeMap<MessageId, Clock> = BTreeMap::new();
     let mut entries = Vec::new();
-    for (event, says) in told {
-        let clock = &mut clocks[event.node.index()];
-        *clock.entry(event.node).or_default() += 1;
+    let marked = diagram
+        .marks
+        .iter()
+        .filter_map(|it| Some((it.event, it.node?)));
+    let marked = BTreeMap::from_iter(marked);
+    for event in arrows::events(world, diagram.stretch) {
+        let says = match &event.what {
+            EventKind::Sent { message, to, .. } => sent.get(message).map(|it| {
+                let (to, ms) = (recipients(world, event.node, to), event.at.ms());
+                format!("sends {} to {to} at {ms} ms", it.says())
+            }),
+            _ => told.remove(&event.id),
+        };
+        let Some(says) = says else { continue };
+        let node = marked.get(&event.id).copied().unwrap_or(event.node);
+        let clock = &mut clocks[node.index()];
+        *clock.entry(node).or_default() += 1;
         match &event.what {
             EventKind::Sent { message, .. } => {
                 carried.insert(*message, clock.clone());
@@ -68,40 +128,52 @@ fn write(world: &dyn World, stretch: Stretch) -> Result<String, Problem> {
             }
             _ => {}
         }
-        entries.push((event.at, event.node, clock.clone(), says));
+        entries.push((event.at, node, clock.clone(), says));
     }
-    Ok(log(world, stretch, &entries))
+    entries
+}
+
+/// The recipients of a message, by name unless they are many and a whole role.
+fn recipients(world: &dyn World, from: NodeId, to: &Recipients) -> String {
+    let cast = &world.scenario().cast;
+    let nodes = match to {
+        Recipients::One(node) => vec![*node],
+        Recipients::These(nodes) => nodes.to_vec(),
+        Recipients::Role { role, copies } => {
+            let all = cast.nodes_of((*role).into());
+            if *copies > MAX_NAMED {
+                let other = if all.contains(&from.0) { "other " } else { "" };
+                return format!("all {other}{}", to.plural(cast));
+            }
+            all.map(NodeId).filter(|node| *node != from).collect()
+        }
+    };
+    Vec::from_iter(nodes.into_iter().map(|node| names::brief(world, node))).join(", ")
 }
 
 /// ShiViz requires clocks that start at 1, so the timestamps of the whole run go in the entry text.
-fn write_own_events(
-    world: &dyn World,
+fn own_entries(
+    diagram: &Diagram<'_>,
     timeline: &Timeline,
-    stretch: Stretch,
-) -> Result<String, Problem> {
-    let mut before = vec![0; world.nodes()];
+    mut told: BTreeMap<EventId, String>,
+) -> Vec<Entry> {
+    let mut before = vec![0; diagram.world.nodes()];
     let all = timeline.events.iter();
-    for event in all.clone().take_while(|event| event.at < stretch.from) {
+    for event in all.clone().take_while(|it| it.at < diagram.stretch.from) {
         before[event.node.index()] += 1;
     }
-    let events = all.filter(|event| stretch.holds(event.at));
-    let instants: Vec<_> = events.clone().map(|event| event.at).collect();
-    at_most(MOST / world.nodes().max(1), "entries", &instants, stretch)?;
-    let mut entries = Vec::new();
-    for event in events {
+    let entries = all.filter_map(|event| {
+        let says = told.remove(&event.trigger)?;
         let counts = event.vector.iter().zip(&before);
         let counts = counts.map(|(count, before)| count.saturating_sub(*before) as u64);
         let clock = (0..).map(NodeId).zip(counts);
         let clock = clock.filter(|(_, count)| *count > 0).collect();
-        let words = logical::words(world, event, str::to_owned);
-        let (ms, stamps) = (event.at.ms(), logical::stamps(event));
-        let says = format!("{words} at {ms} ms, {stamps}");
-        entries.push((event.at, event.node, clock, says));
-    }
-    Ok(log(world, stretch, &entries))
+        Some((event.at, event.node, clock, says))
+    });
+    entries.collect()
 }
 
-fn log(world: &dyn World, stretch: Stretch, entries: &[Entry]) -> String {
+fn log(world: &dyn World, entries: &[Entry], remarks: &[(Time, String)]) -> String {
     let mut log = match text::one_line(&world.scenario().title()).as_str() {
         "" => format!("{ENTRY}\n\n"),
         title => format!("{ENTRY}\n{LABEL}\n=== {title} ===\n"),
@@ -112,14 +184,14 @@ fn log(world: &dyn World, stretch: Stretch, entries: &[Entry]) -> String {
             .iter()
             .map(|host| Value::from(host.as_str()).to_string()),
     );
-    let mut notes = notes::of(world, stretch).into_iter().peekable();
+    let mut remarks = remarks.iter().peekable();
     for (index, (at, node, clock, says)) in entries.iter().enumerate() {
         let entry = |(node, count): (&NodeId, &u64)| format!("{}:{count}", keys[node.index()]);
         let clock = Vec::from_iter(clock.iter().map(entry)).join(",");
         let (host, says) = (&hosts[node.index()], text::one_line(says));
         let _ = write!(log, "{host} {{{clock}}}\n{says}");
-        while let Some(note) = notes.next_if(|note| note.at <= *at || index + 1 == entries.len()) {
-            let _ = write!(log, " (note: {})", text::one_line(&note.text));
+        while let Some(remark) = remarks.next_if(|it| it.0 <= *at || index + 1 == entries.len()) {
+            let _ = write!(log, " ({})", text::one_line(&remark.1));
         }
         log.push('\n');
     }
@@ -139,37 +211,4 @@ fn hosts(world: &dyn World) -> Vec<String> {
         hosts.push(host);
     }
     hosts
-}
-
-/// Describes an event, if it occurred at a node.
-fn tell(world: &dyn World, event: &Event) -> Option<String> {
-    let name = |kind: u8| -> &Kind { &world.kinds()[usize::from(kind)] };
-    let what = match &event.what {
-        EventKind::Sent {
-            kind, label, to, ..
-        } => {
-            let to = match to {
-                Recipients::One(node) => names::brief(world, *node),
-                all => format!("all {}", all.plural(&world.scenario().cast)),
-            };
-            format!("sends {} {} to {to}", name(*kind).name, label.sequence)
-        }
-        EventKind::Delivered(transit) => {
-            let from = names::brief(world, transit.from);
-            let kind = name(transit.kind).name;
-            format!("receives {kind} {} from {from}", transit.label.sequence)
-        }
-        EventKind::Broken { .. } | EventKind::Lifted(_) => return None,
-        // The log is data: stages, timers and operations keep their identifiers.
-        EventKind::Claimed(Claim::Reached { stage, label, .. }) => {
-            let stage = world.scenario().spec.stages.get(usize::from(*stage))?;
-            format!("{} {}", t(stage.name), label.sequence)
-        }
-        EventKind::TimerFired { timer } => t!("{timer} timer ran out", timer),
-        _ => {
-            space_time::Marker::of(event, world.scenario())?.node?;
-            space_time::marker_texts(event, world.scenario(), world.properties())?.1
-        }
-    };
-    Some(format!("{what} at {} ms", event.at.ms()))
 }

@@ -1,33 +1,31 @@
-//! SVG export of the space-time diagram: one line per node, time to the right, fit for print.
+//! The space-time diagram as SVG and TikZ: one line for each node, and time to the right.
 //!
-//! The image is self-contained: no external font, style sheet or script. Message kinds differ by
-//! colour, shape and letter.
+//! Both formats write one picture. Several layouts are tried in turn, and the first is taken in
+//! which no label covers another. Every label of a mark is in it; the labels of messages are
+//! shortened, or at last left out, if they find no room.
 
+mod axis;
+mod frame;
+mod labels;
+mod picture;
+mod shapes;
+mod svg;
+mod symbols;
+mod tikz;
+
+use crate::diagram::{Diagram, Replay};
+use crate::fitting::{Writers, refuse, text_of};
 use crate::writing::arrows::{self, Arrow};
-use crate::writing::signs::{self, Sign};
-use crate::{Format, Stretch, Way, at_most};
-use quorumscope_engine::analysis::cuts::Cuts;
-use quorumscope_engine::analysis::logical_time::timeline::Timeline;
-use quorumscope_engine::analysis::space_time::Kind;
-use quorumscope_engine::analysis::stays::find as find_stays;
+use crate::{Exported, Format, Refusal, Size, Stretch, Way, at_most};
+use labels::Detail;
+use picture::{Layout, Subject};
+use quorumscope_engine::analysis::space_time::Marker;
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::t;
+use quorumscope_engine::trace::{Event, EventKind};
 use quorumscope_engine::world::World;
-use std::fmt::Write;
-
-mod commentary;
-mod cuts;
-mod events;
-mod glyph;
-mod legend;
-mod marks;
-mod paper;
-mod phases;
-mod stamps;
-mod stays;
-
-use legend::Legend;
-use paper::Paper;
+use shapes::{Picture, SMALL};
 
 pub(crate) const SVG: Format = Format {
     name: "svg",
@@ -35,151 +33,181 @@ pub(crate) const SVG: Format = Format {
     says: "An image for papers, slides and print.",
     mime: "image/svg+xml",
     extension: "svg",
-    write: Way::Whole(write),
+    write: Way::Whole(|world, stretch| text_of(Style::Svg.write(world, stretch, None))),
 };
 
 pub(crate) const STAMPS: Format = Format {
     name: "svg-stamps",
     title: "Space-time diagram with logical clocks (SVG)",
     says: "The same diagram with each event's Lamport timestamp and vector clock.",
-    mime: "image/svg+xml",
-    extension: "svg",
-    write: Way::Whole(write_with_stamps),
+    write: Way::Whole(|world, stretch| text_of(Style::Stamps.write(world, stretch, None))),
+    ..SVG
 };
 
-/// With more messages than this, the diagram is unreadable.
-const MOST: usize = 6_000;
+pub(crate) const TIKZ: Format = Format {
+    name: "tikz",
+    title: "Space-time diagram (TikZ)",
+    says: "For papers and slides made with LaTeX.",
+    mime: "application/x-tex",
+    extension: "tex",
+    write: Way::Whole(|world, stretch| text_of(Style::Tikz.write(world, stretch, None))),
+};
 
-fn write(world: &dyn World, stretch: Stretch) -> Result<String, Problem> {
-    match Timeline::of(world)? {
-        Some(timeline) => events::draw(world, &timeline, stretch, false),
-        None => draw(world, stretch, &[]),
-    }
+pub(crate) const WRITERS: Writers = &[
+    (SVG.name, |run, range, at| Style::Svg.write(run, range, at)),
+    (STAMPS.name, |run, range, at| {
+        Style::Stamps.write(run, range, at)
+    }),
+    (TIKZ.name, |run, range, at| {
+        Style::Tikz.write(run, range, at)
+    }),
+];
+
+/// The most messages in an SVG image, in a TikZ picture, and at a target size.
+const MAX_SVG: usize = 6_000;
+const MAX_TIKZ: usize = 500;
+const MAX_SIZED: usize = 400;
+/// Without a target size, up to this many messages get their labels even if time is then not to scale.
+const MAX_SPREAD: usize = 150;
+/// TeX cannot calculate with numbers above 16383.
+const TEX_LARGEST: f64 = 16_000.0;
+/// Without a target size: the width of a message with the median latency, and the limits of the plot.
+const WIDE: f64 = 76.0;
+const NARROWEST: f64 = 560.0;
+const WIDEST: f64 = 9_000.0;
+
+/// One of the three formats.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Style {
+    Svg,
+    Stamps,
+    Tikz,
 }
 
-fn write_with_stamps(world: &dyn World, stretch: Stretch) -> Result<String, Problem> {
-    if let Some(timeline) = Timeline::of(world)? {
-        return events::draw(world, &timeline, stretch, true);
-    }
-    let stamps = stamps::of(world, stretch)?;
-    draw(world, stretch, &stamps)
-}
-
-fn draw(
-    world: &dyn World,
-    stretch: Stretch,
-    stamps: &[stamps::Written],
-) -> Result<String, Problem> {
-    let arrows = arrows::seen(world, stretch);
-    let instants: Vec<Time> = arrows.iter().map(|arrow| arrow.transit.sent).collect();
-    at_most(MOST, "messages", &instants, stretch)?;
-    let signs = signs::of(world, stretch);
-    let paper = Paper::new(world, stretch, &arrows);
-    let events = arrows::events(world, Stretch::ALL);
-    let cuts = Cuts::of(events, world.scenario());
-    let mut stays = find_stays(events, world.scenario(), world.now());
-    stays.retain(|it| paper.x(it.times[1]) >= paper.grid.left && it.times[0] <= paper.grid.end());
-    let keys = [cuts::keys(&cuts), stays::keys(&stays)].concat();
-    let legend = legend::legend(&paper, &arrows, &signs, keys);
-    let mut svg = begin(&paper, &legend, &arrows, &describe(&paper, &arrows, &signs));
-    paper.axis(&mut svg);
-    phases::draw(&mut svg, &paper);
-    commentary::markers(&mut svg, &paper, &|at| paper.x(at));
-    stays::draw(&mut svg, &paper, &stays);
-    cuts::draw(&mut svg, &paper, &cuts, &arrows);
-    draw_arrows(&mut svg, &paper, &arrows);
-    for sign in &signs {
-        marks::draw(&mut svg, &paper, sign, paper.x(sign.at));
-    }
-    marks::label_stages(&mut svg, &paper);
-    for stamp in stamps {
-        stamps::draw(&mut svg, &paper, stamp);
-    }
-    svg.push_str(&legend.svg);
-    svg.push_str("</svg>\n");
-    Ok(svg)
-}
-
-/// The SVG header, the title and the node lines.
-fn begin(paper: &Paper<'_>, legend: &Legend, arrows: &[Arrow], description: &str) -> String {
-    let (width, height) = (paper.width(), paper.foot() + legend.height);
-    let own = paper.world.scenario();
-    let title = match own.title().as_str() {
-        "" => paper.title(),
-        title => title.into(),
-    };
-    let description = match own.description().as_str() {
-        "" => description.into(),
-        own => format!("{own} {description}"),
-    };
-    let mut svg = format!(
-        "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{width:.0}\" height=\"{height:.0}\" \
-         viewBox=\"0 0 {width:.0} {height:.0}\" role=\"img\" \
-         font-family=\"Helvetica, Arial, sans-serif\" font-size=\"11\" fill=\"#1a1a1a\">\n\
-         <title>{}</title>\n<desc>{}</desc>\n",
-        escape(&title),
-        escape(&description),
-    );
-    glyph::define(&mut svg, paper, arrows);
-    svg.push_str("<rect width=\"100%\" height=\"100%\" fill=\"#ffffff\"/>\n");
-    paper.draw(&mut svg);
-    svg
-}
-
-fn describe(paper: &Paper<'_>, arrows: &[Arrow], signs: &[Sign]) -> String {
-    let lost = arrows.iter().filter(|arrow| arrow.lost.is_some()).count();
-    let executed = signs
-        .iter()
-        .filter(|sign| matches!(sign.kind, Kind::Executed(_)));
-    format!(
-        "{} nodes, {} messages of which {lost} were lost, {} executions.",
-        paper.world.nodes(),
-        arrows.len(),
-        executed.count()
-    )
-}
-
-fn draw_arrows(svg: &mut String, paper: &Paper<'_>, arrows: &[Arrow]) {
-    let _ = writeln!(svg, "<g clip-path=\"url(#field)\" stroke-width=\"1.1\">");
-    for arrow in arrows {
-        draw_arrow(svg, paper, arrow);
-    }
-    svg.push_str("</g>\n");
-}
-
-fn draw_arrow(svg: &mut String, paper: &Paper<'_>, arrow: &Arrow) {
-    let transit = &arrow.transit;
-    let (x1, y1) = (paper.x(transit.sent), paper.y(transit.from));
-    let (x2, y2) = (paper.x(arrow.ended), paper.y(transit.to));
-    let colour = glyph::colour(transit.kind);
-    let _ = match arrow.lost {
-        None => writeln!(
-            svg,
-            "<path d=\"M{x1:.1} {y1:.1}L{x2:.1} {y2:.1}\" stroke=\"{colour}\" fill=\"none\" \
-             marker-end=\"url(#head{})\"/>",
-            transit.kind
-        ),
-        Some(reason) => {
-            // A message that is dropped at once has no duration, so give it a minimum slope.
-            let (x, y) = (
-                x1 + (x2 - x1).max(paper.grid.gap * 0.4) * 0.7,
-                y1 + (y2 - y1) * 0.7,
-            );
-            writeln!(
-                svg,
-                "<path d=\"M{x1:.1} {y1:.1}L{x:.1} {y:.1}\" stroke=\"{colour}\" fill=\"none\" \
-                 stroke-dasharray=\"4 3\"/><use href=\"#lost\" x=\"{x:.1}\" y=\"{y:.1}\">\
-                 <title>{}</title></use>",
-                reason.name()
+impl Style {
+    fn write(
+        self,
+        world: &dyn World,
+        stretch: Stretch,
+        size: Option<Size>,
+    ) -> Result<Exported, Refusal> {
+        let picture = match size {
+            Some(size) => self.fitted(world, stretch, size)?,
+            None => self.unbounded(world, stretch)?,
+        };
+        let zoom = size.map_or(1.0, |it| it.least_type() / SMALL);
+        let text = match self {
+            Self::Tikz => tikz::write(&picture, zoom * size.map_or(0.75, Size::points_per_pixel)),
+            _ => svg::write(&picture, zoom),
+        };
+        let count = picture.unlabelled;
+        let warning = (count > 0 && size.is_some()).then(|| {
+            t!(
+                "{count:one message has|# messages have} no room for a label: export a shorter time range to see all",
+                count
             )
+        });
+        Ok(Exported {
+            text,
+            warnings: Vec::from_iter(warning),
+        })
+    }
+
+    /// The picture at the size that it needs.
+    fn unbounded(self, world: &dyn World, stretch: Stretch) -> Result<Picture, Problem> {
+        let (most, instants): (_, Vec<Time>) = match self {
+            Self::Tikz => {
+                let ended = arrows::ended(world, stretch);
+                (MAX_TIKZ, ended.iter().map(|it| it.ended).collect())
+            }
+            _ => {
+                let seen = arrows::seen(world, stretch);
+                (MAX_SVG, seen.iter().map(|it| it.transit.sent).collect())
+            }
+        };
+        at_most(most, "messages", &instants, stretch)?;
+        let picture = self.draw(Diagram::of(world, stretch)?, None)?;
+        let (width, height) = picture.as_ref().map_or((f64::MAX, 0.0), |it| it.size);
+        if self == Self::Tikz && height > TEX_LARGEST {
+            let message = "are too many for a TikZ picture: export it as SVG";
+            return Err(Problem::new("nodes", message));
         }
+        let message = "makes a picture that is too wide: export a shorter time range";
+        (picture.filter(|_| self != Self::Tikz || width <= TEX_LARGEST))
+            .ok_or_else(|| Problem::new("span", message))
+    }
+
+    /// The picture at a target size.
+    fn fitted(self, world: &dyn World, stretch: Stretch, size: Size) -> Result<Picture, Refusal> {
+        let events = arrows::events(world, stretch);
+        let mut ends = events.iter().filter(|it| Arrow::of(it).is_some());
+        let too_late = ends.nth(MAX_SIZED).map_or(Time::NEVER, |it| it.at);
+        let mut replay = Replay::new(world, stretch.from);
+        let mut draw = |stretch: Stretch| match stretch.to < too_late {
+            true => self.draw(
+                Diagram::from_replay(world, stretch, &mut replay)?,
+                Some(size),
+            ),
+            false => Ok(None),
+        };
+        match draw(stretch) {
+            Ok(Some(picture)) => return Ok(picture),
+            Err(problem) if problem.path != "span" => return Err(problem.into()),
+            _ => {}
+        }
+        let is_drawn = |it: &&Event| {
+            matches!(it.what, EventKind::Sent { .. } | EventKind::Happened)
+                || Arrow::of(it).is_some()
+                || Marker::of(it, world.scenario()).is_some()
+        };
+        let instants = events.iter().filter(is_drawn).map(|it| it.at);
+        let instants = Vec::from_iter(instants.take_while(|at| *at < too_late));
+        let mut fits = |stretch| matches!(draw(stretch), Ok(Some(_)));
+        Err(refuse(size, stretch, &instants, &mut fits))
+    }
+
+    /// The first readable layout of a diagram.
+    fn draw(
+        self,
+        mut diagram: Diagram<'_>,
+        size: Option<Size>,
+    ) -> Result<Option<Picture>, Problem> {
+        if self == Self::Stamps {
+            diagram.add_timestamps()?;
+        }
+        let subject = Subject::new(&diagram, self != Self::Svg, size);
+        let mut layouts = layouts(&subject).into_iter();
+        Ok(layouts.find_map(|layout| picture::draw(&subject, layout)))
+    }
+}
+
+/// The layouts to try, the best first.
+fn layouts(subject: &Subject<'_>) -> Vec<Layout> {
+    let diagram = subject.diagram;
+    let length = diagram.stretch.to.since(diagram.stretch.from).0 as f64;
+    let width = (length / subject.typical * WIDE).clamp(NARROWEST, WIDEST);
+    let widths = match subject.size {
+        Some(_) => vec![0.0],
+        None if 2.0 * width > WIDEST => vec![width],
+        None => vec![width, 2.0 * width],
     };
-    let (x, y) = (x1 + (x2 - x1) * 0.36, y1 + (y2 - y1) * 0.36);
-    let _ = writeln!(
-        svg,
-        "<use href=\"#kind{}\" x=\"{x:.1}\" y=\"{y:.1}\"/>",
-        transit.kind
-    );
+    let may_spread = subject.size.is_some() || diagram.messages.len() <= MAX_SPREAD;
+    let mut all = Vec::new();
+    for details in [&[Detail::Full, Detail::Short][..], &[Detail::Some]] {
+        let layout = |detail: &Detail, width, is_to_scale| Layout {
+            detail: *detail,
+            width,
+            is_to_scale,
+        };
+        // The times of scripted events only give their order.
+        for detail in details.iter().filter(|_| diagram.timeline.is_none()) {
+            all.extend(widths.iter().map(|width| layout(detail, *width, true)));
+        }
+        if may_spread || details == [Detail::Some] {
+            all.extend(details.iter().map(|it| layout(it, NARROWEST, false)));
+        }
+    }
+    all
 }
 
 /// Escapes text for element content and double-quoted attributes in SVG and HTML.

@@ -174,7 +174,7 @@ fn axes(figure: &Figure<'_>, canvas: &mut Canvas) -> Frame {
         canvas.stroke(&format!("M{left:.1} {y:.1}H{right:.1}"), ink, "");
         canvas.text((left - 6.0, y + 4.0), r#"text-anchor="end""#, MUTED, label);
     }
-    if let Some(x) = positions.own.filter(|_| !figure.is_slide).map(x) {
+    if let Some(x) = positions.own.filter(|_| figure.target.is_none()).map(x) {
         let (name, path) = (t!("this scenario"), format!("M{x:.1} {top:.1}V{bottom:.1}"));
         canvas.stroke(&path, EDGE, r#"stroke-dasharray="2 3""#);
         let half = width_of(name) / 2.0;

@@ -1,7 +1,7 @@
 //! Draws a sweep as SVG: the parts that line charts and heat maps share.
 
 use super::{MAX_LINES, heat_map, lines};
-use crate::escape;
+use crate::{Size, escape};
 use quorumscope_engine::analysis::metric::{Metric, Unit};
 use quorumscope_engine::analysis::sweep::{Point, Sweep, Varied};
 use quorumscope_engine::t;
@@ -22,9 +22,9 @@ pub(super) const ROW: f64 = 18.0;
 
 /// The margin around a chart exported as a file, in pixels.
 const MARGIN: f64 = 12.0;
-/// A slide is drawn at this size, margins included, and then enlarged by `SLIDE_ZOOM`.
+/// For a target size, a chart is drawn at one of these, margins included, and then scaled.
 const SLIDE: (f64, f64) = (640.0, 360.0);
-const SLIDE_ZOOM: f64 = 2.0;
+const COLUMN: (f64, f64) = (500.0, 400.0);
 
 /// What to draw, and how.
 #[derive(Clone, Copy, Debug)]
@@ -42,7 +42,7 @@ pub struct Figure<'a> {
     pub size: (f64, f64),
     /// Whether to use the page's CSS variables for colours; a standalone file needs fixed ones.
     pub themed: bool,
-    pub(super) is_slide: bool,
+    pub(super) target: Option<Size>,
 }
 
 /// A rendered chart, with the positions of its data points.
@@ -74,17 +74,27 @@ impl<'a> Figure<'a> {
             heat_map: false,
             size: (800.0, 480.0),
             themed: false,
-            is_slide: false,
+            target: None,
         }
     }
 
     /// Adapts the chart for a slide: 1280 by 720 pixels, with large type on white.
     #[must_use]
     pub const fn for_slide(self) -> Self {
+        self.for_size(Size::Slide)
+    }
+
+    /// Adapts the chart for a target size, on white.
+    #[must_use]
+    pub const fn for_size(self, target: Size) -> Self {
+        let (width, height) = match target {
+            Size::Slide => SLIDE,
+            Size::Column => COLUMN,
+        };
         Self {
-            size: (SLIDE.0 - 2.0 * MARGIN, SLIDE.1 - 2.0 * MARGIN),
+            size: (width - 2.0 * MARGIN, height - 2.0 * MARGIN),
             themed: false,
-            is_slide: true,
+            target: Some(target),
             ..self
         }
     }
@@ -130,9 +140,9 @@ impl<'a> Figure<'a> {
             None => lines::draw(self, &mut canvas),
         };
         let title = escape(&self.title());
-        let (ground, zoom) = match self.is_slide {
-            true => ("#ffffff", SLIDE_ZOOM),
-            false => (SURFACE.1, 1.0),
+        let (ground, zoom) = match self.target {
+            Some(target) => ("#ffffff", target.pixels().0 / (width + 2.0 * MARGIN)),
+            None => (SURFACE.1, 1.0),
         };
         let (head, body) = match self.themed {
             true => (String::new(), canvas.svg),

@@ -1,6 +1,5 @@
 //! The names and order of nodes in exported files.
 
-use super::text;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::text::language::t;
 use quorumscope_engine::world::World;
@@ -8,11 +7,6 @@ use quorumscope_engine::world::World;
 /// Nodes from top to bottom or left to right: clients first, as papers draw them.
 pub(crate) fn order(world: &dyn World) -> Vec<NodeId> {
     world.scenario().cast.lanes().collect()
-}
-
-/// The index of a node in the list that `order` returns.
-pub(crate) fn place(world: &dyn World, node: NodeId) -> usize {
-    world.scenario().cast.lane(node).into()
 }
 
 /// A one-word identifier, such as `r0` or `c4`, which is independent of display names.
@@ -24,12 +18,6 @@ pub(crate) fn short(world: &dyn World, node: NodeId) -> String {
 pub(crate) fn brief(world: &dyn World, node: NodeId) -> String {
     let given = world.scenario().cast.given_name(node);
     given.map_or_else(|| short(world, node), String::from)
-}
-
-/// The width of the longest name that the scenario gives to a node, in a font of this size.
-pub(crate) fn widest(world: &dyn World, size: f64) -> f64 {
-    let given = world.scenario().cast.given_names();
-    given.fold(0.0, |most, (_, name)| text::width(name, size).max(most))
 }
 
 /// The key of a node in data files, such as `balancer 0`.

@@ -1,7 +1,5 @@
 //! Event markers with their labels, for exported diagrams.
 
-use super::arrows;
-use crate::Stretch;
 use quorumscope_engine::analysis::operations::Operations;
 use quorumscope_engine::analysis::space_time::{self, Kind};
 use quorumscope_engine::base::time::Time;
@@ -20,12 +18,6 @@ pub(crate) struct Sign {
     pub(crate) word: String,
     /// A short description.
     pub(crate) says: String,
-}
-
-/// The markers in a time range, in event order.
-pub(crate) fn of(world: &dyn World, stretch: Stretch) -> Vec<Sign> {
-    let events = arrows::events(world, stretch).iter();
-    events.filter_map(|event| sign(world, event)).collect()
 }
 
 /// The marker for an event, if it has one.

@@ -1,4 +1,4 @@
-//! The cuts of snapshots and the deliveries of broadcasts in a space-time diagram.
+//! What diagrams show of particular systems: cuts, deliveries, bars and the labels of messages.
 
 use quorumscope_core::analysis::cuts::{Crossing, Cuts};
 use quorumscope_core::engine::scenario::Scenario;
@@ -42,10 +42,8 @@ fn the_diagram_draws_the_cut_and_highlights_the_transfers_that_cross_it() {
                 "{name}"
             );
         }
-        let lines = svg.lines().filter(|line| line.starts_with("<polyline"));
-        let (dashed, highlights): (Vec<_>, Vec<_>) = lines.partition(|it| it.contains("dasharray"));
         assert_eq!(
-            [dashed.len(), highlights.len()],
+            ["class=\"cut\"", "class=\"crossing\""].map(|it| svg.matches(it).count()),
             [cuts.all.len(), forward + backward],
             "{name}"
         );
@@ -71,4 +69,23 @@ fn the_diagram_has_a_bar_for_each_stay_in_the_critical_section() {
     let image = svg(&scenario);
     assert_eq!(image.matches("class=\"stay\"").count(), requests.count());
     assert!(image.contains(">in the critical section<") && !image.contains("with another node"));
+}
+
+#[test]
+fn every_format_has_the_systems_own_words_and_the_real_recipients() {
+    for (name, words, raw) in [
+        ("broadcast-causal", "deliver 1.1", "1000001"),
+        ("election-bully", "wins", "election 0"),
+        ("mutex-central", "critical section", "entered 1"),
+        ("nakamoto-fork", "block 1.1", "block 1 "),
+    ] {
+        let world = recorded(&preset(name));
+        for format in ["svg", "tikz", "mermaid", "shiviz"] {
+            let text = super::whole(format, &*world);
+            assert!(text.contains(words), "{format} of {name}");
+            assert!(!text.contains(raw), "{format} of {name}");
+        }
+    }
+    let log = super::whole("shiviz", &*recorded(&preset("election-bully")));
+    assert!(log.contains("sends election to n5, n6, n7 at "), "{log}");
 }

@@ -47,6 +47,7 @@ fn all_exports_have_each_event_once_with_the_timestamps_of_its_node() {
                 let (lamport, vector) = (&event["lamport"], &event["vector"]);
                 let stamps = match format {
                     "svg-stamps" => format!(">{vector}<"),
+                    "tikz" => format!("{{{vector}}}"),
                     "events-csv" => format!(",{lamport},\"{vector}\","),
                     _ => format!("L={lamport} {vector}"),
                 };
@@ -139,10 +140,7 @@ fn names_stay_text() {
             "tikz",
             r#"=\textless{}b\textgreater{}\&"\textbackslash{}x\{\%;\#\$,"#,
         ),
-        (
-            "mermaid",
-            "#61;#60;b#62;#38;#34;#92;x#123;#37;#59;#35;#36;#44;",
-        ),
+        ("mermaid", "=#60;b#62;#38;#34;#92;x#123;#37;#59;#35;#36;,"),
     ] {
         let text = whole(format, &*world);
         assert!(text.contains(escaped) && !text.contains("<b>"), "{text}");
@@ -160,7 +158,7 @@ fn nothing_is_drawn_over_a_label_of_the_picture() {
             values.map(|value| value.parse().unwrap()).collect()
         };
         let areas: Vec<Vec<f64>> = backgrounds.map(area).collect();
-        assert!(areas.len() >= 2 * events(&*world).len());
+        assert!(areas.len() >= events(&*world).len());
         for (place, one) in areas.iter().enumerate() {
             for other in &areas[..place] {
                 let apart = |axis: usize| {

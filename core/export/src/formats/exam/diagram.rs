@@ -129,7 +129,7 @@ impl Diagram {
                 ];
                 (self.y(event.node), Some(label), transit, Stroke::Message)
             }
-            Item::Loss(transit, _) => {
+            Item::Loss(transit) => {
                 let y = self.short_of(transit.to, transit.from);
                 (y, None, Some(transit), Stroke::Lost)
             }

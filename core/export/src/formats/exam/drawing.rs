@@ -1,7 +1,7 @@
 //! The shapes of an exam sheet, independent of the file format. Lengths are CSS pixels.
 
 /// An x and a y coordinate; y grows downwards.
-pub(super) type Point = (f64, f64);
+pub(crate) type Point = (f64, f64);
 
 /// The font size of ordinary text, and of the title.
 pub(super) const SIZE: f64 = 12.0;
@@ -26,7 +26,7 @@ pub(super) enum Stroke {
 
 /// The style of a text.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Face {
+pub(crate) enum Face {
     Title,
     Plain,
     Bold,
@@ -35,7 +35,7 @@ pub(super) enum Face {
 
 /// Which part of a text's baseline lies at its position.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Anchor {
+pub(crate) enum Anchor {
     Start,
     Middle,
     End,

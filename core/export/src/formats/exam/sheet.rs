@@ -4,7 +4,7 @@ use super::super::logical::{self, Entry, Item};
 use super::diagram::Diagram;
 use super::drawing::{Anchor, Drawing, Face, SIZE, Shape, Stroke, TITLE_SIZE};
 use crate::writing::{names, notes, text};
-use crate::{Stretch, at_most};
+use crate::{Size, Stretch, at_most};
 use quorumscope_engine::analysis::logical_time::format_vector;
 use quorumscope_engine::analysis::logical_time::timeline::NodeEvent;
 use quorumscope_engine::base::problem::Problem;
@@ -14,14 +14,21 @@ use quorumscope_engine::world::World;
 /// The most events and lost messages on a sheet.
 const MOST: usize = 100;
 const MARGIN: f64 = 16.0;
-/// The least width between the margins: 16 cm, the text width of a printed page.
+/// The least width between the margins: 16 cm without a target size. For a target size, it is about
+/// what the table needs, which stands beside the diagram on a slide.
 const MEASURE: f64 = 604.0;
+const NARROW_MEASURE: f64 = 400.0;
 /// The height of a table row, which is enough for handwriting, and the padding of a cell.
 const ROW: f64 = 26.0;
 const PADDING: f64 = 8.0;
 
 /// The sheet of a time range. Notes appear only in the solution, as they may give answers away.
-pub(super) fn of(world: &dyn World, stretch: Stretch, solved: bool) -> Result<Drawing, Problem> {
+pub(super) fn of(
+    world: &dyn World,
+    stretch: Stretch,
+    solved: bool,
+    size: Option<Size>,
+) -> Result<Drawing, Problem> {
     let timeline = logical::timeline(world)?;
     let mut entries = logical::entries(world, &timeline, stretch);
     entries.retain(|entry| !matches!(entry.item, Item::Sign(_)));
@@ -31,21 +38,32 @@ pub(super) fn of(world: &dyn World, stretch: Stretch, solved: bool) -> Result<Dr
     events.retain(|(_, event)| stretch.holds(event.at));
 
     let scenario = world.scenario();
+    let measure = size.map_or(MEASURE, |_| NARROW_MEASURE);
     let mut page = Page {
         y: MARGIN,
-        right: MARGIN + MEASURE,
+        left: MARGIN,
+        measure,
+        is_narrow: size.is_some(),
+        right: MARGIN + measure,
         parts: Vec::new(),
     };
+    let is_slide = size == Some(Size::Slide);
+    page.measure *= if is_slide { 2.0 } else { 1.0 };
     page.paragraph("title", &scenario.title(), Face::Title);
     page.paragraph("description", &scenario.description(), Face::Plain);
 
     let corner = (MARGIN, page.y);
-    let diagram = Diagram::new(world, &timeline, &entries, &events, corner, MEASURE);
+    let diagram = Diagram::new(world, &timeline, &entries, &events, corner, measure);
     let (right, bottom) = diagram.far_corner();
     page.parts.push(("diagram", diagram.shapes(solved)));
     (page.right, page.y) = (page.right.max(right), bottom);
 
     let lost = |entry: &Entry<'_>| matches!(entry.item, Item::Loss(..));
+    if is_slide {
+        (page.left, page.y, page.measure) = (page.right + MARGIN, corner.1, measure);
+    } else if size.is_some() {
+        page.measure = page.right - MARGIN;
+    }
     page.paragraph("key", &key(world, entries.iter().any(lost)), Face::Plain);
     page.table(world, &events, solved);
     if solved {
@@ -58,7 +76,7 @@ pub(super) fn of(world: &dyn World, stretch: Stretch, solved: bool) -> Result<Dr
     Ok(Drawing {
         title: or(&scenario.title(), names::title(world)),
         description: or(&scenario.description(), counts),
-        size: (page.right + MARGIN, page.y + MARGIN / 2.0),
+        size: (page.right + MARGIN, page.y.max(bottom) + MARGIN / 2.0),
         parts: page.parts,
     })
 }
@@ -80,6 +98,11 @@ fn key(world: &dyn World, losses: bool) -> String {
 /// A sheet that is filled from the top.
 struct Page {
     y: f64,
+    /// The left edge and the least width of what is added next.
+    left: f64,
+    measure: f64,
+    /// Whether the table must save width.
+    is_narrow: bool,
     right: f64,
     parts: Vec<(&'static str, Vec<Shape>)>,
 }
@@ -91,8 +114,8 @@ impl Page {
             _ => SIZE,
         };
         let mut shapes = Vec::new();
-        for line in text::wrap(words, size, MEASURE) {
-            let at = (MARGIN, self.y + size);
+        for line in text::wrap(words, size, self.measure) {
+            let at = (self.left, self.y + size);
             shapes.push(Shape::Text(at, line, face, Anchor::Start));
             self.y += 1.4 * size;
         }
@@ -107,7 +130,10 @@ impl Page {
             t!("Event"),
             t!("Process"),
             t!("Action"),
-            t!("Lamport timestamp"),
+            match self.is_narrow {
+                true => "Lamport",
+                false => t!("Lamport timestamp"),
+            },
             t!("Vector clock"),
         ];
         let mut rows = vec![head.map(String::from)];
@@ -115,25 +141,25 @@ impl Page {
             [
                 name.clone(),
                 names::long(world, event.node),
-                logical::action(event, &|node| names::long(world, node), str::to_owned),
+                logical::action(event, &|node| names::long(world, node)),
                 event.lamport.to_string(),
                 format_vector(&event.vector),
             ]
         }));
-        let mut edges = vec![MARGIN];
+        let mut edges = vec![self.left];
         for column in 0..head.len() {
             let widths = rows.iter().map(|row| text::width(&row[column], SIZE + 1.0));
             edges.push(edges[column] + widths.fold(0.0, f64::max) + 2.0 * PADDING);
         }
-        let right = edges[head.len()].max(MARGIN + MEASURE);
+        let right = edges[head.len()].max(self.left + self.measure);
         edges[head.len()] = right;
         let (top, bottom) = (self.y, self.y + ROW * rows.len() as f64);
         let rule = |from, to| Shape::Line(from, to, Stroke::Rule);
         let mut shapes = Vec::from_iter(edges.iter().map(|x| rule((*x, top), (*x, bottom))));
-        shapes.push(rule((MARGIN, top), (right, top)));
+        shapes.push(rule((self.left, top), (right, top)));
         for (row, cells) in rows.into_iter().enumerate() {
             let y = top + ROW * (row + 1) as f64;
-            shapes.push(rule((MARGIN, y), (right, y)));
+            shapes.push(rule((self.left, y), (right, y)));
             for (column, cell) in cells.into_iter().enumerate() {
                 let face = match (row, column) {
                     (0, _) => Face::Bold,

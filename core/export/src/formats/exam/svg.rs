@@ -4,10 +4,11 @@ use super::drawing::{Anchor, DOT, Drawing, Face, SIZE, Shape, Stroke, TITLE_SIZE
 use crate::escape;
 use std::fmt::Write;
 
-pub(super) fn write(drawing: &Drawing) -> String {
+/// The image, enlarged by `zoom`.
+pub(super) fn write(drawing: &Drawing, zoom: f64) -> String {
     let (width, height) = drawing.size;
     let mut svg = format!(
-        "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{width:.0}\" height=\"{height:.0}\" \
+        "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{:.0}\" height=\"{:.0}\" \
          viewBox=\"0 0 {width:.0} {height:.0}\" role=\"img\" \
          font-family=\"Helvetica, Arial, sans-serif\" font-size=\"{SIZE}\">\n\
          <title>{}</title>\n<desc>{}</desc>\n\
@@ -15,6 +16,8 @@ pub(super) fn write(drawing: &Drawing) -> String {
          markerHeight=\"8\" orient=\"auto\" markerUnits=\"userSpaceOnUse\">\
          <path d=\"M0 0.8L9 4L0 7.2Z\"/></marker></defs>\n\
          <rect width=\"100%\" height=\"100%\" fill=\"#ffffff\"/>\n",
+        width * zoom,
+        height * zoom,
         escape(&drawing.title),
         escape(&drawing.description)
     );

@@ -1,42 +1,43 @@
 //! Writes an exam sheet as a standalone TikZ document.
 
-use super::super::tikz::{document, escape};
-use super::drawing::{Anchor, DOT, Drawing, Face, Shape, Stroke};
+use super::super::latex::{self, document, escape};
+use super::drawing::{DOT, Drawing, Face, SIZE, Shape, Stroke};
 use quorumscope_engine::base::problem::Problem;
 use std::fmt::Write;
 
 /// TeX cannot calculate with numbers above 16383.
 const LARGEST: f64 = 16_000.0;
 
-/// A CSS pixel is three quarters of a point.
-const HEAD: &str = r"\documentclass[tikz]{standalone}
-\begin{document}
-\begin{tikzpicture}[
-  x=0.75pt, y=-0.75pt, >=latex, font=\sffamily\small, inner sep=0pt,
-  process/.style={black!60, line width=1pt},
+const STYLES: &str = r"  >=latex, inner sep=0pt, font=\sffamily\fontsize{10}{12}\selectfont,
+  process/.style={black!60, line width=0.8pt},
   message/.style={->, semithick},
   in flight/.style={semithick},
   lost/.style={semithick, dashed},
   rule/.style={black!40, thin},
-  title/.style={font=\sffamily\bfseries\large},
-  bold/.style={font=\sffamily\bfseries\small},
-  italic/.style={font=\sffamily\slshape\small}]
+  title/.style={node font=\bfseries, scale=1.35},
+  bold/.style={node font=\bfseries},
+  italic/.style={node font=\slshape}]
 ";
 
-pub(super) fn write(drawing: &Drawing) -> Result<String, Problem> {
+/// The document, in which a unit of the drawing is `unit` PostScript points long.
+pub(super) fn write(drawing: &Drawing, unit: f64) -> Result<String, Problem> {
     if drawing.size.0.max(drawing.size.1) > LARGEST {
         let message = "makes a sheet that is too large for TeX: export a shorter time range";
         return Err(Problem::new("span", message));
     }
-    let mut tex = String::from(HEAD);
+    let (width, height) = drawing.size;
+    let mut tex = format!(
+        "\\documentclass[tikz]{{standalone}}\n\\begin{{document}}\n\\begin{{tikzpicture}}[\n  \
+         x={unit:.4}bp, y=-{unit:.4}bp, every node/.style={{scale={:.3}}},\n{STYLES}  \
+         \\useasboundingbox (0,0) rectangle ({width:.1},{height:.1});\n",
+        SIZE * unit / 10.0
+    );
     for (name, shapes) in &drawing.parts {
         let _ = writeln!(tex, "  % {name}");
         for shape in shapes {
             let _ = writeln!(tex, "  {};", command(shape));
         }
     }
-    tex.push_str("  \\path (current bounding box.south west) +(-8,8) ");
-    tex.push_str("(current bounding box.north east) +(8,-8);\n");
     Ok(document(&tex))
 }
 
@@ -63,12 +64,7 @@ fn command(shape: &Shape) -> String {
                 Face::Bold => "bold,",
                 Face::Italic => "italic,",
             };
-            let anchor = match anchor {
-                Anchor::Start => "base west",
-                Anchor::Middle => "base",
-                Anchor::End => "base east",
-            };
-            let text = escape(text);
+            let (anchor, text) = (latex::anchor(*anchor), escape(text));
             format!("\\node[{face}anchor={anchor}] at ({x:.1},{y:.1}) {{{text}}}")
         }
     }

@@ -1,0 +1,136 @@
+//! What a diagram of a time range shows, whatever its format: messages, marks, bars, cuts and notes.
+//!
+//! Every text comes from the system, through the functions that the page calls too. Formats only
+//! arrange and escape them, and read no field of a message.
+
+mod marks;
+mod messages;
+
+pub(crate) use marks::{Mark, MarkKind};
+pub(crate) use messages::{Message, Replay};
+
+use crate::Stretch;
+use crate::writing::{arrows, notes};
+use quorumscope_engine::analysis::cuts::Cuts;
+use quorumscope_engine::analysis::logical_time::timeline::Timeline;
+use quorumscope_engine::analysis::space_time::Kind;
+use quorumscope_engine::analysis::stays::{self, Stay};
+use quorumscope_engine::base::problem::Problem;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::scenario::OwnedNote;
+use quorumscope_engine::t;
+use quorumscope_engine::trace::EventId;
+use quorumscope_engine::world::World;
+
+/// The description of a diagram.
+pub(crate) struct Diagram<'a> {
+    pub(crate) world: &'a dyn World,
+    pub(crate) stretch: Stretch,
+    /// The events of a system that scripts them one by one.
+    pub(crate) timeline: Option<Timeline>,
+    /// Those that end in the time range, in that order, and then those in flight at its end.
+    pub(crate) messages: Vec<Message>,
+    /// In the order of their events.
+    pub(crate) marks: Vec<Mark>,
+    pub(crate) bars: Vec<Bar>,
+    pub(crate) cuts: Cuts,
+    pub(crate) notes: Vec<OwnedNote>,
+}
+
+/// A node's stay in the critical section.
+pub(crate) struct Bar {
+    pub(crate) node: NodeId,
+    /// Its start and its end: a time, and the event of the mark there if the range has one.
+    pub(crate) ends: [(Time, Option<EventId>); 2],
+    /// Whether another node is inside at the same time.
+    pub(crate) overlaps: bool,
+}
+
+impl<'a> Diagram<'a> {
+    /// Describes a time range, with the timestamps that only scripted events have.
+    pub(crate) fn of(world: &'a dyn World, stretch: Stretch) -> Result<Self, Problem> {
+        Self::from_replay(world, stretch, &mut Replay::new(world, stretch.from))
+    }
+
+    /// The same, with a replay that serves all ranges of this start.
+    pub(crate) fn from_replay(
+        world: &'a dyn World,
+        stretch: Stretch,
+        replay: &mut Replay,
+    ) -> Result<Self, Problem> {
+        let timeline = Timeline::of(world)?;
+        let from = Time::ZERO;
+        let past = arrows::events(world, Stretch { from, ..stretch });
+        let mut marks = marks::of(world, timeline.as_ref(), stretch);
+        let mut stays = stays::find(past, world.scenario(), Time::NEVER);
+        stays.retain(|stay| stay.times[1] >= stretch.from);
+        let bars = stays.iter().map(|stay| Bar::of(stay, &mut marks)).collect();
+        Ok(Self {
+            world,
+            stretch,
+            messages: messages::of(world, timeline.as_ref(), stretch, replay),
+            timeline,
+            marks,
+            bars,
+            cuts: Cuts::of(past, world.scenario()),
+            notes: notes::of(world, stretch),
+        })
+    }
+
+    /// Gives every event its timestamps, in any system.
+    pub(crate) fn add_timestamps(&mut self) -> Result<(), Problem> {
+        match self.timeline {
+            Some(_) => Ok(()),
+            None => marks::add_timestamps(self.world, self.stretch, &mut self.marks),
+        }
+    }
+}
+
+impl Bar {
+    /// The bar of a stay. The marks at its ends then say what it stands for.
+    fn of(stay: &Stay, marks: &mut [Mark]) -> Self {
+        let [start, end] = stay.times;
+        let mut mark_at = |at: Time, is_start: bool| {
+            let first = marks.partition_point(|mark| mark.at < at);
+            let mut own = (marks[first..].iter_mut())
+                .take_while(|mark| mark.at == at)
+                .filter(|mark| mark.node == Some(stay.node));
+            let mark = own.find(|mark| match (mark.kind, mark.bounds_stay) {
+                (MarkKind::Sign(Kind::Order), _) => !is_start,
+                (_, enters) => enters == Some(is_start),
+            })?;
+            if mark.bounds_stay.take().is_some() {
+                mark.says = match is_start {
+                    true => t!("enters the critical section").into(),
+                    false => t!("leaves the critical section").into(),
+                };
+            }
+            Some(mark.event)
+        };
+        Self {
+            node: stay.node,
+            ends: [(start, mark_at(start, true)), (end, mark_at(end, false))],
+            overlaps: stay.overlaps,
+        }
+    }
+
+    /// What a format without colours must add to the marks at its ends.
+    pub(crate) fn remark(&self) -> Option<&'static str> {
+        match self.overlaps {
+            true => Some(t!("this stay in the critical section overlaps another")),
+            false => self.ends[0].1.is_none().then(|| self.says()),
+        }
+    }
+
+    /// What it stands for.
+    pub(crate) fn says(&self) -> &'static str {
+        match self.overlaps {
+            false => t!("in the critical section"),
+            true => t!("in the critical section with another node"),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests;

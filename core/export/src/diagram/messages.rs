@@ -1,0 +1,158 @@
+//! The messages of a diagram, with the labels that they have on the stage.
+//!
+//! A system labels a message by its body, which the event log does not keep. So the time range is
+//! replayed, and each message is labelled while it is in flight.
+
+use crate::Stretch;
+use crate::formats::logical;
+use crate::writing::arrows::{self, Arrow};
+use crate::writing::text::one_line;
+use quorumscope_engine::analysis::logical_time::timeline::Timeline;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::stage::MessageLabel;
+use quorumscope_engine::text::language::t;
+use quorumscope_engine::trace::{EventId, EventKind, MessageId, event_index};
+use quorumscope_engine::world::{Snapshot, World, open};
+use std::collections::BTreeMap;
+
+/// The most events that a replay keeps.
+const MAX_KEPT: usize = 1 << 18;
+
+/// A message to one recipient.
+pub(crate) struct Message {
+    /// If it is in flight at the end of the time range, it ends when it is due.
+    pub(crate) arrow: Arrow,
+    /// The events that send it and that end it, if they are in the time range.
+    pub(crate) start: Option<EventId>,
+    pub(crate) end: Option<EventId>,
+    /// The name of its kind.
+    pub(crate) kind: &'static str,
+    /// What it carries, in full and in short; both are empty if its kind says all.
+    pub(crate) label: [String; 2],
+    /// Whether it is routine, as a heartbeat is.
+    pub(crate) is_routine: bool,
+}
+
+impl Message {
+    /// Its label, with its kind if the label does not name that.
+    pub(crate) fn says(&self) -> String {
+        let [label, _] = &self.label;
+        match label.to_lowercase().contains(&self.kind.to_lowercase()) {
+            true => label.clone(),
+            false if label.is_empty() => self.kind.into(),
+            false => format!("{} {label}", self.kind),
+        }
+    }
+
+    fn set_label(&mut self, MessageLabel { text, faint, .. }: &MessageLabel) {
+        let (full, short) = (one_line(&text.full), one_line(&text.short));
+        self.is_routine = *faint;
+        if !full.eq_ignore_ascii_case(self.kind) {
+            let short = if short.is_empty() {
+                full.clone()
+            } else {
+                short
+            };
+            self.label = [full, short];
+        }
+    }
+}
+
+/// A second copy of a run, which can return to the start of a time range.
+pub(crate) struct Replay {
+    world: Box<dyn World>,
+    start: Snapshot,
+}
+
+impl Replay {
+    pub(crate) fn new(run: &dyn World, from: Time) -> Self {
+        let mut world = open(run.scenario());
+        world.record(true);
+        world.remember(MAX_KEPT);
+        while world.due().is_some_and(|due| due < from) && world.step() {}
+        let start = world.save();
+        Self { world, start }
+    }
+
+    /// Runs from the start to `to`, and labels each message right after the step that sends it.
+    fn label(&mut self, messages: &mut [Message], to: Time) {
+        let world = self.world.as_mut();
+        world.load(&self.start);
+        let mut waiting = Vec::from_iter(messages);
+        waiting.sort_by_key(|it| (it.arrow.transit.sent, it.arrow.transit.message));
+        let (mut waiting, mut newest) = (waiting.into_iter().peekable(), None);
+        loop {
+            let due = world.due().filter(|due| *due <= to);
+            let is_sent = |it: &&mut Message| {
+                let transit = &it.arrow.transit;
+                due.is_none_or(|due| transit.sent < due) || Some(transit.message) <= newest
+            };
+            while let Some(message) = waiting.next_if(is_sent) {
+                message.set_label(&world.visuals().label(&message.arrow.transit));
+            }
+            let first = world.events();
+            if due.is_none() || !world.step() {
+                return;
+            }
+            let events = &world.event_log().events;
+            let step = event_index(events, first)..event_index(events, world.events());
+            for event in &events[step] {
+                if let EventKind::Sent { message, .. } = event.what {
+                    newest = newest.max(Some(message));
+                }
+            }
+        }
+    }
+}
+
+/// The messages that are in flight at some instant of a time range.
+pub(super) fn of(
+    world: &dyn World,
+    timeline: Option<&Timeline>,
+    stretch: Stretch,
+    replay: &mut Replay,
+) -> Vec<Message> {
+    let events = arrows::events(world, stretch);
+    let sends = events.iter().filter_map(|event| match event.what {
+        EventKind::Sent { message, .. } => Some((message, event.id)),
+        _ => None,
+    });
+    let sends: BTreeMap<MessageId, EventId> = sends.collect();
+    let message = |arrow: Arrow, end: Option<EventId>| {
+        let transit = &arrow.transit;
+        let scripted = timeline.and_then(|it| it.send_of(transit.message));
+        let start = scripted.map(|send| send.trigger);
+        // What a fault suppresses has no record of being sent.
+        let start = start.or(sends.get(&transit.message).copied()).or(end);
+        Message {
+            arrow,
+            start: start.filter(|_| stretch.holds(transit.sent)),
+            end,
+            kind: t(world.kinds()[usize::from(transit.kind)].title),
+            label: Default::default(),
+            is_routine: false,
+        }
+    };
+    let ended = |event| Some(message(Arrow::of(event)?, Some(event.id)));
+    let mut all = Vec::from_iter(events.iter().filter_map(ended));
+    replay.label(&mut all, stretch.to);
+    let (ended, visuals) = (all.len(), replay.world.visuals());
+    replay.world.in_flight(&mut |flight| {
+        let arrow = Arrow {
+            transit: flight.transit,
+            ended: flight.lands.max(stretch.to),
+            lost: None,
+        };
+        let mut message = message(arrow, None);
+        message.set_label(&visuals.label(&flight.transit));
+        all.push(message);
+    });
+    all[ended..].sort_by_key(|it| (it.arrow.transit.message, it.arrow.transit.to));
+    if let Some(timeline) = timeline {
+        for message in &mut all {
+            let name = logical::message(timeline, &message.arrow.transit);
+            (message.kind, message.label) = ("", [name.into(), name.into()]);
+        }
+    }
+    all
+}

@@ -1,0 +1,192 @@
+//! Tests that all that a diagram describes reaches each format, and is readable at each size.
+
+use super::*;
+use crate::formats::{latex, mermaid};
+use crate::{Size, escape, export, export_at, find};
+use quorumscope_engine::analysis::space_time::{Arrow, stage_label};
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::world::open;
+use quorumscope_systems::presets;
+
+/// A run until a few dozen messages have ended, or for some thousand steps.
+fn beginning(scenario: &Scenario) -> (Box<dyn World>, Stretch) {
+    let mut world = open(scenario);
+    world.record(true);
+    let ended = |world: &dyn World| {
+        let events = world.event_log().events.iter();
+        events.filter_map(Arrow::of).count()
+    };
+    while ended(&*world) < 40 && world.events() < 3_000 && !world.run_until(Time::NEVER, 10) {}
+    let (from, to) = (Time::ZERO, world.now());
+    world.run_until(to, u64::MAX);
+    (world, Stretch { from, to })
+}
+
+/// What a format must hold of a diagram: any one text of each entry.
+fn expected(diagram: &Diagram<'_>, format: &str) -> Vec<Vec<String>> {
+    let is_drawn = ["svg", "svg-stamps", "tikz"].contains(&format);
+    let mut all = Vec::new();
+    for mark in &diagram.marks {
+        all.push(vec![
+            if is_drawn { &mark.label } else { &mark.says }.clone(),
+        ]);
+        let stamps = mark.timestamps.as_ref().filter(|_| format != "svg");
+        all.extend(stamps.map(|it| vec![it.vector.clone()]));
+    }
+    for message in &diagram.messages {
+        let has_arrived = message.end.is_some() && message.arrow.lost.is_none();
+        if is_drawn && !message.is_routine && diagram.messages.len() <= 150 {
+            all.push(message.label.to_vec());
+        } else if !is_drawn && has_arrived {
+            all.push(vec![message.says()]);
+        }
+    }
+    all.extend(diagram.bars.iter().map(|_| vec!["critical section".into()]));
+    all
+}
+
+/// The texts that an image shows, without its tooltips.
+fn visible(svg: &str) -> String {
+    let lines = svg.lines().filter(|line| line.starts_with("<text"));
+    lines.collect()
+}
+
+#[test]
+fn every_label_mark_and_bar_of_every_preset_reaches_every_format() {
+    for preset in presets::known() {
+        let (world, stretch) = beginning(&preset.scenario());
+        let diagram = Diagram::of(&*world, stretch).unwrap();
+        for event in arrows::events(&*world, stretch) {
+            let label = stage_label(event, world.scenario()).filter(|_| diagram.timeline.is_none());
+            let is_marked = |label: String| diagram.marks.iter().any(|it| it.label == label);
+            assert!(label.is_none_or(is_marked), "{}", preset.name);
+        }
+        for format in ["svg", "tikz", "mermaid", "shiviz"] {
+            let place = format!("{format} of {}", preset.name);
+            let file = match export_at(find(format).unwrap(), &*world, stretch, None) {
+                Ok(file) => file,
+                // Some large clusters send more messages in one instant than a format holds.
+                Err(_) if diagram.messages.len() > 500 => continue,
+                Err(refusal) => panic!("{place}: {}", refusal.problem),
+            };
+            assert_eq!(file.warnings, [""; 0], "{place}");
+            let (text, escape, bar): (_, fn(&str) -> String, _) = match format {
+                "svg" => (visible(&file.text), escape, "class=\"stay\""),
+                "tikz" => (file.text.clone(), latex::escape, ",stay]"),
+                "mermaid" => (file.text.clone(), mermaid::escape, "  activate "),
+                _ => (file.text.clone(), str::to_owned, "enters the critical"),
+            };
+            for any in expected(&diagram, format) {
+                let is_found = any.iter().any(|it| text.contains(&escape(it)));
+                assert!(is_found, "{place} lacks {any:?}");
+            }
+            let bars = file.text.matches(bar).count();
+            assert_eq!(bars, diagram.bars.len(), "{place}");
+        }
+    }
+}
+
+#[test]
+fn a_message_has_the_label_that_the_stage_shows_after_it_was_sent() {
+    for preset in presets::known() {
+        let (world, stretch) = beginning(&preset.scenario());
+        let diagram = Diagram::of(&*world, stretch).unwrap();
+        let mut stage = open(world.scenario());
+        stage.record(true);
+        let mut messages = Vec::from_iter(diagram.messages.iter().filter(|it| it.end.is_some()));
+        messages.retain(|it| diagram.timeline.is_none() && it.start < it.end);
+        messages.sort_by_key(|it| it.start);
+        for message in messages {
+            while Some(stage.events()) <= message.start && stage.step() {}
+            let label = stage.visuals().label(&message.arrow.transit).text.full;
+            let (says, label) = (message.says().to_lowercase(), label.to_lowercase());
+            assert!(says.contains(&label), "{}: {says}, {label}", preset.name);
+        }
+    }
+}
+
+/// Fails unless an image has the size, no smaller type, and no label on another or over its edge.
+fn assert_readable(svg: &str, size: Size, place: &str) {
+    let tree = roxmltree::Document::parse(svg).expect("XML");
+    let root = tree.root_element();
+    let number = |node: roxmltree::Node<'_, '_>, name| node.attribute(name)?.parse::<f64>().ok();
+    let view = root.attribute("viewBox").expect("a view box").split(' ');
+    let view = Vec::from_iter(view.filter_map(|it| it.parse::<f64>().ok()));
+    let [width, height] = ["width", "height"].map(|it| number(root, it).expect("a size"));
+    assert!(
+        width <= size.pixels().0 && height <= size.pixels().1,
+        "{place}"
+    );
+    let fonts = tree.descendants().filter_map(|it| number(it, "font-size"));
+    let least = fonts.fold(f64::MAX, f64::min) * width / view[2];
+    assert!(least > size.least_type() - 0.05, "{place}: type of {least}");
+    let area = |it| ["x", "y", "width", "height"].map(|name| number(it, name));
+    let labels = tree
+        .descendants()
+        .filter(|it| it.has_attribute("fill-opacity"));
+    let labels = Vec::from_iter(labels.map(|it| area(it).map(Option::unwrap_or_default)));
+    for (index, one) in labels.iter().enumerate() {
+        let is_inside =
+            |axis: usize| one[axis] >= 0.0 && one[axis] + one[axis + 2] <= view[axis + 2];
+        assert!(is_inside(0) && is_inside(1), "{place}: {one:?}");
+        for other in &labels[..index] {
+            let is_apart = |axis: usize| {
+                one[axis] + one[axis + 2] <= other[axis] + 0.2
+                    || other[axis] + other[axis + 2] <= one[axis] + 0.2
+            };
+            assert!(is_apart(0) || is_apart(1), "{place}: {one:?}, {other:?}");
+        }
+    }
+}
+
+#[test]
+fn every_figure_is_readable_at_each_size_or_names_a_time_range_that_is() {
+    let (mut fitted, mut advised, mut refused) = (0, 0, 0);
+    for preset in presets::known() {
+        let (world, stretch) = beginning(&preset.scenario());
+        for name in ["svg", "solution-svg"] {
+            let format = find(name).unwrap();
+            for &size in Size::ALL
+                .iter()
+                .filter(|_| crate::supports(world.scenario().spec, name))
+            {
+                let place = format!("{name} of {} as {size:?}", preset.name);
+                let file = match export_at(format, &*world, stretch, Some(size)) {
+                    Ok(file) => {
+                        fitted += 1;
+                        file
+                    }
+                    Err(refusal) => {
+                        assert_eq!(refusal.problem.path, "size", "{place}");
+                        let Some(fitting) = refusal.fitting else {
+                            refused += 1;
+                            continue;
+                        };
+                        advised += 1;
+                        export_at(format, &*world, fitting, Some(size)).expect(&place)
+                    }
+                };
+                assert_readable(&file.text, size, &place);
+            }
+        }
+    }
+    let counts = format!("{fitted} fit, {advised} get advice, {refused} do not");
+    assert!(advised > 0 && fitted > advised + refused, "{counts}");
+    assert!(10 * refused < fitted, "{counts}");
+}
+
+#[test]
+fn idle_time_is_shortened_and_marked_only_at_a_target_size() {
+    let document = r#"{ "workload": { "requests": 2, "gap_ms": 1000 } }"#;
+    let mut world = open(&Scenario::parse(document).unwrap());
+    world.record(true);
+    world.run_until(Time::NEVER, u64::MAX);
+    let format = find("svg").unwrap();
+    let slide = export_at(format, &*world, Stretch::ALL, Some(Size::Slide)).unwrap();
+    assert!(slide.text.contains("class=\"idle\"") && slide.text.contains(">idle time, shortened<"));
+    assert!(
+        !export(format, &*world, Stretch::ALL)
+            .unwrap()
+            .contains("idle")
+    );
+}

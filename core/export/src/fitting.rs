@@ -1,0 +1,129 @@
+//! Exports at a target size, and the search for a time range that fits it.
+
+use crate::formats::{exam, latex, space_time};
+use crate::{Format, Size, Stretch, Way, warning};
+use quorumscope_engine::base::problem::Problem;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::t;
+use quorumscope_engine::world::World;
+
+/// An exported file.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Exported {
+    /// Its contents.
+    pub text: String,
+    /// What its author should know, such as a symbol that pdflatex lacks.
+    pub warnings: Vec<String>,
+}
+
+/// Why nothing was exported.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Refusal {
+    /// The reason.
+    pub problem: Problem,
+    /// If the figure is not readable at its size: a time range with the same start that is.
+    pub fitting: Option<Stretch>,
+}
+
+impl From<Problem> for Refusal {
+    fn from(problem: Problem) -> Self {
+        Self {
+            problem,
+            fitting: None,
+        }
+    }
+}
+
+impl From<String> for Exported {
+    fn from(text: String) -> Self {
+        Self {
+            text,
+            warnings: Vec::new(),
+        }
+    }
+}
+
+/// Writes a figure at a size, or at the size that it needs.
+type Writer = fn(&dyn World, Stretch, Option<Size>) -> Result<Exported, Refusal>;
+
+fn writer(format: &Format) -> Option<Writer> {
+    let mut all = space_time::WRITERS.iter().chain(exam::WRITERS);
+    all.find(|it| it.0 == format.name).map(|it| it.1)
+}
+
+/// The formats that take a size, each with its name.
+pub(crate) type Writers = &'static [(&'static str, Writer)];
+
+impl Format {
+    /// Whether it is a figure that takes a [`Size`].
+    #[must_use]
+    pub fn takes_size(&self) -> bool {
+        writer(self).is_some()
+    }
+}
+
+/// Like [`export`](crate::export), but fits a figure to a size, and returns the warnings too. Other
+/// formats ignore the size.
+///
+/// # Errors
+/// Also fails if the figure is not readable at that size.
+pub fn export_at(
+    format: &Format,
+    world: &dyn World,
+    stretch: Stretch,
+    size: Option<Size>,
+) -> Result<Exported, Refusal> {
+    stretch.check()?;
+    let mut file = match (writer(format), format.write) {
+        (Some(write), Way::Whole(_)) => write(world, stretch.known(world), size)?,
+        _ => crate::export(format, world, stretch)?.into(),
+    };
+    file.warnings.extend(warning(format, world.scenario()));
+    if format.extension == "tex" {
+        file.warnings.extend(latex::warning(&file.text));
+    }
+    Ok(file)
+}
+
+/// The text of a figure at the size that it needs.
+pub(crate) fn text_of(written: Result<Exported, Refusal>) -> Result<String, Problem> {
+    written.map(|it| it.text).map_err(|it| it.problem)
+}
+
+/// Refuses a time range that is not readable at a size, and searches for a shorter one that `fits`.
+///
+/// `instants` are the ascending times in the range at which the figure grows.
+pub(crate) fn refuse(
+    size: Size,
+    stretch: Stretch,
+    instants: &[Time],
+    fits: &mut dyn FnMut(Stretch) -> bool,
+) -> Refusal {
+    // Whole milliseconds are easier to type.
+    let rounded = |at: &Time| Time(at.0.div_ceil(1000) * 1000);
+    let mut ends = Vec::from_iter(instants.iter().map(rounded));
+    ends.dedup();
+    ends.retain(|to| stretch.from < *to && *to < stretch.to);
+    let (mut rest, mut fitting) = (&ends[..], None);
+    while let Some(&to) = rest.get(rest.len() / 2) {
+        let shorter = Stretch { to, ..stretch };
+        if fits(shorter) {
+            (rest, fitting) = (&rest[rest.len() / 2 + 1..], Some(shorter));
+        } else {
+            rest = &rest[..rest.len() / 2];
+        }
+    }
+    let advice = match fitting {
+        Some(Stretch { from, to }) => t!("The time range from {from} to {to} fits.", from, to),
+        None => {
+            t!("No time range with this start fits: choose another start, fewer nodes or no size.")
+                .into()
+        }
+    };
+    Refusal {
+        problem: Problem::new("size", format!("{} {advice}", size.too_small())),
+        fitting,
+    }
+}

@@ -1,0 +1,158 @@
+//! Text for LaTeX. Only the commands that this module names reach a file, whatever a user writes.
+
+mod symbols;
+
+use super::exam::drawing::Anchor;
+use quorumscope_engine::t;
+use std::collections::BTreeSet;
+
+const OTHER_SCRIPTS: &str = "% This has characters that pdflatex lacks. Use lualatex or xelatex, with a \
+    font that has them:\n% \\usepackage{fontspec}\\setsansfont{Noto Sans}\n";
+
+/// Ends the picture and the document.
+pub(crate) fn document(tex: &str) -> String {
+    let advice = warning(tex).map_or("", |_| OTHER_SCRIPTS);
+    format!("{advice}{tex}\\end{{tikzpicture}}\n\\end{{document}}\n")
+}
+
+/// Names the characters of a document that pdflatex cannot typeset.
+pub(crate) fn warning(tex: &str) -> Option<String> {
+    /// The most characters that are listed.
+    const MOST: usize = 8;
+    let lines = tex.lines().filter(|line| !line.starts_with('%'));
+    let lacking = lines
+        .flat_map(str::chars)
+        .filter(|it| !symbols::is_known(*it));
+    let lacking = BTreeSet::from_iter(lacking);
+    let name = |it: &char| format!("{it} (U+{:04X})", u32::from(*it));
+    let mut names = Vec::from_iter(lacking.iter().take(MOST).map(name));
+    names.extend((lacking.len() > MOST).then(|| "…".into()));
+    (!names.is_empty()).then(|| {
+        t!(
+            "pdflatex cannot typeset {name}: use lualatex or xelatex, as the first lines of the file say",
+            name = names.join(", ")
+        )
+    })
+}
+
+/// The name of an anchor in TikZ.
+pub(crate) const fn anchor(anchor: Anchor) -> &'static str {
+    match anchor {
+        Anchor::Start => "base west",
+        Anchor::Middle => "base",
+        Anchor::End => "base east",
+    }
+}
+
+/// Escapes TeX's special characters, and translates symbols and simple formulas such as `$P_1$`.
+pub(crate) fn escape(text: &str) -> String {
+    let (mut tex, mut letters) = (String::with_capacity(text.len()), text.chars());
+    while let Some(letter) = letters.next() {
+        if letter == '$'
+            && let Some((source, rest)) = letters.as_str().split_once('$')
+            && let Some(formula) = formula(source)
+        {
+            tex.extend(["\\ensuremath{", &formula, "}"]);
+            letters = rest.chars();
+            continue;
+        }
+        match letter {
+            '#' | '$' | '%' | '&' | '_' | '{' | '}' => tex.extend(['\\', letter]),
+            '\\' => tex.push_str("\\textbackslash{}"),
+            '~' => tex.push_str("\\textasciitilde{}"),
+            '^' => tex.push_str("\\textasciicircum{}"),
+            '<' => tex.push_str("\\textless{}"),
+            '>' => tex.push_str("\\textgreater{}"),
+            '|' => tex.push_str("\\textbar{}"),
+            _ if letter.is_control() || letter.is_whitespace() => tex.push(' '),
+            _ => match symbols::in_text(letter) {
+                Some(command) => tex.push_str(&command),
+                None => tex.push(letter),
+            },
+        }
+    }
+    tex
+}
+
+/// A formula of letters, digits, known symbols, subscripts and superscripts, written anew from what
+/// was understood. `None` for anything else, such as the text between two amounts of money.
+fn formula(source: &str) -> Option<String> {
+    let is_variable = source.len() == 1 && source.starts_with(|it: char| it.is_ascii_alphabetic());
+    if !is_variable && !source.contains(['_', '^', '\\']) || source.trim() != source {
+        return None;
+    }
+    let (mut tex, mut rest) = (String::new(), source);
+    while !rest.is_empty() {
+        let Some(script) = rest.strip_prefix(['_', '^']) else {
+            rest = token(rest, &mut tex)?;
+            continue;
+        };
+        // Each script has an empty base of its own, so that two of one kind are no error.
+        tex.extend(["{}", &rest[..1], "{"]);
+        rest = match script.strip_prefix('{') {
+            Some(group) => {
+                let (mut inner, after) = group.split_once('}')?;
+                while !inner.is_empty() {
+                    inner = token(inner, &mut tex)?;
+                }
+                after
+            }
+            None => token(script, &mut tex)?,
+        };
+        tex.push('}');
+    }
+    Some(tex)
+}
+
+/// Writes the first character or command of a formula, and returns the rest.
+fn token<'a>(source: &'a str, tex: &mut String) -> Option<&'a str> {
+    if let Some(command) = source.strip_prefix('\\') {
+        let rest = command.trim_start_matches(|it: char| it.is_ascii_alphabetic());
+        let name = symbols::command(&command[..command.len() - rest.len()])?;
+        tex.extend(["\\", name, " "]);
+        return Some(rest);
+    }
+    let first = source.chars().next()?;
+    match first {
+        '\'' => tex.push_str("{}'"),
+        _ if first.is_ascii_alphanumeric() || " +-=<>,.:;()[]/*|".contains(first) => {
+            tex.push(first)
+        }
+        _ => tex.extend(["\\", symbols::in_math(first)?, " "]),
+    }
+    Some(&source[first.len_utf8()..])
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn common_symbols_are_translated_and_others_get_a_warning() {
+        assert_eq!(escape("P₁"), r"P\textsubscript{1}");
+        assert_eq!(escape("α≤"), r"\ensuremath{\alpha}\ensuremath{\leq}");
+        assert_eq!(escape("$P_1$"), r"\ensuremath{P{}_{1}}");
+        assert_eq!(escape(r"$a^{i+1}\le b$"), r"\ensuremath{a{}^{i+1}\leq  b}");
+        assert_eq!(warning(&escape("P₁ α ≤ → ≠ µ μ x² é Łódź ą … –")), None);
+        assert!(warning(&escape("服 ⌘")).is_some_and(|it| it.contains("⌘ (U+2318), 服")));
+    }
+
+    #[test]
+    fn all_else_between_dollar_signs_stays_text() {
+        for text in [
+            r"$\input{x}$",
+            r"$a_{\input}$",
+            r"$^^5cinput$",
+            r"$a_{b$",
+            r"$a_}$",
+            r"$a_%$",
+            r"$a\\b$",
+            "$a_$",
+            "$5 or $6",
+        ] {
+            let tex = escape(text);
+            assert!(tex.starts_with(r"\$") && !tex.contains(r"\input"), "{tex}");
+            assert!(!tex.contains("ensuremath") && !tex.contains('^'), "{tex}");
+        }
+    }
+}

@@ -1,0 +1,225 @@
+//! Where events lie on the time axis: to scale with idle time shortened, or only in their order.
+
+use super::labels::Label;
+use super::shapes::Point;
+use crate::diagram::{Diagram, MarkKind};
+use quorumscope_engine::analysis::space_time::{Grid, Kind};
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::trace::EventId;
+use std::collections::BTreeMap;
+
+/// To scale, in median latencies: how long time must be idle to be shortened, and what is left of it.
+const IDLE: f64 = 4.0;
+const IDLE_LEFT: f64 = 1.5;
+/// Idle time is shortened if a message of median latency would otherwise be narrower than this.
+const COMFORTABLE: f64 = 70.0;
+/// The least width of such a message.
+const NARROW: f64 = 16.0;
+/// In order: the least distance between instants, between labels, between symbols on a line, and
+/// between the ends of a message.
+const STEP: f64 = 2.0;
+const APART: f64 = 5.0;
+const SYMBOL: f64 = 7.0;
+const SLANT: f64 = 22.0;
+/// The free space at both ends of the axis.
+const MARGIN: f64 = 7.0;
+
+/// A time axis. Positions count from its left end.
+#[derive(Default)]
+pub(super) struct Axis {
+    /// Instants with their positions, both ascending.
+    stops: Vec<(Time, f64)>,
+    /// The position of each event, if time is not to scale.
+    events: BTreeMap<EventId, f64>,
+    pub(super) width: f64,
+    /// The ends of each interval of idle time that is shortened.
+    pub(super) idle: Vec<Point>,
+    /// The place that is kept for a label, by its index: its left edge, and whether it is below.
+    pub(super) kept: BTreeMap<usize, (f64, bool)>,
+}
+
+/// What must be known to place an event.
+#[derive(Default)]
+struct Stop {
+    at: Time,
+    /// The event that sends the message which ends here, and `Some(None)` if that is earlier.
+    sent: Option<Option<EventId>>,
+    /// The node on whose line it has a symbol that must not be covered.
+    symbol: Option<NodeId>,
+    labels: Vec<usize>,
+}
+
+impl Axis {
+    /// The axis to scale; `None` if messages would be too steep to follow and `may_fail`.
+    pub(super) fn scaled(
+        diagram: &Diagram<'_>,
+        typical: f64,
+        width: f64,
+        may_fail: bool,
+    ) -> Option<Self> {
+        let (from, to) = (diagram.stretch.from, diagram.stretch.to);
+        let room = width - 2.0 * MARGIN;
+        let is_tight = typical * room < COMFORTABLE * to.since(from).0 as f64;
+        let arrows = diagram.messages.iter().map(|it| &it.arrow);
+        let mut busy = Vec::from_iter(arrows.map(|it| (it.transit.sent, it.ended.min(to))));
+        busy.extend(diagram.marks.iter().map(|it| (it.at, it.at)));
+        busy.push((to, to));
+        busy.sort_unstable();
+        let (mut axis, mut end, mut saved) = (Self::default(), from, 0.0);
+        axis.stops.push((from, 0.0));
+        for (start, until) in busy {
+            let pause = start.since(end.min(start)).0 as f64;
+            if is_tight && pause > IDLE * typical {
+                let (x, left) = (end.since(from).0 as f64 - saved, IDLE_LEFT * typical);
+                axis.stops.extend([(end, x), (start, x + left)]);
+                axis.idle.push((x + 0.3 * left, x + 0.7 * left));
+                saved += pause - left;
+            }
+            end = end.max(until);
+        }
+        let length = to.since(from).0 as f64 - saved;
+        axis.stops.push((to, length));
+        let scale = room / length.max(1.0);
+        let place = |x: &mut f64| *x = MARGIN + *x * scale;
+        axis.stops.iter_mut().for_each(|it| place(&mut it.1));
+        for (left, right) in &mut axis.idle {
+            place(left);
+            place(right);
+        }
+        axis.width = width;
+        (!may_fail || typical * scale >= NARROW).then_some(axis)
+    }
+
+    /// The axis on which events are as far apart as their labels need, at least `width` wide.
+    /// `rows` is 2 if a line has room for labels on both sides, and else 1.
+    pub(super) fn in_order(
+        diagram: &Diagram<'_>,
+        labels: &[Label],
+        rows: usize,
+        width: f64,
+    ) -> Self {
+        let (mut axis, mut x) = (Self::default(), MARGIN);
+        let mut free: BTreeMap<Option<NodeId>, [f64; 2]> = BTreeMap::new();
+        let mut symbols: BTreeMap<NodeId, f64> = BTreeMap::new();
+        let (mut right, mut owners) = (0.0_f64, Vec::new());
+        for (event, stop) in stops(diagram, labels) {
+            if axis.stops.last().is_some_and(|last| last.0 < stop.at) {
+                x += STEP;
+            }
+            if let Some(sent) = stop.sent.filter(|sent| *sent != Some(event)) {
+                let sent = sent.and_then(|it| axis.events.get(&it));
+                x = x.max(sent.unwrap_or(&0.0) + SLANT);
+            }
+            if let Some(before) = stop.symbol.and_then(|node| symbols.get(&node)) {
+                x = x.max(before + SYMBOL);
+            }
+            for (order, index) in stop.labels.into_iter().enumerate() {
+                let label = &labels[index];
+                let (free, half) = (free.entry(label.node).or_default(), label.size.0 / 2.0);
+                let wanted = usize::from(label.prefers_below);
+                let row = match rows == 2 && label.node.is_some() {
+                    false => 0,
+                    true if diagram.timeline.is_some() && label.copies.is_empty() => wanted,
+                    true if free[wanted] + half <= x => wanted,
+                    true => usize::from(free[1] < free[0]),
+                };
+                // The first label moves its event, and a further one moves itself.
+                if order == 0 {
+                    x = x.max(free[row] + half);
+                }
+                let left = free[row].max(x - half);
+                free[row] = left + label.size.0 + APART;
+                right = right.max(free[row]);
+                owners.push((index, event, left - x, row == 1));
+            }
+            symbols.extend(stop.symbol.map(|node| (node, x)));
+            axis.events.insert(event, x);
+            axis.stops.push((stop.at, x));
+        }
+        let is_open = diagram.messages.iter().any(|it| it.end.is_none());
+        let needed = right.max(x + if is_open { SLANT } else { MARGIN });
+        let scale = (width / needed).max(1.0);
+        axis.width = width.max(needed);
+        axis.events.values_mut().for_each(|x| *x *= scale);
+        axis.stops.iter_mut().for_each(|it| it.1 *= scale);
+        for (index, event, offset, is_below) in owners {
+            let half = labels[index].size.0 / 2.0;
+            let middle = axis.events[&event] + (offset + half) * scale;
+            axis.kept.insert(index, (middle - half, is_below));
+        }
+        axis
+    }
+
+    /// The position of an event, or else of an instant.
+    pub(super) fn x(&self, event: Option<EventId>, at: Time) -> f64 {
+        if let Some(x) = event.and_then(|it| self.events.get(&it)) {
+            return *x;
+        }
+        let (before, after) = (self.stops).split_at(self.stops.partition_point(|it| it.0 < at));
+        match (before.last(), after.first()) {
+            (_, Some(next)) if next.0 == at => next.1,
+            (Some(last), Some(next)) => {
+                let share = at.since(last.0).0 as f64 / next.0.since(last.0).0 as f64;
+                last.1 + (next.1 - last.1) * share
+            }
+            (None, _) => 0.0,
+            (_, None) => self.width,
+        }
+    }
+
+    /// The instants that may get a tick, with their positions: round ones if time is to scale.
+    pub(super) fn ticks(&self, diagram: &Diagram<'_>) -> Vec<(Time, f64)> {
+        if !self.events.is_empty() {
+            let mut stops = self.stops.clone();
+            stops.dedup_by_key(|it| it.0);
+            return stops;
+        }
+        let mut ticks = Vec::new();
+        for busy in self.stops.chunks_exact(2) {
+            let ((from, left), (to, right), count) = (busy[0], busy[1], ticks.len());
+            let grid = Grid {
+                from: from.0 as f64,
+                span: to.since(from).0 as f64,
+                left,
+                width: right - left,
+                top: 0.0,
+                gap: 0.0,
+                cast: diagram.world.scenario().cast,
+            };
+            if from < to {
+                ticks.extend(grid.ticks(50.0).1.map(|at| (at, grid.x(at))));
+            }
+            if ticks.len() == count {
+                ticks.push(busy[0]);
+            }
+        }
+        ticks
+    }
+}
+
+/// The events that a diagram draws.
+fn stops(diagram: &Diagram<'_>, labels: &[Label]) -> BTreeMap<EventId, Stop> {
+    let mut stops: BTreeMap<EventId, Stop> = BTreeMap::new();
+    for message in &diagram.messages {
+        if let Some(start) = message.start {
+            stops.entry(start).or_default().at = message.arrow.transit.sent;
+        }
+        if let Some(end) = message.end {
+            let stop = stops.entry(end).or_default();
+            (stop.at, stop.sent) = (message.arrow.ended, Some(message.start));
+        }
+    }
+    for mark in &diagram.marks {
+        let stop = stops.entry(mark.event).or_default();
+        stop.at = mark.at;
+        let is_small = mark.is_minor() || mark.kind == MarkKind::Sign(Kind::Timeout);
+        stop.symbol = mark.node.filter(|_| !is_small);
+    }
+    for (index, label) in labels.iter().enumerate() {
+        if let Some(stop) = label.event.and_then(|it| stops.get_mut(&it)) {
+            stop.labels.push(index);
+        }
+    }
+    stops
+}

@@ -1,0 +1,169 @@
+//! What surrounds the plot of a space-time diagram: its heading, its legend and its notes.
+
+use super::picture::Subject;
+use super::shapes::{
+    Anchor, Face, Font, LARGE, MUTED, NORMAL, Pen, Point, RED, SMALL, Shape, VIOLET,
+};
+use super::symbols::{self, Symbol};
+use crate::diagram::{Bar, Diagram};
+use crate::report::trace_hash;
+use crate::writing::{names, notes, text};
+use quorumscope_engine::analysis::cuts::Crossing;
+use quorumscope_engine::t;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The margin around the picture.
+pub(super) const MARGIN: f64 = 10.0;
+/// The longest line of text.
+const MEASURE: f64 = 620.0;
+/// The height of a row of the legend.
+const ROW: f64 = 15.0;
+
+/// The line of a cut, and the band that stands for idle time.
+pub(super) const CUT: Pen = Pen::new(VIOLET, 2.2).dashed();
+pub(super) const IDLE: Pen = Pen::new(0xe6_e6e6, 8.0);
+
+/// The band below a message that crosses a cut.
+pub(super) const fn highlight(crossing: Crossing) -> Pen {
+    match crossing {
+        Crossing::Forward => Pen::new(VIOLET, 7.0).faded(0.25),
+        Crossing::Backward => Pen::new(RED, 7.0).faded(0.35),
+    }
+}
+
+/// A bar that overlaps another is also broader, for print without colour.
+pub(super) const fn bar(bar: &Bar) -> Pen {
+    match bar.overlaps {
+        false => Pen::new(0x00_7a4d, 7.0).faded(0.45),
+        true => Pen::new(RED, 11.0).faded(0.45),
+    }
+}
+
+/// What an entry of the legend explains.
+#[derive(Clone, Copy)]
+pub(super) enum Key {
+    Symbol(Symbol),
+    Line(Pen),
+    /// Nothing: the entry is a remark.
+    None,
+}
+
+/// The system, its size, the seed and the time range.
+pub(super) fn subtitle(diagram: &Diagram<'_>) -> String {
+    let (from, to) = (diagram.stretch.from, diagram.stretch.to);
+    format!("{}, from {from} to {to}", names::title(diagram.world))
+}
+
+/// The heading of a picture of this width, and where it ends. At a target size, the scenario's
+/// description is left to the text around the figure.
+pub(super) fn heading(subject: &Subject<'_>, width: f64) -> (Vec<Shape>, f64) {
+    let world = subject.diagram.world;
+    let (mut shapes, mut y) = (Vec::new(), MARGIN - 4.0);
+    let mut paragraph = |words: &str, font: Font| {
+        let size = font.size * if font.face == Face::Bold { 1.08 } else { 1.0 };
+        for line in text::wrap(words, size, MEASURE.min(width - 2.0 * MARGIN)) {
+            y += font.size + 3.0;
+            shapes.push(Shape::Text((MARGIN, y), line, font));
+        }
+    };
+    let (title, muted) = (world.scenario().title(), Font::PLAIN.coloured(MUTED));
+    let bold = Font::PLAIN.with_face(Face::Bold);
+    paragraph(&title, bold.sized(LARGE));
+    if subject.size.is_none() {
+        paragraph(&world.scenario().description(), Font::PLAIN.sized(NORMAL));
+    }
+    let font = match title.is_empty() {
+        true => bold.sized(NORMAL + 1.0),
+        false => muted,
+    };
+    paragraph(&subtitle(subject.diagram), font);
+    let trace = match world.ended() {
+        true => trace_hash(world),
+        false => "not known to its end".into(),
+    };
+    let engine = crate::link::ENGINE;
+    paragraph(&format!("Quorumscope {engine}, trace {trace}"), muted);
+    (shapes, y + 6.0)
+}
+
+/// The entries of the legend for all that occurs in a diagram.
+pub(super) fn keys(subject: &Subject<'_>) -> Vec<(Key, String)> {
+    let diagram = subject.diagram;
+    let messages = || diagram.messages.iter();
+    let kinds = messages().filter_map(|it| Some((subject.glyph(it)?, it.kind.to_owned())));
+    let mut symbols = Vec::from_iter(BTreeMap::from_iter(kinds));
+    if messages().any(|it| it.arrow.lost.is_some()) {
+        symbols.push((Symbol::Lost, "lost".into()));
+    }
+    for kind in BTreeSet::from_iter(diagram.marks.iter().map(|it| it.kind)) {
+        let (symbol, name) = (Symbol::of(kind), symbols::name(kind));
+        match symbols.last_mut().filter(|last| last.0 == symbol) {
+            Some(last) => last.1.extend([", ", &name]),
+            None => symbols.push((symbol, name)),
+        }
+    }
+    let mut keys = Vec::from_iter(symbols.into_iter().map(|it| (Key::Symbol(it.0), it.1)));
+    let mut lines = Vec::from_iter((!diagram.cuts.all.is_empty()).then(|| (CUT, t!("cut"))));
+    for (crossing, name) in [
+        (Crossing::Forward, t!("in flight across the cut")),
+        (
+            Crossing::Backward,
+            t!("sent after the cut, received before it"),
+        ),
+    ] {
+        lines.extend((diagram.cuts.has(crossing)).then(|| (highlight(crossing), name)));
+    }
+    for overlaps in [false, true] {
+        let first = diagram.bars.iter().find(|it| it.overlaps == overlaps);
+        lines.extend(first.map(|it| (bar(it), it.says())));
+    }
+    keys.extend(lines.into_iter().map(|it| (Key::Line(it.0), it.1.into())));
+    if subject.has_timestamps {
+        let remark = t!("bold: Lamport timestamp · in brackets: vector clock");
+        keys.push((Key::None, remark.into()));
+    }
+    if subject.lanes.len() < diagram.world.nodes() {
+        keys.push((Key::None, t!("nodes without events are left out").into()));
+    }
+    keys
+}
+
+/// The legend and the list of notes from `top` on, and where they end.
+pub(super) fn foot(
+    diagram: &Diagram<'_>,
+    keys: &[(Key, String)],
+    top: f64,
+    width: f64,
+) -> (Vec<Shape>, f64) {
+    let (mut shapes, mut x, mut y) = (Vec::new(), MARGIN, top + ROW / 2.0);
+    for (key, name) in keys {
+        let indent = if matches!(key, Key::None) { 0.0 } else { 17.0 };
+        let needed = indent + text::width(name, SMALL);
+        if x > MARGIN && x + needed > width - MARGIN {
+            (x, y) = (MARGIN, y + ROW);
+        }
+        let mut font = Font::PLAIN;
+        match *key {
+            Key::Symbol(it) => shapes.push(Shape::Symbol((x + 7.0, y), it, String::new())),
+            Key::Line(pen) => shapes.push(Shape::Line(vec![(x, y), (x + 14.0, y)], pen, "key")),
+            Key::None => font = font.coloured(MUTED).with_face(Face::Italic),
+        }
+        shapes.push(Shape::Text((x + indent, y + 3.2), name.clone(), font));
+        x += needed + 9.0;
+    }
+    y += ROW / 2.0;
+    let measure = MEASURE.min(width - 2.0 * MARGIN) - 18.0;
+    for (number, line) in notes::list(&diagram.notes, NORMAL, measure) {
+        y += NORMAL + 3.0;
+        shapes.extend(number.map(|it| note_number((MARGIN + 7.0, y), it.to_string())));
+        let font = Font::PLAIN.sized(NORMAL);
+        shapes.push(Shape::Text((MARGIN + 18.0, y), line, font));
+    }
+    (shapes, y + MARGIN - 2.0)
+}
+
+/// The number of a note, by the middle of its baseline.
+pub(super) const fn note_number(at: Point, number: String) -> Shape {
+    let font = Font::PLAIN.sized(NORMAL).with_face(Face::Bold);
+    Shape::Text(at, number, font.coloured(VIOLET).anchored(Anchor::Middle))
+}

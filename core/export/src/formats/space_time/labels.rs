@@ -1,0 +1,184 @@
+//! The labels of marks and messages, and the space that they take.
+
+use super::shapes::{Anchor, Area, Colour, Face, Font, Point, RED, SMALL, Shape};
+use crate::diagram::{Diagram, Mark, MarkKind};
+use crate::writing::text;
+use quorumscope_engine::analysis::logical_time::timeline::NodeEvent;
+use quorumscope_engine::analysis::space_time::Kind;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::trace::EventId;
+use std::collections::BTreeMap;
+
+/// The height of a line of text, and the distance of a label from its node's line.
+pub(super) const LINE: f64 = 10.0;
+pub(super) const CLEAR: f64 = 6.0;
+/// The colour of the label of a message.
+const BLUE: Colour = 0x0b_5c8a;
+/// The width of the strips by which occupied areas are looked up.
+const STRIP: f64 = 64.0;
+
+/// How much the labels of messages say.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Detail {
+    Full,
+    Short,
+    /// Short, and only where there is room.
+    Some,
+}
+
+/// A label, before it has a place.
+pub(super) struct Label {
+    /// The event that it belongs to; `None` for a message from before the time range.
+    pub(super) event: Option<EventId>,
+    pub(super) node: Option<NodeId>,
+    lines: Vec<(String, Font)>,
+    pub(super) size: Point,
+    /// Whether the arrows of its event all go upwards.
+    pub(super) prefers_below: bool,
+    /// The copies of the message that it labels; none for a mark.
+    pub(super) copies: Vec<usize>,
+}
+
+impl Label {
+    fn new(event: Option<EventId>, node: Option<NodeId>, lines: Vec<(String, Font)>) -> Self {
+        let width = |(text, font): &(String, Font)| match font.face {
+            Face::Bold => text::width(text, SMALL * 1.08),
+            _ => text::width(text, SMALL),
+        };
+        let width = lines.iter().map(width).fold(0.0, f64::max);
+        Self {
+            event,
+            node,
+            size: (width + 1.0, LINE * lines.len() as f64),
+            lines,
+            prefers_below: false,
+            copies: Vec::new(),
+        }
+    }
+
+    /// The area that it takes from a top left corner.
+    pub(super) fn area(&self, (left, top): Point) -> Area {
+        [left, top, left + self.size.0, top + self.size.1]
+    }
+
+    /// Its area above or below a node's line.
+    pub(super) fn beside(&self, left: f64, y: f64, is_below: bool) -> Area {
+        self.area((
+            left,
+            y + if is_below {
+                CLEAR
+            } else {
+                -CLEAR - self.size.1
+            },
+        ))
+    }
+
+    pub(super) fn draw(&self, shapes: &mut Vec<Shape>, area: Area) {
+        shapes.push(Shape::Ground(area));
+        for (row, (text, font)) in (1..).zip(&self.lines) {
+            let y = area[1] + LINE * f64::from(row) - 2.2;
+            let at = (f64::midpoint(area[0], area[2]), y);
+            shapes.push(Shape::Text(at, text.clone(), font.anchored(Anchor::Middle)));
+        }
+    }
+}
+
+/// The labels of all marks. Those of one node, instant and kind are joined, as on the page.
+pub(super) fn of_marks(diagram: &Diagram<'_>, with_timestamps: bool) -> Vec<Label> {
+    let group = |mark: &Mark| match mark.kind {
+        MarkKind::Sign(Kind::Reached(_) | Kind::Firm(_)) => MarkKind::Sign(Kind::Noted),
+        kind => kind,
+    };
+    let mut joined: Vec<(&Mark, String)> = Vec::new();
+    for mark in &diagram.marks {
+        let is_plain = |it: &Mark| it.timestamps.is_none() && !it.label.is_empty();
+        let mut together = joined.iter().rev().take_while(|it| it.0.at == mark.at);
+        let same = together.position(|(it, text)| {
+            let is_alike = (it.node, group(it)) == (mark.node, group(mark));
+            is_alike && is_plain(it) && is_plain(mark) && text.len() < 24
+        });
+        let text = match same {
+            Some(back) => joined.remove(joined.len() - 1 - back).1 + ", " + &mark.label,
+            None => mark.label.clone(),
+        };
+        joined.push((mark, text));
+    }
+    let label = |(mark, text): (&Mark, String)| {
+        let font = match mark.kind {
+            MarkKind::Sign(Kind::Order | Kind::Broken) => Font::PLAIN.coloured(RED),
+            MarkKind::Sign(_) => Font::PLAIN,
+            _ => Font::PLAIN.with_face(Face::Italic),
+        };
+        let mut lines = vec![(text, font)];
+        if let Some(it) = mark.timestamps.as_ref().filter(|_| with_timestamps) {
+            lines.push((it.lamport.to_string(), Font::PLAIN.with_face(Face::Bold)));
+            lines.push((it.vector.clone(), Font::PLAIN));
+        }
+        lines.retain(|(text, _)| !text.is_empty());
+        let event = (diagram.timeline.as_ref()).and_then(|it| it.started_by(mark.event));
+        let peers = event.map_or(&[][..], NodeEvent::peers);
+        (!lines.is_empty()).then(|| Label {
+            prefers_below: !peers.is_empty() && peers.iter().all(|it| Some(*it) < mark.node),
+            ..Label::new(Some(mark.event), mark.node, lines)
+        })
+    };
+    joined.into_iter().filter_map(label).collect()
+}
+
+/// The labels of all messages that are not routine: one for all copies of a multicast.
+pub(super) fn of_messages(diagram: &Diagram<'_>, detail: Detail) -> Vec<Label> {
+    let (mut labels, mut known) = (Vec::<Label>::new(), BTreeMap::new());
+    for (index, message) in diagram.messages.iter().enumerate() {
+        let text = &message.label[usize::from(detail != Detail::Full)];
+        if text.is_empty() || message.is_routine {
+            continue;
+        }
+        let transit = &message.arrow.transit;
+        let key = (transit.from, transit.sent, transit.kind, text);
+        let place = *known.entry(key).or_insert(labels.len());
+        if place == labels.len() {
+            let lines = vec![(text.clone(), Font::PLAIN.coloured(BLUE))];
+            labels.push(Label::new(message.start, Some(transit.from), lines));
+        }
+        labels[place].copies.push(index);
+    }
+    labels
+}
+
+/// The occupied areas of a picture.
+pub(super) struct Space {
+    bounds: Area,
+    strips: BTreeMap<i64, Vec<Area>>,
+}
+
+fn strips(area: Area) -> std::ops::RangeInclusive<i64> {
+    (area[0] / STRIP) as i64..=(area[2] / STRIP) as i64
+}
+
+impl Space {
+    pub(super) const fn new(bounds: Area) -> Self {
+        Self {
+            bounds,
+            strips: BTreeMap::new(),
+        }
+    }
+
+    pub(super) fn take(&mut self, area: Area) {
+        for strip in strips(area) {
+            self.strips.entry(strip).or_default().push(area);
+        }
+    }
+
+    /// Whether an area is within the bounds, and meets no other.
+    pub(super) fn is_free(&self, area: Area) -> bool {
+        let ([left, top, right, bottom], all) = (area, self.bounds);
+        let meets = |it: &Area| left < it[2] && it[0] < right && top < it[3] && it[1] < bottom;
+        let mut near = self.strips.range(strips(area)).flat_map(|it| it.1);
+        left >= all[0] && top >= all[1] && right <= all[2] && bottom <= all[3] && !near.any(meets)
+    }
+}
+
+/// A square around a point.
+pub(super) fn around((x, y): Point, half: f64) -> Area {
+    [x - half, y - half, x + half, y + half]
+}

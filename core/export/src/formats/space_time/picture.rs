@@ -1,0 +1,227 @@
+//! Lays a diagram out in one way, and finds whether it is readable then.
+
+mod lines;
+mod placement;
+
+use super::axis::Axis;
+use super::frame::{self, Key, MARGIN};
+use super::labels::{self, CLEAR, Detail, LINE, Label};
+use super::shapes::{NORMAL, Picture, SMALL};
+use super::symbols::Symbol;
+use crate::Size;
+use crate::diagram::{Diagram, Message};
+use crate::writing::{names, text};
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::t;
+use quorumscope_engine::trace::EventId;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// At a target size, a diagram with more nodes has no line for those without events.
+const MAX_IDLE_LANES: usize = 8;
+/// At a target size, the least area of the plot for each message.
+const AREA_PER_MESSAGE: f64 = 1_700.0;
+/// The height of the time axis, and of each row of texts above the plot.
+const AXIS: f64 = 20.0;
+const ROW: f64 = 12.0;
+
+/// One way to lay a diagram out.
+#[derive(Clone, Copy)]
+pub(super) struct Layout {
+    pub(super) detail: Detail,
+    /// The least width of the plot, if there is no target size.
+    pub(super) width: f64,
+    pub(super) is_to_scale: bool,
+}
+
+/// A diagram, with what all its layouts share.
+pub(super) struct Subject<'a> {
+    pub(super) diagram: &'a Diagram<'a>,
+    pub(super) size: Option<Size>,
+    pub(super) has_timestamps: bool,
+    /// The nodes that have a line, each with its rank from the top.
+    pub(super) lanes: BTreeMap<NodeId, usize>,
+    /// The median latency, in microseconds.
+    pub(super) typical: f64,
+}
+
+impl<'a> Subject<'a> {
+    pub(super) fn new(diagram: &'a Diagram<'a>, timestamps: bool, size: Option<Size>) -> Self {
+        let arrows = || diagram.messages.iter().map(|it| &it.arrow);
+        let mut lanes = names::order(diagram.world);
+        if size.is_some() && lanes.len() > MAX_IDLE_LANES {
+            let mut busy = BTreeSet::from_iter(diagram.marks.iter().filter_map(|it| it.node));
+            busy.extend(arrows().flat_map(|it| [it.transit.from, it.transit.to]));
+            busy.extend(diagram.bars.iter().map(|it| it.node));
+            lanes.retain(|node| busy.contains(node));
+        }
+        let due = arrows().filter(|it| it.ended < Time::NEVER && it.ended > it.transit.sent);
+        let mut latencies = Vec::from_iter(due.map(|it| it.ended.since(it.transit.sent).0));
+        latencies.sort_unstable();
+        let tenth = diagram.stretch.to.since(diagram.stretch.from).0 / 10;
+        Self {
+            diagram,
+            size,
+            has_timestamps: timestamps && diagram.marks.iter().any(|it| it.timestamps.is_some()),
+            lanes: lanes.into_iter().zip(0..).collect(),
+            typical: *latencies.get(latencies.len() / 2).unwrap_or(&tenth.max(1)) as f64,
+        }
+    }
+
+    /// The symbol of a message's kind; scripted messages have only their names.
+    pub(super) fn glyph(&self, message: &Message) -> Option<Symbol> {
+        let kind = message.arrow.transit.kind;
+        let letter = self.diagram.world.kinds()[usize::from(kind)].letter;
+        (self.diagram.timeline.is_none()).then_some(Symbol::Message(kind, letter))
+    }
+
+    /// The width and the greatest height of the target, in the units of the picture.
+    fn room(&self) -> Option<(f64, f64)> {
+        let size = self.size?;
+        let (zoom, (width, height)) = (size.least_type() / SMALL, size.pixels());
+        Some((width / zoom, height / zoom))
+    }
+
+    /// The left edge of the plot, beside the names of the nodes.
+    fn left(&self) -> f64 {
+        let name = |node: &NodeId| text::width(&names::long(self.diagram.world, *node), NORMAL);
+        MARGIN + self.lanes.keys().map(name).fold(0.0, f64::max) + 6.0
+    }
+}
+
+/// The geometry of the plot.
+struct Plot<'a> {
+    subject: &'a Subject<'a>,
+    axis: Axis,
+    left: f64,
+    /// The top of the row of notes and that of the row of phases.
+    rows: [f64; 2],
+    /// The top and the bottom of the lines with their labels.
+    top: f64,
+    bottom: f64,
+    /// The y coordinate of the first line, and the distance to the next.
+    first: f64,
+    gap: f64,
+}
+
+impl Plot<'_> {
+    fn x(&self, event: Option<EventId>, at: Time) -> f64 {
+        self.left + self.axis.x(event, at)
+    }
+
+    fn right(&self) -> f64 {
+        self.left + self.axis.width
+    }
+
+    /// The line of a node. The labels of what concerns all nodes stand on a line above the plot.
+    fn y(&self, node: Option<NodeId>) -> f64 {
+        let lane = node.and_then(|it| self.subject.lanes.get(&it));
+        lane.map_or(self.top + CLEAR, |it| self.first + self.gap * *it as f64)
+    }
+}
+
+/// The picture of a diagram in a layout; `None` if it is not readable.
+pub(super) fn draw(subject: &Subject<'_>, layout: Layout) -> Option<Picture> {
+    let diagram = subject.diagram;
+    let mut labels = labels::of_marks(diagram, subject.has_timestamps);
+    let marks = labels.len();
+    labels.extend(labels::of_messages(diagram, layout.detail));
+    let (left, room) = (subject.left(), subject.room());
+    let width = room.map_or(layout.width, |it| it.0 - left - MARGIN);
+    let mut keys = frame::keys(subject);
+    let mut axis = Axis::default();
+    if layout.is_to_scale {
+        axis = Axis::scaled(diagram, subject.typical, width, room.is_some())?;
+        let idle = t!("idle time, shortened").into();
+        keys.extend((!axis.idle.is_empty()).then_some((Key::Line(frame::IDLE), idle)));
+    } else {
+        keys.push((Key::None, t!("time is not to scale").into()));
+    }
+    if layout.detail == Detail::Some {
+        keys.push((Key::None, t!("not every message is labelled").into()));
+    }
+    let (mut shapes, heading) = frame::heading(subject, left + width + MARGIN);
+    let foot = frame::foot(diagram, &keys, AXIS, left + width + MARGIN).1;
+    let (mut plot, rows) = lanes(subject, &labels, heading, room.map(|it| it.1 - foot))?;
+    if !layout.is_to_scale {
+        let kept = match layout.detail {
+            Detail::Some => &labels[..marks],
+            _ => &labels,
+        };
+        axis = Axis::in_order(diagram, kept, rows, width);
+    }
+    let crowd = diagram.messages.len() as f64 * AREA_PER_MESSAGE;
+    if room.is_some() && (axis.width > width || crowd > width * (plot.bottom - plot.top)) {
+        return None;
+    }
+    plot.axis = axis;
+    lines::draw(&plot, &mut shapes);
+    let unlabelled = placement::draw(&plot, &labels, layout.detail, &mut shapes)?;
+    let width = plot.right() + MARGIN;
+    let (foot, height) = frame::foot(diagram, &keys, plot.bottom + AXIS, width);
+    shapes.extend(foot);
+    let slide = room.filter(|_| subject.size == Some(Size::Slide));
+    let (title, description) = summary(diagram);
+    Some(Picture {
+        title,
+        description,
+        size: slide.unwrap_or((width, height)),
+        shapes,
+        unlabelled,
+    })
+}
+
+/// The plot without its axis, from `top` to at most `end`, and how many rows of labels each line has.
+fn lanes<'a>(
+    subject: &'a Subject<'a>,
+    labels: &[Label],
+    top: f64,
+    end: Option<f64>,
+) -> Option<(Plot<'a>, usize)> {
+    let diagram = subject.diagram;
+    let row = |is_used: bool| if is_used { ROW } else { 0.0 };
+    let rows = [top, top + row(!diagram.notes.is_empty())];
+    let top = rows[1] + row(diagram.timeline.is_none());
+    let top = top + row(labels.iter().any(|it| it.node.is_none()));
+    let label = CLEAR + labels.iter().map(|it| it.size.1).fold(LINE, f64::max);
+    let (least, roomy) = (label + CLEAR, 2.0 * label + 34.0);
+    let count = subject.lanes.len().max(2) as f64;
+    let mut gap = match label > CLEAR + LINE {
+        true => roomy,
+        false => (900.0 / count).clamp(least, roomy),
+    };
+    if let Some(end) = end {
+        let widest = match subject.size {
+            Some(Size::Slide) => 4.0 * roomy,
+            _ => roomy,
+        };
+        gap = widest.min((end - top - 2.0 * label) / (count - 1.0));
+    }
+    let plot = Plot {
+        subject,
+        axis: Axis::default(),
+        left: subject.left(),
+        rows,
+        top,
+        bottom: top + 2.0 * label + gap * (count - 1.0),
+        first: top + label,
+        gap,
+    };
+    (gap >= least).then_some((plot, if gap >= 2.0 * label { 2 } else { 1 }))
+}
+
+/// The title and the description for a screen reader.
+fn summary(diagram: &Diagram<'_>) -> (String, String) {
+    let scenario = diagram.world.scenario();
+    let lost = diagram.messages.iter().filter(|it| it.arrow.lost.is_some());
+    let description = format!(
+        "{} {} nodes, {} messages of which {} were lost.",
+        scenario.description(),
+        diagram.world.nodes(),
+        diagram.messages.len(),
+        lost.count()
+    );
+    let title = Some(scenario.title()).filter(|it| !it.is_empty());
+    let title = title.unwrap_or_else(|| frame::subtitle(diagram));
+    (title, description.trim_start().into())
+}

@@ -1,0 +1,130 @@
+//! The upper layers of the plot: symbols and labels, placed so that none covers a label.
+
+use super::super::frame::MARGIN;
+use super::super::labels::{Detail, LINE, Label, Space, around};
+use super::super::shapes::{Area, Point, Shape};
+use super::super::symbols::Symbol;
+use super::Plot;
+use super::lines::{along, ends};
+use quorumscope_engine::trace::EventId;
+
+/// Where on its arrow a message may have its symbol, the best place first.
+const SHARES: [f64; 7] = [0.38, 0.5, 0.27, 0.62, 0.74, 0.17, 0.85];
+/// Half the side of the symbol of a message, and of a mark.
+const GLYPH: f64 = 6.5;
+const MARK: f64 = 4.5;
+
+/// Draws all symbols and labels, and returns how many messages got no label. `None` if a label that
+/// the layout promises has no room.
+pub(super) fn draw(
+    plot: &Plot<'_>,
+    labels: &[Label],
+    detail: Detail,
+    shapes: &mut Vec<Shape>,
+) -> Option<usize> {
+    let diagram = plot.subject.diagram;
+    let bounds = [
+        plot.left - 4.0,
+        plot.top - LINE - 0.1,
+        plot.right() + MARGIN - 1.0,
+        plot.bottom + 0.1,
+    ];
+    let mut space = Space::new(bounds);
+    let mut marks = Vec::from_iter(diagram.marks.iter().filter(|it| it.node.is_some()));
+    // Of the marks in one place, a fault or a violation is on top.
+    marks.sort_by_key(|it| it.kind);
+    for mark in marks {
+        let at = (plot.x(Some(mark.event), mark.at), plot.y(mark.node));
+        space.take(around(at, MARK));
+        let says = mark.says.clone();
+        shapes.push(Shape::Symbol(at, Symbol::of(mark.kind), says));
+    }
+    let kept = |index: usize| {
+        let ((left, is_below), label) = (plot.axis.kept.get(&index)?, &labels[index]);
+        Some(label.beside(plot.left + left, plot.y(label.node), *is_below))
+    };
+    (0..labels.len())
+        .filter_map(kept)
+        .for_each(|it| space.take(it));
+    let (mut glyphs, mut unlabelled) = (vec![None; diagram.messages.len()], 0);
+    let mut texts = Vec::new();
+    for (index, label) in labels.iter().enumerate() {
+        let area = on_arrow(plot, label, &mut space, &mut glyphs)
+            .or_else(|| kept(index))
+            .or_else(|| at_event(plot, label, &space));
+        match area {
+            Some(area) => {
+                space.take([area[0] - 1.5, area[1], area[2] + 1.5, area[3]]);
+                label.draw(&mut texts, area);
+            }
+            None if label.copies.is_empty() => return None,
+            // Of a message from before the time range, there may be only the head.
+            None if detail != Detail::Some && label.event.is_some() => return None,
+            None => unlabelled += 1,
+        }
+    }
+    for (message, place) in diagram.messages.iter().zip(glyphs) {
+        let Some(glyph) = plot.subject.glyph(message) else {
+            continue;
+        };
+        let mut places = SHARES.map(|it| along(ends(plot, message), it)).into_iter();
+        if let Some(at) = place.or_else(|| places.find(|it| space.is_free(around(*it, GLYPH)))) {
+            space.take(around(at, GLYPH));
+            shapes.push(Shape::Symbol(at, glyph, String::new()));
+        }
+    }
+    shapes.append(&mut texts);
+    Some(unlabelled)
+}
+
+/// A free place for the label of a message beside its symbol, which it places too.
+fn on_arrow(
+    plot: &Plot<'_>,
+    label: &Label,
+    space: &mut Space,
+    glyphs: &mut [Option<Point>],
+) -> Option<Area> {
+    let (width, height) = label.size;
+    let lane = |y: f64| libm::floor((y - plot.first) / plot.gap) as i32;
+    for share in SHARES {
+        for &copy in &label.copies {
+            let message = &plot.subject.diagram.messages[copy];
+            let (x, y) = along(ends(plot, message), share);
+            let glyph = plot.subject.glyph(message).map(|_| around((x, y), GLYPH));
+            let is_between_lines = lane(y - height / 2.0 - 1.0) == lane(y + height / 2.0 + 1.0);
+            if !is_between_lines || glyph.is_some_and(|it| !space.is_free(it)) {
+                continue;
+            }
+            let lefts = match glyph {
+                Some(_) => [x + GLYPH + 1.0, x - GLYPH - 1.0 - width],
+                None => [x - width / 2.0; 2],
+            };
+            let mut areas = lefts
+                .map(|it| label.area((it, y - height / 2.0)))
+                .into_iter();
+            if let Some(area) = areas.find(|it| space.is_free(*it)) {
+                glyph.into_iter().for_each(|it| space.take(it));
+                glyphs[copy] = Some((x, y));
+                return Some(area);
+            }
+        }
+    }
+    None
+}
+
+/// A free place for a label above or below its event.
+fn at_event(plot: &Plot<'_>, label: &Label, space: &Space) -> Option<Area> {
+    let event: EventId = label.event?;
+    let at = plot.subject.diagram.world.event_log().event(event)?.at;
+    let (x, y, width) = (plot.x(Some(event), at), plot.y(label.node), label.size.0);
+    let sides = match label.node {
+        Some(_) => [label.prefers_below, !label.prefers_below],
+        None => [false; 2],
+    };
+    // A label below its line must not look as if it were above the next.
+    let has_room = |is_below: &bool| !is_below || plot.gap >= 2.0 * label.size.1 + 12.0;
+    let lefts = [x - width / 2.0, x - 2.0, x + 2.0 - width].into_iter();
+    let beside =
+        |left| (sides.into_iter().filter(has_room)).map(move |it| label.beside(left, y, it));
+    lefts.flat_map(beside).find(|it| space.is_free(*it))
+}

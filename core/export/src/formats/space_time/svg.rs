@@ -1,0 +1,161 @@
+//! Writes a space-time diagram as an SVG image that needs no other file.
+
+use super::escape;
+use super::shapes::{Anchor, Colour, Face, Font, INK, Pen, Picture, Point, SMALL, Shape};
+use super::symbols::{Outline, Symbol};
+use std::collections::BTreeSet;
+use std::fmt::Write;
+
+/// The image, enlarged by `zoom`.
+pub(super) fn write(picture: &Picture, zoom: f64) -> String {
+    let (width, height) = picture.size;
+    let (mut symbols, mut heads) = (BTreeSet::new(), BTreeSet::new());
+    for shape in &picture.shapes {
+        match shape {
+            Shape::Symbol(_, symbol, _) => symbols.insert(*symbol),
+            Shape::Arrow(_, pen, true, _) => heads.insert(pen.colour),
+            _ => false,
+        };
+    }
+    let mut svg = format!(
+        "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{:.0}\" height=\"{:.0}\" \
+         viewBox=\"0 0 {width:.1} {height:.1}\" role=\"img\" \
+         font-family=\"Helvetica, Arial, sans-serif\" font-size=\"{SMALL}\" fill=\"#{INK:06x}\">\n\
+         <title>{}</title>\n<desc>{}</desc>\n<defs>\n",
+        width * zoom,
+        height * zoom,
+        escape(&picture.title),
+        escape(&picture.description),
+    );
+    for colour in heads {
+        let _ = writeln!(
+            svg,
+            "<marker id=\"head-{colour:06x}\" viewBox=\"0 0 8 8\" refX=\"8\" refY=\"4\" \
+             markerWidth=\"6.5\" markerHeight=\"6.5\" orient=\"auto\" markerUnits=\"userSpaceOnUse\">\
+             <path d=\"M0 0.8L8 4L0 7.2Z\" fill=\"#{colour:06x}\"/></marker>"
+        );
+    }
+    for symbol in &symbols {
+        let _ = writeln!(svg, "<g id=\"{}\">{}</g>", id(*symbol), definition(*symbol));
+    }
+    svg.push_str("</defs>\n<rect width=\"100%\" height=\"100%\" fill=\"#ffffff\"/>\n");
+    for shape in &picture.shapes {
+        let _ = writeln!(svg, "{}", element(shape));
+    }
+    svg + "</svg>\n"
+}
+
+/// The identifier of a symbol. It means the same in every image, because a page may hold several.
+fn id(symbol: Symbol) -> String {
+    match symbol {
+        Symbol::Message(kind, letter) => format!("kind-{kind}-{}", u32::from(letter)),
+        Symbol::Lost => "lost".into(),
+        Symbol::Mark(kind) => {
+            let name = format!("{kind:?}").to_lowercase();
+            let words = name.split(|it: char| !it.is_ascii_alphanumeric());
+            Vec::from_iter(words.filter(|it| !it.is_empty())).join("-")
+        }
+    }
+}
+
+fn points(points: &[Point]) -> String {
+    Vec::from_iter(points.iter().map(|(x, y)| format!("{x:.1},{y:.1}"))).join(" ")
+}
+
+fn paint(fill: Option<Colour>, pen: Option<Pen>) -> String {
+    let mut paint = fill.map_or("fill=\"none\"".into(), |it| format!("fill=\"#{it:06x}\""));
+    if let Some(pen) = pen {
+        let (colour, width) = (pen.colour, pen.width);
+        let _ = write!(
+            paint,
+            " stroke=\"#{colour:06x}\" stroke-width=\"{width:.1}\""
+        );
+        if pen.is_dashed {
+            paint.push_str(" stroke-dasharray=\"4 3\"");
+        }
+        if pen.opacity < 1.0 {
+            let _ = write!(paint, " stroke-opacity=\"{}\"", pen.opacity);
+        }
+    }
+    paint
+}
+
+fn definition(symbol: Symbol) -> String {
+    let (outline, fill, pen) = symbol.look();
+    let paint = paint(fill, pen);
+    let line = |it: &Vec<Point>| format!("<polyline points=\"{}\" {paint}/>", points(it));
+    let outline = match outline {
+        Outline::Circle(radius) => format!("<circle r=\"{radius}\" {paint}/>"),
+        Outline::Polygon(it) => format!("<polygon points=\"{}\" {paint}/>", points(&it)),
+        Outline::Strokes(all) => all.iter().map(line).collect(),
+    };
+    match symbol {
+        Symbol::Message(_, letter) => {
+            let font = Font::PLAIN.anchored(Anchor::Middle);
+            outline + &text((0.0, 3.2), &letter.to_string(), font)
+        }
+        _ => outline,
+    }
+}
+
+/// An element with a tooltip, if that is not empty.
+fn titled(tag: &str, attributes: &str, title: &str) -> String {
+    match title {
+        "" => format!("<{tag} {attributes}/>"),
+        _ => format!(
+            "<{tag} {attributes}><title>{}</title></{tag}>",
+            escape(title)
+        ),
+    }
+}
+
+fn element(shape: &Shape) -> String {
+    match shape {
+        Shape::Line(all, pen, role) => {
+            let (all, paint) = (points(all), paint(None, Some(*pen)));
+            format!("<polyline class=\"{role}\" points=\"{all}\" {paint}/>")
+        }
+        Shape::Arrow(ends, pen, has_head, title) => {
+            let (ends, paint) = (points(ends), paint(None, Some(*pen)));
+            let mut attributes = format!("class=\"message\" points=\"{ends}\" {paint}");
+            if *has_head {
+                let _ = write!(attributes, " marker-end=\"url(#head-{:06x})\"", pen.colour);
+            }
+            titled("polyline", &attributes, title)
+        }
+        Shape::Symbol((x, y), symbol, title) => {
+            let attributes = format!("href=\"#{}\" x=\"{x:.1}\" y=\"{y:.1}\"", id(*symbol));
+            titled("use", &attributes, title)
+        }
+        Shape::Ground([left, top, right, bottom]) => format!(
+            "<rect x=\"{left:.1}\" y=\"{top:.1}\" width=\"{:.1}\" height=\"{:.1}\" fill=\"#ffffff\" \
+             fill-opacity=\"0.8\"/>",
+            right - left,
+            bottom - top
+        ),
+        Shape::Text(at, words, font) => text(*at, words, *font),
+    }
+}
+
+fn text((x, y): Point, words: &str, font: Font) -> String {
+    let mut style = String::from(match font.anchor {
+        Anchor::Start => "",
+        Anchor::Middle => " text-anchor=\"middle\"",
+        Anchor::End => " text-anchor=\"end\"",
+    });
+    style.push_str(match font.face {
+        Face::Plain => "",
+        Face::Title | Face::Bold => " font-weight=\"bold\"",
+        Face::Italic => " font-style=\"italic\"",
+    });
+    if font.size != SMALL {
+        let _ = write!(style, " font-size=\"{}\"", font.size);
+    }
+    if font.colour != INK {
+        let _ = write!(style, " fill=\"#{:06x}\"", font.colour);
+    }
+    format!(
+        "<text x=\"{x:.1}\" y=\"{y:.1}\"{style}>{}</text>",
+        escape(words)
+    )
+}
