@@ -171,6 +171,26 @@ test('a video is recorded and keeps the focus, a film can be given up, and Escap
   assert.equal(await dialog.count(), 0);
 });
 
+test('figures fit the chosen size, or the dialog names a time range that does', async () => {
+  const page = await openPage({ path: '?autoplay=0&requests=40' });
+  const dialog = await files(page);
+  const text = async (title) => (await saved(page, dialog, title)).bytes.toString();
+  await dialog.getByLabel('Size of figures').selectOption('slide');
+  assert.match(await text(/^Stage \(SVG\)/), /^<svg[^>]* width="1280" height="720"[^]*>Client 4</);
+  await dialog.getByRole('button', { name: /^Space-time diagram \(SVG\)/ }).click();
+  const advice = await dialog.getByText('is not readable on a slide').innerText();
+  await dialog.getByRole('textbox', { name: 'Until' }).fill(advice.match(/to (\d+) ms fits/)[1]);
+  assert.match(await text(/^Space-time diagram \(SVG\)/), /^<svg[^>]* width="1280" height="720"/);
+});
+
+test('the reason is saved once the run has one', async () => {
+  const page = await openPage({ path: '?autoplay=0&preset=two-of-four' });
+  await page.keyboard.press('End');
+  await page.locator('.explanation').waitFor();
+  const { bytes } = await saved(page, await files(page), /^Reason \(SVG\)/);
+  assert.match(bytes.toString(), /^<svg[^>]* width="1280"[^]*>Safety violated</);
+});
+
 test('print has the diagram with caption, legend and link, and nothing else', async () => {
   const page = await openPage(still);
   await page.evaluate(() => (globalThis.print = () => (globalThis.printed = true)));

@@ -1,5 +1,7 @@
 //! `quorumscope export`: a run, or a time range of it, as a file.
 
+mod still;
+
 use super::input::Input;
 use super::limits::Limits;
 use super::run::warnings;
@@ -9,16 +11,17 @@ use clap::builder::{PossibleValuesParser, TypedValueParser};
 use quorumscope_core::engine::base::time::{Span, Time};
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::engine::world::World;
-use quorumscope_core::export::{self, Format, Piece, Stretch, Way, Writing};
+use quorumscope_core::export::{self, Format, Piece, Refusal, Size, Stretch, Way, Writing};
 use std::io;
 use std::process::ExitCode;
+use still::Still;
 
 #[derive(clap::Args)]
 #[command(override_usage = "quorumscope export [OPTIONS] <FORMAT> <SCENARIO|--preset <NAME>>")]
 pub(crate) struct Args {
     /// The file format
     #[arg(value_parser = named())]
-    format: &'static Format,
+    format: Target,
     #[command(flatten)]
     input: Input,
     /// Start of the time range, in milliseconds of simulated time
@@ -27,13 +30,48 @@ pub(crate) struct Args {
     /// End of the time range, in milliseconds of simulated time
     #[arg(long, value_name = "MS", value_parser = instant, allow_negative_numbers = true)]
     to: Option<Time>,
+    /// The instant of `stage-svg`, in milliseconds of simulated time; by default, the end of the run
+    #[arg(long, value_name = "MS", value_parser = instant, allow_negative_numbers = true)]
+    at: Option<Time>,
+    /// Fit a figure to a slide or to an A4 column, or say which time range would fit
+    #[arg(long, value_parser = sizes())]
+    size: Option<Size>,
     #[command(flatten)]
     limits: Limits,
 }
 
-fn named() -> impl TypedValueParser<Value = &'static Format> {
+/// What is exported.
+#[derive(Clone, Copy)]
+enum Target {
+    /// A time range.
+    Range(&'static Format),
+    Still(Still),
+}
+
+fn named() -> impl TypedValueParser<Value = Target> {
     let names = export::ALL.iter().map(|format| format.name);
-    PossibleValuesParser::new(names).try_map(|name| export::find(&name).ok_or("unknown format"))
+    PossibleValuesParser::new(names.chain(Still::ALL.map(Still::name))).try_map(|name| {
+        let still = Still::ALL.into_iter().find(|it| it.name() == name);
+        let format = export::find(&name).map(Target::Range);
+        format.or(still.map(Target::Still)).ok_or("unknown format")
+    })
+}
+
+/// Reads the name of a target size.
+pub(super) fn sizes() -> impl TypedValueParser<Value = Size> {
+    let names = Size::ALL.iter().map(|size| size.name());
+    PossibleValuesParser::new(names).try_map(|name| Size::find(&name).ok_or("unknown size"))
+}
+
+/// The text of a refusal, with the flags of a time range that fits.
+fn advice(refusal: &Refusal) -> String {
+    match refusal.fitting {
+        Some(Stretch { from, to }) => {
+            let (problem, from, to) = (&refusal.problem, from.ms(), to.ms());
+            format!("{problem} Use --from {from} --to {to}")
+        }
+        None => refusal.problem.to_string(),
+    }
 }
 
 fn instant(text: &str) -> Result<Time, String> {
@@ -61,66 +99,94 @@ impl Args {
             to: self.to.unwrap_or(Stretch::ALL.to),
         };
         let (scenario, runner) = (self.input.read()?, Runner::new(self.limits, allocated));
-        match self.format.write {
-            Way::Lines(head, _) => self.stream(&scenario, stretch, runner, head),
-            Way::Whole(_) => self.whole(&scenario, stretch, runner),
+        self.warn_of_idle_flags();
+        match self.format {
+            Target::Still(still) => still.write(&scenario, (self.at, self.size), runner),
+            Target::Range(format) => match format.write {
+                Way::Lines(head, _) => stream(format, &scenario, stretch, runner, head),
+                Way::Whole(_) => self.whole(format, &scenario, stretch, runner),
+            },
         }
     }
 
-    fn whole(&self, scenario: &Scenario, stretch: Stretch, runner: Runner) -> Outcome {
+    fn warn_of_idle_flags(&self) {
+        let (name, has_range, has_size) = match self.format {
+            Target::Range(format) => (format.name, true, format.takes_size()),
+            Target::Still(still) => (still.name(), false, true),
+        };
+        let has_instant = matches!(self.format, Target::Still(Still::Stage));
+        for (flag, is_idle) in [
+            ("--from", self.from.is_some() && !has_range),
+            ("--to", self.to.is_some() && !has_range),
+            ("--at", self.at.is_some() && !has_instant),
+            ("--size", self.size.is_some() && !has_size),
+        ] {
+            if is_idle {
+                style::warn(&format!("{flag} has no effect on the format {name}"));
+            }
+        }
+    }
+
+    fn whole(
+        &self,
+        format: &Format,
+        scenario: &Scenario,
+        stretch: Stretch,
+        runner: Runner,
+    ) -> Outcome {
         let world = match runner.record(scenario, stretch.to) {
             Ok(world) => world,
             Err(exceeded) => return Ok(exceeded.exit()),
         };
-        let text = export::export(self.format, world.as_ref(), stretch)
-            .map_err(|problem| problem.to_string())?;
+        let file = export::export_at(format, world.as_ref(), stretch, self.size)
+            .map_err(|refusal| advice(&refusal))?;
         warn(world.as_ref(), stretch);
-        if let Some(warning) = export::warning(self.format, world.scenario()) {
-            eprintln!("warning: {warning}");
+        for warning in &file.warnings {
+            style::warn(warning);
         }
-        print(|out| out.write_all(text.as_bytes()))?;
+        print(|out| out.write_all(file.text.as_bytes()))?;
         Ok(ExitCode::SUCCESS)
     }
+}
 
-    /// Runs twice, so that no file is held in memory: for the header, which may depend on the end
-    /// of the run, and then for the lines.
-    fn stream(
-        &self,
-        scenario: &Scenario,
-        stretch: Stretch,
-        runner: Runner,
-        head: fn(&dyn World) -> String,
-    ) -> Outcome {
-        /// The number of steps whose lines are written at a time.
-        const STEPS: u64 = 1 << 10;
-        let mut writing =
-            Writing::new(scenario, self.format, stretch).map_err(|problem| problem.to_string())?;
-        let (header, events) = match runner.run(scenario) {
-            Ok(world) => {
-                warn(world.as_ref(), stretch);
-                (head(world.as_ref()), world.events())
+/// Runs twice, so that no file is held in memory: for the header, which may depend on the end of
+/// the run, and then for the lines.
+fn stream(
+    format: &'static Format,
+    scenario: &Scenario,
+    stretch: Stretch,
+    runner: Runner,
+    head: fn(&dyn World) -> String,
+) -> Outcome {
+    /// The number of steps whose lines are written at a time.
+    const STEPS: u64 = 1 << 10;
+    let mut writing =
+        Writing::new(scenario, format, stretch).map_err(|problem| problem.to_string())?;
+    let (header, events) = match runner.run(scenario) {
+        Ok(world) => {
+            warn(world.as_ref(), stretch);
+            (head(world.as_ref()), world.events())
+        }
+        Err(exceeded) => return Ok(exceeded.exit()),
+    };
+    let mut progress = runner.printing().progress();
+    let (end, mut within) = (stretch.to.min(scenario.until), Ok(()));
+    print(|out| {
+        out.write_all(header.as_bytes())?;
+        while within.is_ok() {
+            let piece = writing.go_on(STEPS);
+            match piece.map_err(|problem| io::Error::other(problem.to_string()))? {
+                Piece::More(lines) => out.write_all(lines.as_bytes())?,
+                Piece::Last(lines, _) => return out.write_all(lines.as_bytes()),
             }
-            Err(exceeded) => return Ok(exceeded.exit()),
-        };
-        let mut progress = runner.printing().progress();
-        let (end, mut within) = (stretch.to.min(scenario.until), Ok(()));
-        print(|out| {
-            out.write_all(header.as_bytes())?;
-            while within.is_ok() {
-                let piece = writing.go_on(STEPS);
-                match piece.map_err(|problem| io::Error::other(problem.to_string()))? {
-                    Piece::More(lines) => out.write_all(lines.as_bytes())?,
-                    Piece::Last(lines, _) => return out.write_all(lines.as_bytes()),
-                }
-                let done = writing.events() as f64 / events as f64;
-                progress.show(|| (done, "writing".into()));
-                // The first run has passed the limit on events, but recording takes more memory.
-                let now = Time((writing.part() * end.0 as f64) as u64);
-                within = runner.check(scenario, now, 0, || done);
-            }
-            Ok(())
-        })?;
-        drop(progress);
-        Ok(within.map_or_else(|exceeded| exceeded.exit(), |()| ExitCode::SUCCESS))
-    }
+            let done = writing.events() as f64 / events as f64;
+            progress.show(|| (done, "writing".into()));
+            // The first run has passed the limit on events, but recording takes more memory.
+            let now = Time((writing.part() * end.0 as f64) as u64);
+            within = runner.check(scenario, now, 0, || done);
+        }
+        Ok(())
+    })?;
+    drop(progress);
+    Ok(within.map_or_else(|exceeded| exceeded.exit(), |()| ExitCode::SUCCESS))
 }

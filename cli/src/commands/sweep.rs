@@ -1,5 +1,6 @@
 //! `quorumscope sweep`: runs a scenario for many values of some fields, and prints a table or a chart.
 
+use super::export::sizes;
 use super::input::Input;
 use super::link::Page;
 use super::progress::{Progress, speed};
@@ -11,6 +12,7 @@ use quorumscope_core::analysis::sweep::{
     DEFAULT_SEEDS, Execution, MAX_EVENTS, Results, Row, Status, Sweep, written,
 };
 use quorumscope_core::engine::base::problem::Problem;
+use quorumscope_core::export::Size;
 use quorumscope_core::export::sweep::{Figure, csv_header, csv_line, link, usual_metric};
 use quorumscope_core::systems::closed_forms;
 use serde_json::{Value, json};
@@ -52,8 +54,11 @@ pub(crate) struct Args {
     /// The title of the chart; by default, the name of the system
     #[arg(long, value_name = "TEXT", requires = "chart")]
     title: Option<String>,
-    /// Draw the SVG for a slide: 1280 by 720 pixels, with large type on white
-    #[arg(long, requires = "svg", conflicts_with = "link")]
+    /// Fit the SVG to a slide or to an A4 column, on white
+    #[arg(long, value_parser = sizes(), requires = "svg", conflicts_with = "link")]
+    size: Option<Size>,
+    /// The same as `--size slide`
+    #[arg(long, requires = "svg", conflicts_with_all = ["link", "size"])]
     slide: bool,
     #[command(flatten)]
     workers: Workers,
@@ -131,8 +136,8 @@ impl Args {
             let points = results.points(metric);
             let mut figure = Figure::new(sweep, metric, &points);
             figure.heat_map = self.heat_map;
-            if self.slide {
-                figure = figure.for_slide();
+            if let Some(size) = self.size.or(self.slide.then_some(Size::Slide)) {
+                figure = figure.for_size(size);
             }
             out.write_all(figure.draw().svg.as_bytes())
         })

@@ -7,7 +7,7 @@ use quorumscope_core::export::link::{self, LinkExtras};
 use std::io::Write;
 use std::process::{Command, Output, Stdio};
 
-fn quorumscope(args: &[&str], input: &str) -> Output {
+pub(crate) fn quorumscope(args: &[&str], input: &str) -> Output {
     let mut child = Command::new(env!("CARGO_BIN_EXE_quorumscope"))
         .args(args)
         .stdin(Stdio::piped())
@@ -22,7 +22,7 @@ fn quorumscope(args: &[&str], input: &str) -> Output {
     child.wait_with_output().expect("it ends by itself")
 }
 
-fn text(bytes: &[u8]) -> String {
+pub(crate) fn text(bytes: &[u8]) -> String {
     String::from_utf8_lossy(bytes).into_owned()
 }
 

@@ -4,6 +4,7 @@ mod check;
 mod commands;
 mod compatibility;
 mod describe;
+mod figures;
 mod input;
 #[cfg(unix)]
 mod interrupt;

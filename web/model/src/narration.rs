@@ -8,6 +8,7 @@ pub mod lessons;
 pub mod narrator;
 pub mod ongoing;
 pub mod puppet;
+pub mod reason_figure;
 pub mod stage;
 pub mod tolerance;
 pub mod vote_columns;

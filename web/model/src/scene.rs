@@ -6,6 +6,8 @@ pub mod chart;
 
 pub mod cut;
 
+pub mod figure;
+
 pub mod illustration;
 
 pub mod layout;
@@ -286,7 +288,7 @@ impl Scene {
         self.path(vec![Seg::Arc(middle, radius, 0.0, TAU)], fill, stroke)
     }
 
-    fn rounded_rect(
+    pub(crate) fn rounded_rect(
         &mut self,
         bounds: Rect,
         corner: f32,
@@ -306,7 +308,7 @@ impl Scene {
         self.path(segs, fill, stroke)
     }
 
-    fn line(&mut self, from: Point, to: Point, ink: Ink, width: f32) -> &mut Mark {
+    pub(crate) fn line(&mut self, from: Point, to: Point, ink: Ink, width: f32) -> &mut Mark {
         self.path(
             vec![Seg::Move(from), Seg::Line(to)],
             None,
@@ -394,7 +396,7 @@ impl Mark {
         self
     }
 
-    fn dashed(&mut self) -> &mut Self {
+    pub(crate) fn dashed(&mut self) -> &mut Self {
         if let Self::Path { dash, .. } = self {
             *dash = true;
         }

@@ -227,7 +227,32 @@ pub fn current() -> quorumscope_model::ui::Theme {
 
 #[cfg(test)]
 mod tests {
-    use super::contrast_colour;
+    use super::*;
+    use quorumscope_model::scene::figure::colour;
+
+    #[test]
+    fn figures_have_the_colours_of_the_light_theme() {
+        let css = include_str!("../../../static/page.css");
+        let text = [Ink::Ink, Ink::Muted, Ink::Faint, Ink::Line, Ink::Edge];
+        let tones = [Ink::Accent, Ink::Good, Ink::Bad, Ink::Warn, Ink::Observer];
+        let fills = [
+            Ink::Wash,
+            Ink::BadWash,
+            Ink::Node,
+            Ink::Client,
+            Ink::Traitor,
+        ];
+        let numbered = (0..COLOURS as u8)
+            .map(Ink::Kind)
+            .chain((0..SIDES).map(Ink::Side));
+        for ink in [text, tones, fills].concat().into_iter().chain(numbered) {
+            let (_, value) = css.split_once(&format!("{}: ", name(ink))).unwrap();
+            assert!(value.starts_with(colour(ink)), "{ink:?}");
+            if let Ink::Kind(kind) = ink {
+                assert_eq!(colour(Ink::OnKind(kind)), contrast_colour(colour(ink)));
+            }
+        }
+    }
 
     #[test]
     fn letters_contrast_with_message_colours() {

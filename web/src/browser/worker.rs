@@ -6,7 +6,7 @@ use super::js::method;
 use super::{language, loader, tasks};
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::engine::trace::EventId;
-use quorumscope_core::export::Stretch;
+use quorumscope_core::export::{Size, Stretch};
 use quorumscope_core::t;
 use serde::Deserialize;
 use std::cell::Cell;
@@ -32,6 +32,8 @@ pub struct File {
     pub blob: Blob,
     /// Whether the page can import it again.
     pub is_importable: bool,
+    /// What its author should know, in sentences; often empty.
+    pub warnings: String,
 }
 
 /// Exports a time range in slices. `on_progress` gets the fraction done, and returns false to
@@ -42,7 +44,7 @@ pub struct File {
 pub async fn export(
     scenario: &Scenario,
     format: &str,
-    range: Stretch,
+    (range, size): (Stretch, Option<Size>),
     on_progress: &dyn Fn(f64) -> bool,
 ) -> Result<File, String> {
     let args = [
@@ -50,6 +52,7 @@ pub async fn export(
         format.into(),
         (range.from.0 as f64).into(),
         (range.to.0 as f64).into(),
+        size.map_or(JsValue::UNDEFINED, |size| size.name().into()),
     ];
     let export = call("begin", &args).await?;
     let written = finish(&export, on_progress).await;
@@ -71,6 +74,7 @@ async fn finish(export: &JsValue, on_progress: &dyn Fn(f64) -> bool) -> Result<F
     Ok(File {
         extension: invoke("extension", &[])?.as_string().unwrap_or_default(),
         blob: blob.map_err(|_| t!("no file was produced"))?,
+        warnings: invoke("warnings", &[])?.as_string().unwrap_or_default(),
         is_importable: invoke("opens", &[])?.is_truthy(),
     })
 }

@@ -4,7 +4,8 @@ use js_sys::Array;
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::export::recorded::{MAX_BYTES, MAX_EVENTS};
-use quorumscope_core::export::{self, Piece, Stretch, find};
+use quorumscope_core::export::{self, Piece, Size, Stretch, find};
+use quorumscope_core::t;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Blob, BlobPropertyBag};
@@ -23,12 +24,19 @@ pub struct Writing {
     done: bool,
 }
 
-/// Starts to export a scenario's run from `from` to `to`, in microseconds.
+/// Starts to export a scenario's run from `from` to `to`, in microseconds. A figure is fitted to
+/// the size of this name, if there is one.
 ///
 /// # Errors
 /// Describes why the scenario or format is rejected.
 #[wasm_bindgen]
-pub fn begin(document: &str, format: &str, from: f64, to: f64) -> Result<Writing, String> {
+pub fn begin(
+    document: &str,
+    format: &str,
+    from: f64,
+    to: f64,
+    size: Option<String>,
+) -> Result<Writing, String> {
     let scenario = Scenario::parse(document).map_err(|problem| problem.to_string())?;
     let format = find(format).ok_or_else(|| format!("no format {format}"))?;
     let stretch = Stretch {
@@ -36,8 +44,9 @@ pub fn begin(document: &str, format: &str, from: f64, to: f64) -> Result<Writing
         to: Time(to as u64),
     };
     let run = export::Writing::new(&scenario, format, stretch);
+    let size = size.and_then(|name| Size::find(&name));
     Ok(Writing {
-        run: run.map_err(|problem| problem.to_string())?,
+        run: run.map_err(|problem| problem.to_string())?.with_size(size),
         format,
         // A single step of the user's code may outlast the budget.
         steps_per_chunk: scenario.code().map_or(STEPS_PER_CHUNK, |_| 1),
@@ -84,6 +93,13 @@ impl Writing {
     #[must_use]
     pub fn extension(&self) -> String {
         self.format.extension.into()
+    }
+
+    /// The warnings about the complete file, as sentences.
+    #[must_use]
+    pub fn warnings(&self) -> String {
+        let sentence = |it: &String| t!("Warning: {text}.", text = it.trim_end_matches('.'));
+        Vec::from_iter(self.run.warnings().iter().map(sentence)).join(" ")
     }
 
     /// False for a trace that is too large for the page to import again.

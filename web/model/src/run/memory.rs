@@ -12,8 +12,9 @@ use talc::wasm::{WasmDynamicTalc, new_wasm_dynamic_allocator};
 #[global_allocator]
 static MEMORY: Cap<WasmDynamicTalc> = Cap::new(new_wasm_dynamic_allocator(), usize::MAX);
 
+/// A native program that uses this crate chooses its own allocator, so this counts only in tests.
 #[cfg(not(target_family = "wasm"))]
-#[global_allocator]
+#[cfg_attr(test, global_allocator)]
 static MEMORY: Cap<System> = Cap::new(System, usize::MAX);
 
 /// The memory budget of a run.

@@ -1,5 +1,6 @@
 //! The files dialog: export and import of runs.
 
+mod formats;
 mod lesson_import;
 mod load;
 mod names;
@@ -11,15 +12,16 @@ use crate::browser::{gzip, print, transfer};
 use crate::features::{Feature, Slot};
 use crate::widgets::dialog::{copy_callback, dismissed, if_valid, use_dialog};
 use crate::widgets::{Choice, NumberField, PageContext};
+use formats::{EXPORT_FORMATS, ExportFormat};
 use load::Importer;
 use quorumscope_core::engine::base::time::{Span, Time};
-use quorumscope_core::export::{Stretch, supports};
+use quorumscope_core::export::{Size, Stretch, supports};
 use quorumscope_core::{t, text};
 use quorumscope_model::action::UiAction;
 use quorumscope_model::run::request::focused_request;
 use quorumscope_model::state::Controller;
 use quorumscope_model::ui::Dialog;
-use save::{EXPORT_FORMATS, ExportFormat, ExportedFile};
+use save::{ExportedFile, Options};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
@@ -80,21 +82,18 @@ fn Files(context: &PageContext) -> Html {
         let compress = compress.clone();
         Callback::from(move |_: Event| compress.set(!*compress))
     };
-    let other = use_state(|| false);
+    let (other, size) = (use_state(|| false), use_state(|| None));
     let saved = &saved(context, *other);
     let whole = full_range(saved);
     let (from, to) = chosen.unwrap_or(whole);
-    let range = Stretch {
-        from: instant(from),
-        to: instant(to),
-    };
+    let options = options((from, to), *size, *compress);
     let busy = matches!(*job, Job::Running(..));
     let card = |format: &'static ExportFormat| {
         let refused = job.clone();
         let refuse = Callback::from(move |why| refused.set(Job::Failed(why)));
         let on_screen = format.is_on_screen();
         let of = if on_screen { context } else { saved };
-        let make = start_export(of, format, (range, *compress), &job, &stop);
+        let make = start_export(of, format, options, &job, &stop);
         // A disabled button would lose the keyboard's focus.
         let onclick = (!busy).then(|| if_valid(&dialog, refuse, make));
         html! {
@@ -102,12 +101,7 @@ fn Files(context: &PageContext) -> Html {
         }
     };
     let group = |title: &'static str, formats: &'static [ExportFormat]| {
-        let charts = !saved.view.charts().is_empty();
-        // The open chart belongs to the main run, so the comparison run cannot export it.
-        let open = Rc::ptr_eq(&saved.view, &context.view);
-        let fits = |format: &&ExportFormat| {
-            !format.name.starts_with("chart") || charts && (open || !format.is_on_screen())
-        };
+        let fits = |format: &&ExportFormat| is_offered(format, context, saved);
         html! { <section key={title}><h3>{ t(title) }</h3><div class="cards">{ for formats.iter().filter(fits).map(card) }</div></section> }
     };
     html! {
@@ -119,12 +113,48 @@ fn Files(context: &PageContext) -> Html {
             <h3>{ t!("Time range to save") }</h3>
             { run_selector(context, &other) }
             { range_fields(saved, (from, to), whole, &chosen) }
+            { size_selector(&size) }
             <label class="box" hidden={!gzip::is_supported()}><input type="checkbox" checked={*compress} onchange={tick} />{ t!("Compress text files with gzip (this page can open them)") }</label>
             <div class="offers">{ for EXPORT_FORMATS.iter().filter(|(_, formats)| open && supports(saved.view.scenario.spec, formats[0].name)).map(|(title, formats)| group(title, formats)) }</div>
             { outcome(&job, &stop) }
             <p class="end"><button type="button" class="button" onclick={context.on(UiAction::ShowDialog(None))}>{ t!("Close") }</button></p>
         </dialog>
     }
+}
+
+fn options((from, to): (f64, f64), size: Option<Size>, compress: bool) -> Options {
+    let (from, to) = (instant(from), instant(to));
+    Options {
+        range: Stretch { from, to },
+        size,
+        compress,
+    }
+}
+
+/// Whether the run to export has what a format shows.
+fn is_offered(format: &ExportFormat, context: &PageContext, saved: &PageContext) -> bool {
+    // The open chart belongs to the main run, so the comparison run cannot export it.
+    let is_main = Rc::ptr_eq(&saved.view, &context.view);
+    match format.name {
+        "reason-svg" => context.view.explanation.is_some(),
+        name if name.starts_with("chart") => {
+            !saved.view.charts().is_empty() && (is_main || !format.is_on_screen())
+        }
+        _ => true,
+    }
+}
+
+/// Selects the target size of figures.
+fn size_selector(size: &UseStateHandle<Option<Size>>) -> Html {
+    let options: [(AttrValue, AttrValue); 3] = [
+        ("any".into(), t!("As large as needed").into()),
+        (Size::Slide.name().into(), t!("Slide (1280 × 720)").into()),
+        (Size::Column.name().into(), t!("A4 column (115 mm)").into()),
+    ];
+    let (value, size) = (size.map_or("any", Size::name), size.clone());
+    let change = Callback::from(move |name: String| size.set(Size::find(&name)));
+    let hint = t!("For the stage, the reason, the space-time diagram and exam sheets.");
+    html! { <Choice id="figure-size" label={t!("Size of figures")} options={Rc::from(options.as_slice())} {value} {hint} {change} /> }
 }
 
 /// The context of the run to export: the main run or the comparison run.
@@ -220,7 +250,7 @@ fn range_fields(
 fn start_export(
     context: &PageContext,
     format: &'static ExportFormat,
-    (range, compress): (Stretch, bool),
+    options: Options,
     job: &UseStateHandle<Job>,
     stop: &CancelToken,
 ) -> Callback<MouseEvent> {
@@ -238,7 +268,7 @@ fn start_export(
                 }
                 !stopped.get()
             });
-            let made = save::export_file(&context, format, range, compress, progress).await;
+            let made = save::export_file(&context, format, options, progress).await;
             if own.get() {
                 // Cancelled: `job` may already belong to a newer export.
                 return;

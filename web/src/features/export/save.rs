@@ -1,5 +1,6 @@
 //! Exports the run in each file format.
 
+use super::formats::ExportFormat;
 use super::names;
 use crate::browser::film::{self, Clip};
 use crate::browser::theme::Theme;
@@ -7,11 +8,13 @@ use crate::browser::{download, gzip, js, picture, print, window, worker};
 use crate::widgets::PageContext;
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::trace::event_log::EventLog;
-use quorumscope_core::export::Stretch;
-use quorumscope_core::{t, text};
+use quorumscope_core::export::{Size, Stretch};
+use quorumscope_core::t;
 use quorumscope_model::action::{Action, Navigation};
+use quorumscope_model::narration::reason_figure;
 use quorumscope_model::run::focus::Focus;
 use quorumscope_model::scene::chart;
+use quorumscope_model::scene::figure::{self, Stage};
 use quorumscope_model::scene::stage::draw_stage;
 use quorumscope_model::scene::stage_view::StageView;
 use quorumscope_model::scene::svg::{self, svg};
@@ -38,182 +41,6 @@ const CHART: (f32, f32) = (960.0, 360.0);
 const MAX_ROW_WIDTH: f64 = 1_400.0;
 const MAX_ROWS: f64 = 24.0;
 
-/// A kind of file.
-#[derive(Debug, PartialEq)]
-pub(super) struct ExportFormat {
-    pub(super) name: &'static str,
-    pub(super) title: &'static str,
-    pub(super) description: &'static str,
-}
-
-impl ExportFormat {
-    /// Whether the format captures the screen, and so includes both runs of a comparison.
-    pub(super) fn is_on_screen(&self) -> bool {
-        matches!(
-            self.name,
-            "stage-png" | "stage-svg" | "chart-png" | "chart-svg" | "film" | "gif"
-        )
-    }
-}
-
-const fn export_format(
-    name: &'static str,
-    title: &'static str,
-    description: &'static str,
-) -> ExportFormat {
-    ExportFormat {
-        name,
-        title,
-        description,
-    }
-}
-
-/// All export formats, by group.
-pub(super) const EXPORT_FORMATS: [(&str, &[ExportFormat]); 5] = [
-    (
-        text!("Images"),
-        &[
-            export_format(
-                "stage-png",
-                text!("Stage (PNG)"),
-                text!("As it is now, for slides."),
-            ),
-            export_format(
-                "stage-svg",
-                text!("Stage (SVG)"),
-                text!("As it is now, sharp at any size."),
-            ),
-            export_format(
-                "diagram-png",
-                text!("Space-time diagram (PNG)"),
-                text!("For slides and documents."),
-            ),
-            export_format(
-                "svg",
-                text!("Space-time diagram (SVG)"),
-                text!("For papers and print, sharp at any size."),
-            ),
-            export_format(
-                "svg-stamps",
-                text!("With logical clocks (SVG)"),
-                text!("The diagram with each event's Lamport timestamp and vector clock."),
-            ),
-            export_format(
-                "chart-svg",
-                text!("Chart (SVG)"),
-                text!("The one that is open below the stage."),
-            ),
-            export_format(
-                "chart-png",
-                text!("Chart (PNG)"),
-                text!("The same, for slides."),
-            ),
-            export_format(
-                "print",
-                text!("Print or PDF"),
-                text!("The diagram with caption, legend and link."),
-            ),
-        ],
-    ),
-    (
-        text!("Animations"),
-        &[
-            export_format(
-                "film",
-                text!("Video"),
-                text!("The time range at the current playback speed, in at most 30 s."),
-            ),
-            export_format(
-                "gif",
-                "GIF",
-                text!("The same, for sites that do not accept video."),
-            ),
-        ],
-    ),
-    (
-        text!("Sequence diagrams"),
-        &[
-            export_format(
-                "mermaid",
-                "Mermaid",
-                text!("For notes, wikis and README files."),
-            ),
-            export_format("tikz", "TikZ", text!("For LaTeX.")),
-        ],
-    ),
-    (
-        text!("Exam sheets"),
-        &[
-            export_format(
-                "exam-svg",
-                text!("Exam sheet (SVG)"),
-                text!("The diagram and a table of its events, without timestamps."),
-            ),
-            export_format(
-                "solution-svg",
-                text!("Exam solution (SVG)"),
-                text!("The same with all timestamps filled in."),
-            ),
-            export_format("exam-tikz", text!("Exam sheet (TikZ)"), text!("For LaTeX.")),
-            export_format(
-                "solution-tikz",
-                text!("Exam solution (TikZ)"),
-                text!("For LaTeX."),
-            ),
-            export_format(
-                "stamps-csv",
-                text!("Timestamps (CSV)"),
-                text!("Each event with its Lamport timestamp and vector clock."),
-            ),
-        ],
-    ),
-    (
-        text!("Data"),
-        &[
-            export_format(
-                "scenario",
-                text!("Scenario (JSON)"),
-                text!("The whole run, to open again."),
-            ),
-            export_format(
-                "trace",
-                text!("Recorded trace"),
-                text!("Scenario and events: open it elsewhere to check that the run is the same."),
-            ),
-            export_format(
-                "events-csv",
-                text!("Events (CSV)"),
-                text!("Everything that happened, for spreadsheets."),
-            ),
-            export_format(
-                "events-jsonl",
-                text!("Events (JSON lines)"),
-                text!("Everything that happened, for programs."),
-            ),
-            export_format(
-                "metrics-csv",
-                text!("Metrics (CSV)"),
-                text!("Counts and latencies, for spreadsheets."),
-            ),
-            export_format(
-                "metrics-json",
-                text!("Metrics (JSON)"),
-                text!("Counts and latencies, for programs."),
-            ),
-            export_format(
-                "charts-csv",
-                text!("Charts (CSV)"),
-                text!("All charts at the end of the time range, as tables."),
-            ),
-            export_format(
-                "shiviz",
-                text!("ShiViz log"),
-                text!("Vector clocks, for ShiViz."),
-            ),
-        ],
-    ),
-];
-
 /// The result of an export.
 #[derive(PartialEq)]
 pub(super) struct ExportedFile {
@@ -230,6 +57,8 @@ pub(super) struct ExportedFile {
     pub(super) printed: bool,
     /// False if the file is too large to import again.
     pub(super) can_reopen: bool,
+    /// What its author should know, in sentences; often empty.
+    warnings: String,
 }
 
 /// A longer text is not shown in the page.
@@ -244,8 +73,9 @@ impl ExportBlob {
         Ok(Self(blob.map_err(js::message)?, "svg".into(), true))
     }
 
-    async fn png(svg: &str, size: (f64, f64), scale: f64) -> Result<Self, String> {
-        let blob = picture::png(svg, size, scale).await;
+    async fn png(svg: &str, zoom: f64) -> Result<Self, String> {
+        let (w, h) = size_of(svg);
+        let blob = picture::png(svg, (w, h), zoom * pixel_ratio(w, h)).await;
         Ok(Self(blob.map_err(js::message)?, "png".into(), true))
     }
 }
@@ -274,6 +104,9 @@ impl ExportedFile {
                 size
             ),
         };
+        let description = format!("{description} {}", self.warnings)
+            .trim_end()
+            .to_owned();
         match self.can_reopen {
             true => description,
             false => format!(
@@ -296,40 +129,47 @@ impl Drop for ExportedFile {
 type ProgressFn = dyn Fn(f64) -> bool;
 pub(super) type Progress = Rc<ProgressFn>;
 
-/// Generates and downloads a file, optionally gzipping text formats.
+/// What the user has chosen for all files.
+#[derive(Clone, Copy)]
+pub(super) struct Options {
+    pub(super) range: Stretch,
+    /// The target size of figures, if any.
+    pub(super) size: Option<Size>,
+    /// Whether text files are gzipped.
+    pub(super) compress: bool,
+}
+
+/// Generates and downloads a file.
 pub(super) async fn export_file(
     context: &PageContext,
     export_format: &ExportFormat,
-    range: Stretch,
-    compress: bool,
+    options: Options,
     progress: Progress,
 ) -> Result<ExportedFile, String> {
-    let view = &context.view;
+    let (view, range, size) = (&context.view, options.range, options.size);
+    let mut warnings = String::new();
     let ExportBlob(blob, extension, can_reopen) = match export_format.name {
         "print" => return print(view, range, &*progress).await,
-        "stage-svg" => ExportBlob::svg(&picture(view)?.0)?,
+        "stage-svg" => ExportBlob::svg(&picture(view, size)?)?,
         "stage-png" => {
-            let (text, (w, h)) = picture(view)?;
-            let scale = PIXEL_RATIO * f64::from(view.ui.viewport.scale);
-            ExportBlob::png(&text, (w.into(), h.into()), scale).await?
+            let scale = size.map_or(view.ui.viewport.scale.into(), png_zoom);
+            ExportBlob::png(&picture(view, size)?, scale).await?
         }
+        "reason-svg" => ExportBlob::svg(&reason(view, size)?)?,
         "diagram-png" => {
-            let text = diagram(view, range, &*progress).await?;
-            let (w, h) = size_of(&text);
-            ExportBlob::png(&text, (w, h), pixel_ratio(w, h)).await?
+            let text = diagram(view, (range, size), &*progress).await?;
+            ExportBlob::png(&text, size.map_or(1.0, png_zoom)).await?
         }
-        "chart-svg" => ExportBlob::svg(&open_chart(view)?.0)?,
-        "chart-png" => {
-            let (text, (w, h)) = open_chart(view)?;
-            ExportBlob::png(&text, (w.into(), h.into()), PIXEL_RATIO).await?
-        }
+        "chart-svg" => ExportBlob::svg(&open_chart(view)?)?,
+        "chart-png" => ExportBlob::png(&open_chart(view)?, 1.0).await?,
         "film" | "gif" => {
             record_video(context, export_format.name == "gif", range, progress).await?
         }
         format => {
-            let file = worker::export(&view.scenario, format, range, &*progress).await?;
+            let file = worker::export(&view.scenario, format, (range, size), &*progress).await?;
+            warnings = file.warnings;
             let (blob, extension) = (file.blob, file.extension);
-            match compress {
+            match options.compress {
                 true => {
                     let packed = gzip::compress(&blob).await.map_err(js::message)?;
                     ExportBlob(packed, extension + ".gz", file.is_importable)
@@ -351,6 +191,7 @@ pub(super) async fn export_file(
         bytes: blob.size(),
         text: text.and_then(|text| text.as_string()),
         can_reopen,
+        warnings,
         url: Url::create_object_url_with_blob(&blob).unwrap_or_default(),
         downloaded,
         printed: false,
@@ -374,38 +215,56 @@ fn pixel_ratio(w: f64, h: f64) -> f64 {
         .min((MAX_PIXELS / (w * h)).sqrt())
 }
 
-/// The current stage as SVG, next to the comparison run's if there is one, and the image size.
-fn picture(view: &View) -> Result<(String, (f32, f32)), String> {
-    let theme = Theme::read().ok_or_else(|| t!("the page's theme has not loaded yet"))?;
-    let (w, h) = (
-        view.ui.viewport.stage.0,
-        view.ui.viewport.stage.1 + svg::CAPTION_HEIGHT,
-    );
-    let first = stage(view, &view.title(), view.selection(), &theme);
-    let Some((other, beside)) = view.comparison_view().zip(view.comparison.as_ref()) else {
-        return Ok((first, (w, h)));
-    };
-    let second = stage(&other, &beside.title, Focus::default(), &theme);
-    Ok((svg::side_by_side([&first, &second], (w, h)), (2.0 * w, h)))
+/// How much finer a PNG of a target size is: a column is for print.
+fn png_zoom(size: Size) -> f64 {
+    if size == Size::Column { 2.0 } else { 1.0 }
 }
 
-/// The stage of one run as SVG.
+/// The reason for the run's outcome as SVG; for a slide unless a size is chosen.
+fn reason(view: &View, size: Option<Size>) -> Result<String, String> {
+    let explanation = view.explanation.as_ref();
+    let explanation = explanation.ok_or_else(|| t!("the run has no outcome yet"))?;
+    let size = size.unwrap_or(Size::Slide);
+    reason_figure::svg(&explanation.outcome, &view.scenario.cast, size)
+}
+
+/// The current stage as SVG, with the comparison run's if there is one.
+fn picture(view: &View, size: Option<Size>) -> Result<String, String> {
+    let other = view.comparison_view().zip(view.comparison.as_ref());
+    let mut runs = vec![(view, view.title(), view.selection())];
+    runs.extend((other.as_ref()).map(|(other, it)| (other, it.title.clone(), Focus::default())));
+    if let Some(size) = size {
+        let stages = runs.into_iter().map(|(view, title, focus)| Stage {
+            present: &view.present,
+            view: stage_view(view, focus),
+            title,
+        });
+        return Ok(figure::stages(&Vec::from_iter(stages), size));
+    }
+    let theme = Theme::read().ok_or_else(|| t!("the page's theme has not loaded yet"))?;
+    let draw = |(view, title, focus): &(&View, String, Focus)| stage(view, title, *focus, &theme);
+    let (w, h) = view.ui.viewport.stage;
+    Ok(match &Vec::from_iter(runs.iter().map(draw))[..] {
+        [first, second] => svg::side_by_side([first, second], (w, h + svg::CAPTION_HEIGHT)),
+        only => only.concat(),
+    })
+}
+
+/// The stage as the user sees it, but still.
+fn stage_view(view: &View, focus: Focus) -> StageView<'_> {
+    let viewpoint = view.ui.selection.viewpoint;
+    StageView {
+        reduced_motion: view.ui.preferences.reduced_motion,
+        focus,
+        viewpoint: viewpoint.zip(view.last_received.as_deref()),
+        ..StageView::still(view.present.now)
+    }
+}
+
+/// The stage of one run as SVG, at its size on the screen.
 fn stage(view: &View, title: &str, focus: Focus, theme: &Theme) -> String {
     let (present, size) = (&view.present, view.ui.viewport.stage);
-    let layout = view.layout();
-    let ring_view = StageView {
-        now: present.now,
-        reduced_motion: view.ui.preferences.reduced_motion,
-        flash_micros: 1.0,
-        focus,
-        viewpoint: view
-            .ui
-            .selection
-            .viewpoint
-            .zip(view.last_received.as_deref()),
-        stroke: None,
-    };
-    let scene = draw_stage(present, &layout, &ring_view);
+    let scene = draw_stage(present, &view.layout(), &stage_view(view, focus));
     let name = view.run_id().map(|name| format!(" · {name}"));
     let caption = t!("{run} at {time}", run = title, time = present.now);
     let caption = caption + &name.unwrap_or_default();
@@ -420,8 +279,8 @@ fn stage(view: &View, title: &str, focus: Focus, theme: &Theme) -> String {
     svg(&scene, &style)
 }
 
-/// The chart that is open, and its size.
-fn open_chart(view: &View) -> Result<(String, (f32, f32)), String> {
+/// The chart that is open, as SVG.
+fn open_chart(view: &View) -> Result<String, String> {
     let (chart, plot) = view
         .chart()
         .zip(view.plot.as_ref())
@@ -436,10 +295,7 @@ fn open_chart(view: &View) -> Result<(String, (f32, f32)), String> {
         caption: &plot.says,
     };
     let scene = chart::chart(plot, CHART, None);
-    Ok((
-        svg(&scene, &style),
-        (CHART.0, CHART.1 + svg::CAPTION_HEIGHT),
-    ))
+    Ok(svg(&scene, &style))
 }
 
 async fn print(view: &View, range: Stretch, progress: &ProgressFn) -> Result<ExportedFile, String> {
@@ -461,18 +317,23 @@ async fn print(view: &View, range: Stretch, progress: &ProgressFn) -> Result<Exp
         downloaded: true,
         printed: true,
         can_reopen: true,
+        warnings: String::new(),
     })
 }
 
 /// The space-time diagram as SVG.
-async fn diagram(view: &View, range: Stretch, progress: &ProgressFn) -> Result<String, String> {
-    let file = worker::export(&view.scenario, "svg", range, progress).await?;
+async fn diagram(
+    view: &View,
+    part: (Stretch, Option<Size>),
+    progress: &ProgressFn,
+) -> Result<String, String> {
+    let file = worker::export(&view.scenario, "svg", part, progress).await?;
     Ok(file.text().await?.as_string().unwrap_or_default())
 }
 
 /// The space-time diagram as SVG, split into rows that are narrow enough to print legibly.
 async fn rows(view: &View, range: Stretch, progress: &ProgressFn) -> Result<String, String> {
-    let full = diagram(view, range, progress).await?;
+    let full = diagram(view, (range, None), progress).await?;
     let (width, _) = size_of(&full);
     let count = (width / MAX_ROW_WIDTH).ceil().clamp(1.0, MAX_ROWS) as u64;
     if count == 1 {
@@ -485,7 +346,7 @@ async fn rows(view: &View, range: Stretch, progress: &ProgressFn) -> Result<Stri
             from: Time(first + span / count * row),
             to: Time(first + span / count * (row + 1)),
         };
-        all.push_str(&diagram(view, part, progress).await?);
+        all.push_str(&diagram(view, (part, None), progress).await?);
     }
     Ok(all)
 }
@@ -563,18 +424,6 @@ fn restore_position(view: &View) -> Action {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use quorumscope_core::export;
-
-    #[test]
-    fn every_format_is_offered() {
-        let named = |name: &str| {
-            EXPORT_FORMATS
-                .iter()
-                .flat_map(|(_, formats)| *formats)
-                .any(|export_format| export_format.name == name)
-        };
-        assert!(export::ALL.iter().all(|format| named(format.name)));
-    }
 
     #[test]
     fn pixel_ratio_respects_canvas_limits() {

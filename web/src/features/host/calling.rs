@@ -194,7 +194,7 @@ async fn export_reply(
     range: Stretch,
 ) -> Result<(Value, Option<JsValue>), Problem> {
     let to_problem = |message| Problem::new("", message);
-    let file = worker::export(scenario, format, range, &|_| true).await;
+    let file = worker::export(scenario, format, (range, None), &|_| true).await;
     let file = file.map_err(to_problem)?;
     let text = file.text().await.map_err(to_problem)?;
     if format == "metrics-json" {

@@ -5,6 +5,7 @@ use super::{Job, Shown};
 use crate::browser::window;
 use crate::widgets::dialog::copy_callback;
 use gloo_timers::callback::Timeout;
+use quorumscope_core::export::Size;
 use quorumscope_core::export::sweep::{csv_header, csv_line, link};
 use quorumscope_core::t;
 use quorumscope_model::address::share;
@@ -39,16 +40,13 @@ fn save(name: &str, media_type: &str, text: &str) -> Option<()> {
 pub(super) fn downloads(shown: &Rc<Shown>, job: &Job) -> Html {
     let (is_running, job, shown) = (job.is_running(), job.clone(), Rc::clone(shown));
     let name = format!("{}-sweep", shown.sweep().scenario().spec.name);
-    let [table, picture, large] = [".csv", ".svg", "-slide.svg"].map(|end| format!("{name}{end}"));
-    let slide = Callback::from({
-        let shown = Rc::clone(&shown);
-        move |_| {
-            save(
-                &large,
-                "image/svg+xml",
-                &shown.figure().for_slide().draw().svg,
-            );
-        }
+    let [table, picture] = [".csv", ".svg"].map(|end| format!("{name}{end}"));
+    let [slide, column] = [Size::Slide, Size::Column].map(|size| {
+        let (shown, name) = (Rc::clone(&shown), format!("{name}-{}.svg", size.name()));
+        Callback::from(move |_: MouseEvent| {
+            let chart = shown.figure().for_size(size).draw();
+            save(&name, "image/svg+xml", &chart.svg);
+        })
     });
     let csv = Callback::from(move |_| {
         job.read(|results| {
@@ -65,6 +63,7 @@ pub(super) fn downloads(shown: &Rc<Shown>, job: &Job) -> Html {
             <button type="button" class="button" disabled={is_running} onclick={csv}>{ t!("Save as CSV") }</button>
             <button type="button" class="button" disabled={is_running} onclick={svg}>{ t!("Save as SVG") }</button>
             <button type="button" class="button" disabled={is_running} onclick={slide}>{ t!("Save for a slide") }</button>
+            <button type="button" class="button" disabled={is_running} onclick={column}>{ t!("Save for an A4 column") }</button>
         </div>
     }
 }

@@ -1,0 +1,80 @@
+//! The figures that the page's own code draws: the stage, and the reason for a run's outcome.
+
+use super::super::run::warnings;
+use super::super::runner::Runner;
+use super::super::{Outcome, print, style};
+use quorumscope_core::analysis::outcome;
+use quorumscope_core::engine::base::time::{Span, Time};
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::export::Size;
+use quorumscope_model::narration::reason_figure;
+use quorumscope_model::run::session::Session;
+use quorumscope_model::scene::figure::{self, Stage};
+use quorumscope_model::scene::stage_view::StageView;
+use std::process::ExitCode;
+
+/// A figure without a time range.
+#[derive(Clone, Copy)]
+pub(super) enum Still {
+    Stage,
+    Reason,
+}
+
+impl Still {
+    pub(super) const ALL: [Self; 2] = [Self::Stage, Self::Reason];
+
+    /// The name of its format.
+    pub(super) const fn name(self) -> &'static str {
+        match self {
+            Self::Stage => "stage-svg",
+            Self::Reason => "reason-svg",
+        }
+    }
+
+    /// Prints it; by default, at the end of the run and for a slide.
+    pub(super) fn write(
+        self,
+        scenario: &Scenario,
+        (at, size): (Option<Time>, Option<Size>),
+        runner: Runner,
+    ) -> Outcome {
+        let world = match runner.run(scenario) {
+            Ok(world) => world,
+            Err(exceeded) => return Ok(exceeded.exit()),
+        };
+        let (end, size) = (world.now(), size.unwrap_or(Size::Slide));
+        let svg = match self {
+            Self::Stage => {
+                warnings::warn(world.as_ref(), at.unwrap_or(Time::NEVER));
+                if let Some(at) = at.filter(|at| *at > end) {
+                    style::warn(&format!("--at is {at}, but the run ends at {end}"));
+                }
+                stage(scenario, at.unwrap_or(end).min(end), size)
+            }
+            Self::Reason => {
+                warnings::warn(world.as_ref(), Time::NEVER);
+                let outcome = outcome::of(world.as_ref()).ok_or_else(|| {
+                    let name = scenario.spec.name;
+                    format!("the system \"{name}\" gives no reason for its outcomes: use stage-svg")
+                })?;
+                reason_figure::svg(&outcome, &scenario.cast, size)?
+            }
+        };
+        print(|out| out.write_all(svg.as_bytes()))?;
+        Ok(ExitCode::SUCCESS)
+    }
+}
+
+fn stage(scenario: &Scenario, at: Time, size: Size) -> String {
+    let mut session = Session::open(scenario);
+    session.seek(at);
+    session.continue_move(&mut || true);
+    let present = session.present(Span::ZERO);
+    let title = Some(scenario.title()).filter(|it| !it.is_empty());
+    let stage = Stage {
+        present: &present,
+        view: StageView::still(present.now),
+        title: title.unwrap_or_else(|| scenario.spec.title.into()),
+    };
+    figure::stages(&[stage], size)
+}

@@ -1,0 +1,83 @@
+//! `export` at a target size, and of the stage and the reason.
+
+use crate::commands::{quorumscope, text};
+use quorumscope_core::analysis::outcome;
+use quorumscope_core::export::escape;
+use quorumscope_core::systems::{self, presets};
+
+const SLIDE: &str = r#"<svg xmlns="http://www.w3.org/2000/svg" width="1280" height="720" "#;
+const COLUMN: &str = r#"<svg xmlns="http://www.w3.org/2000/svg" width="435" "#;
+
+/// The exit status, the file and the messages of `export`.
+fn export(args: &[&str]) -> (Option<i32>, String, String) {
+    let output = quorumscope(&[&["export"], args].concat(), "");
+    let (out, error) = (text(&output.stdout), text(&output.stderr));
+    (output.status.code(), out, error)
+}
+
+#[test]
+fn a_figure_that_does_not_fit_names_flags_with_which_it_does() {
+    for (size, head) in [("slide", SLIDE), ("column", COLUMN)] {
+        let args = ["svg", "?requests=40", "--size", size];
+        let (status, out, error) = export(&args);
+        assert_eq!((status, out.as_str()), (Some(2), ""));
+        let (_, flags) = error.split_once(" Use ").expect(&error);
+        let flags = Vec::from_iter(flags.split_whitespace());
+        let (status, out, error) = export(&[&args[..], &flags].concat());
+        assert!(status == Some(0) && out.starts_with(head), "{error}");
+    }
+}
+
+#[test]
+fn the_stage_of_every_system_is_exported_at_an_instant() {
+    for spec in systems::known() {
+        let link = format!("?protocol={}", spec.name);
+        let (_, slide, error) = export(&["stage-svg", &link, "--at", "7"]);
+        assert!(slide.starts_with(SLIDE), "{link}: {error}");
+        assert!(slide.contains(" at 7 ms</text>") && slide.matches("<text").count() > 4);
+    }
+    let (_, column, _) = export(&["stage-svg", "?n=4", "--size", "column"]);
+    assert!(column.starts_with(COLUMN) && column.contains(">Replica 3<"));
+}
+
+#[test]
+fn the_reason_has_the_sentences_of_the_report() {
+    let mut seen = Vec::new();
+    for preset in presets::known() {
+        let world = outcome::finished(&preset.scenario(), 500);
+        let Some(outcome) = world.and_then(|it| outcome::of(it.as_ref())) else {
+            continue;
+        };
+        let kind = (outcome.kind(), outcome.figure().map(std::mem::discriminant));
+        if seen.contains(&kind) {
+            continue;
+        }
+        seen.push(kind);
+        for (size, head) in [("slide", SLIDE), ("column", COLUMN)] {
+            let (_, svg, error) = export(&["reason-svg", "--preset", preset.name, "--size", size]);
+            assert!(svg.starts_with(head), "{}: {error}", preset.name);
+            let lines = svg.lines().filter_map(|it| it.strip_suffix("</text>"));
+            let shown = Vec::from_iter(lines.filter_map(|it| Some(it.rsplit_once('>')?.1)));
+            assert!(shown.join(" ").ends_with(&escape(&outcome.says())), "{svg}");
+        }
+    }
+    assert!(seen.iter().filter(|it| it.1.is_some()).count() >= 3);
+}
+
+#[test]
+fn a_flag_without_effect_and_a_symbol_that_pdflatex_lacks_get_a_warning() {
+    for (args, warning) in [
+        (["mermaid", "?n=4", "--size=slide"], "--size has no effect"),
+        (["svg", "?n=4", "--at=5"], "--at has no effect"),
+        (["stage-svg", "?n=4", "--to=5"], "--to has no effect"),
+        (["stage-svg", "?n=4", "--at=9999999"], "the run ends at"),
+    ] {
+        let (status, _, error) = export(&args);
+        assert!(status == Some(0) && error.contains(warning), "{error}");
+    }
+    for (name, is_lacking) in [("P₁ α", false), ("⌘", true)] {
+        let document = format!(r#"{{ "names": ["{name}"], "until_ms": 50 }}"#);
+        let error = text(&quorumscope(&["export", "tikz", "-"], &document).stderr);
+        assert_eq!(error.contains("pdflatex cannot typeset"), is_lacking);
+    }
+}

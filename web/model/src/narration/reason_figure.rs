@@ -1,0 +1,128 @@
+//! The reason for a run's outcome as a figure: its title, its picture and its two sentences.
+
+mod pictures;
+
+use crate::geometry::{Point, at};
+use crate::scene::measure::width;
+use crate::scene::{Align, Ink, Mark, Scene, figure};
+use quorumscope_core::analysis::outcome::figure::Figure;
+use quorumscope_core::analysis::outcome::{Outcome, OutcomeKind};
+use quorumscope_core::engine::model::membership::Membership;
+use quorumscope_core::export::Size;
+use quorumscope_core::t;
+
+const MARGIN: f32 = 14.0;
+/// The font size of all but the title, and the height of its lines.
+const TEXT: f32 = 12.0;
+const LINE: f32 = 15.0;
+
+/// The figure as an SVG image.
+///
+/// # Errors
+/// Says so if the figure is too high for the size.
+pub fn svg(outcome: &Outcome, membership: &Membership, size: Size) -> Result<String, String> {
+    let (title, room) = (t(outcome.kind().title()), figure::room(size));
+    // A reason is short, so a slide shows it as large as it fits.
+    let zooms: &[f32] = match size {
+        Size::Slide => &[1.6, 1.4, 1.2, 1.0],
+        _ => &[1.0],
+    };
+    for zoom in zooms {
+        let (w, h) = (room.0 / zoom, room.1 / zoom);
+        let (scene, height) = draw(outcome, membership, w - 2.0 * MARGIN);
+        let needed = height + 2.0 * MARGIN;
+        if needed <= h {
+            let h = if size == Size::Slide { h } else { needed };
+            let corner = (MARGIN, MARGIN + (h - needed) / 2.0);
+            return Ok(figure::image(&[(scene, corner)], (w, h), size, title));
+        }
+    }
+    Err(t!("the reason is too long for this size").into())
+}
+
+/// The scene for a width, and its height.
+fn draw(outcome: &Outcome, membership: &Membership, width: f32) -> (Scene, f32) {
+    let mut sheet = Sheet {
+        scene: Scene::default(),
+        width,
+        y: 30.0,
+    };
+    let ink = match outcome.kind() {
+        OutcomeKind::Violated => Ink::Bad,
+        OutcomeKind::Tolerated | OutcomeKind::Normal => Ink::Good,
+        _ => Ink::Warn,
+    };
+    let title = t(outcome.kind().title());
+    sheet.text(at(0.0, 10.0), title, (18.0, ink), Align::Start);
+    sheet.embolden();
+    match outcome.figure() {
+        Some(Figure::Votes(table)) => pictures::votes(&mut sheet, table, membership),
+        Some(Figure::Roll(roll)) => pictures::roll(&mut sheet, roll, membership),
+        Some(Figure::Timeline(timeline)) => pictures::timeline(&mut sheet, timeline),
+        None => {}
+    }
+    for sentence in outcome.sentences() {
+        sheet.y += 6.0;
+        sheet.paragraph(sentence, Ink::Ink);
+    }
+    (sheet.scene, sheet.y)
+}
+
+/// A scene that is filled from the top.
+struct Sheet {
+    scene: Scene,
+    width: f32,
+    y: f32,
+}
+
+impl Sheet {
+    /// Writes a text without a halo, which would hide it on a dark box.
+    fn text(&mut self, at: Point, text: &str, (size, ink): (f32, Ink), align: Align) {
+        self.scene.marks.push(Mark::Text {
+            at,
+            text: text.into(),
+            size,
+            ink,
+            bold: false,
+            align,
+            halo: false,
+        });
+    }
+
+    /// Makes the last text bold.
+    fn embolden(&mut self) {
+        if let Some(Mark::Text { bold, .. }) = self.scene.marks.last_mut() {
+            *bold = true;
+        }
+    }
+
+    /// Writes lines of text around the height `middle`.
+    fn lines(&mut self, lines: &[String], (x, middle): (f32, f32), ink: Ink, align: Align) {
+        let first = middle - LINE * (lines.len() as f32 - 1.0) / 2.0;
+        for (row, line) in lines.iter().enumerate() {
+            let place = at(x, first + LINE * row as f32);
+            self.text(place, line, (TEXT, ink), align);
+        }
+    }
+
+    fn paragraph(&mut self, text: &str, ink: Ink) {
+        let lines = wrap(text, self.width);
+        let height = LINE * lines.len() as f32;
+        self.lines(&lines, (0.0, self.y + height / 2.0), ink, Align::Start);
+        self.y += height;
+    }
+}
+
+/// Breaks a text between words into lines of at most this width.
+fn wrap(text: &str, room: f32) -> Vec<String> {
+    let mut lines: Vec<String> = Vec::new();
+    for word in text.split(' ').filter(|word| !word.is_empty()) {
+        match lines.last_mut() {
+            Some(line) if width(&format!("{line} {word}"), TEXT, false) <= room => {
+                line.extend([" ", word]);
+            }
+            _ => lines.push(word.into()),
+        }
+    }
+    lines
+}

@@ -1,0 +1,191 @@
+//! The three pictures of a reason: a table of votes, a roll call and a timeline.
+
+use super::super::vote_columns::{Column, columns};
+use super::{LINE, Sheet, TEXT, wrap};
+use crate::geometry::{Rect, at, rect};
+use crate::scene::measure::{abridged, width};
+use crate::scene::{Align, Ink};
+use quorumscope_core::analysis::outcome::figure::{Presence, Roll, Timeline, VoteTable};
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::model::membership::Membership;
+use quorumscope_core::engine::model::stage::duration;
+use quorumscope_core::t;
+
+/// The most voters with a column each.
+const MAX_COLUMNS: usize = 5;
+/// The height of a box with one line of text, and the distance to the next.
+const BOX: f32 = 19.0;
+const GAP: f32 = 4.0;
+
+impl Sheet {
+    /// Writes a text in the middle of an area, shortened if necessary.
+    fn centred(&mut self, area: Rect, text: &str, ink: Ink) {
+        let text = abridged(text, (TEXT, false), area.w - 2.0);
+        let (middle, lines) = (area.center(), Vec::from_iter(text));
+        self.lines(&lines, (middle.x, middle.y), ink, Align::Middle);
+    }
+
+    fn voter(&mut self, area: Rect, column: &Column, membership: &Membership) {
+        let count = column.voters.len();
+        let note = match (column.is_traitor, count) {
+            (true, 1) => t!("traitor").into(),
+            (true, _) => t!("{count} traitors", count),
+            (false, 1) => t!("correct").into(),
+            (false, _) => t!("{count} correct", count),
+        };
+        let mut inks = [Ink::Ink, Ink::Muted];
+        if column.is_traitor {
+            self.scene.rounded_rect(area, 4.0, Some(Ink::Traitor), None);
+            inks = [Ink::OnTraitor; 2];
+        }
+        let line = |row: f32| rect(area.x, area.y + 2.0 + row * LINE, area.w, LINE);
+        self.centred(line(0.0), &column.title(membership), inks[0]);
+        self.centred(line(1.0), &note, inks[1]);
+    }
+
+    /// One vote. The first value is a blue rectangle and the second an orange pill, as on the stage.
+    fn vote(&mut self, area: Rect, value: usize, text: &str) {
+        let (radius, kind) = [(2.0, 2), (BOX / 2.0, 1)]
+            .get(value)
+            .copied()
+            .unwrap_or((6.0, 5));
+        (self.scene).rounded_rect(area, radius, Some(Ink::Kind(kind)), None);
+        self.centred(area, text, Ink::OnKind(kind));
+    }
+}
+
+pub(super) fn votes(sheet: &mut Sheet, table: &VoteTable, membership: &Membership) {
+    sheet.paragraph(&table.heading, Ink::Muted);
+    let (columns, side) = (columns(table, MAX_COLUMNS), 0.17 * sheet.width);
+    let step = (sheet.width - 2.0 * side) / columns.len().max(1) as f32;
+    let cell = |index: usize, y, h| rect(side + step * index as f32 + GAP, y, step - 2.0 * GAP, h);
+    let top = sheet.y + GAP;
+    for (index, column) in columns.iter().enumerate() {
+        let area = cell(index, top + GAP, 2.0 * LINE + 4.0);
+        sheet.voter(area, column, membership);
+    }
+    sheet.y = top + 2.0 * LINE + 3.0 * GAP;
+    for (number, row) in table.rows.iter().enumerate() {
+        let [heading, result] = [&row.heading, &row.result].map(|it| wrap(it, side - GAP));
+        let most = columns.iter().map(|it| it.cells[number].len()).max();
+        let height = (BOX + GAP) * most.unwrap_or(0).max(1) as f32;
+        let height = height.max(LINE * heading.len().max(result.len()) as f32 + GAP);
+        let middle = sheet.y + height / 2.0;
+        sheet.lines(&heading, (0.0, middle), Ink::Muted, Align::Start);
+        let right = sheet.width - side + GAP;
+        sheet.lines(&result, (right, middle), Ink::Ink, Align::Start);
+        for (index, column) in columns.iter().enumerate() {
+            let values = &column.cells[number];
+            let first = middle - ((BOX + GAP) * values.len().max(1) as f32 - GAP) / 2.0;
+            if values.is_empty() {
+                let (area, edge) = (cell(index, first, BOX), Some((Ink::Faint, 1.0)));
+                sheet.scene.rounded_rect(area, 4.0, None, edge).dashed();
+            }
+            for (place, value) in values.iter().enumerate() {
+                let text = match column.voters.len() {
+                    1 => table.values[*value].clone(),
+                    count => format!("{count} × {}", table.values[*value]),
+                };
+                let area = cell(index, first + (BOX + GAP) * place as f32, BOX);
+                sheet.vote(area, *value, &text);
+            }
+        }
+        sheet.y += height;
+    }
+    let marked = columns.iter().filter(|it| it.is_marked).count();
+    if marked > 0 {
+        let frame = rect(side, top, step * marked as f32, sheet.y + 2.0 - top);
+        let edge = Some((Ink::Observer, 1.5));
+        sheet.scene.rounded_rect(frame, 6.0, None, edge).dashed();
+        let (mark, y) = (std::slice::from_ref(&table.mark), sheet.y + 12.0);
+        sheet.lines(mark, (side, y), Ink::Observer, Align::Start);
+        sheet.y += LINE + 6.0;
+    }
+}
+
+pub(super) fn roll(sheet: &mut Sheet, roll: &Roll, membership: &Membership) {
+    let presences = [
+        (Presence::Correct, t!("correct, answering")),
+        (Presence::AnsweringTraitor, t!("Byzantine, answering")),
+        (Presence::Traitor, t!("Byzantine")),
+        (Presence::Unreachable, t!("unreachable")),
+        (Presence::Down, t!("crashed")),
+    ];
+    let (all, top) = (roll.members.len(), sheet.y + GAP);
+    let step = (sheet.width / all.max(1) as f32).min(90.0);
+    let mut x = 0.0;
+    sheet.y = top + 32.0 + LINE + 2.0 * GAP;
+    for (presence, title) in presences.into_iter().filter(|it| roll.count(it.0) > 0) {
+        let (fill, edge, ink) = match presence {
+            Presence::Correct => (Ink::Paper, Ink::Good, Ink::Good),
+            Presence::AnsweringTraitor => (Ink::Traitor, Ink::Good, Ink::OnTraitor),
+            Presence::Traitor => (Ink::Traitor, Ink::Traitor, Ink::OnTraitor),
+            Presence::Unreachable => (Ink::Line, Ink::Edge, Ink::Muted),
+            Presence::Down => (Ink::Paper, Ink::Edge, Ink::Muted),
+        };
+        let mut areas = vec![rect(0.0, sheet.y + 2.0, 11.0, 11.0)];
+        let mut names = Vec::new();
+        for (node, _) in roll.members.iter().filter(|it| it.1 == presence) {
+            let area = rect(x + 0.05 * step, top, 0.9 * step, 32.0);
+            names.extend((step >= 28.0).then(|| (area, membership.short(*node))));
+            areas.push(area);
+            x += step;
+        }
+        for area in areas {
+            let (radius, outline) = ((area.w / 4.0).min(4.0), Some((edge, 1.5)));
+            let mark = sheet.scene.rounded_rect(area, radius, Some(fill), outline);
+            if edge == Ink::Edge {
+                mark.dashed();
+            }
+        }
+        for (area, name) in names {
+            sheet.centred(area, &name, ink);
+        }
+        let (key, y) = (format!("{title}: {}", roll.count(presence)), sheet.y);
+        sheet.lines(&[key], (17.0, y + LINE / 2.0), Ink::Muted, Align::Start);
+        sheet.y += LINE;
+    }
+    let title = t!("quorum: {needed} of {all}", needed = roll.needed, all);
+    let x = step * roll.needed.min(all) as f32;
+    threshold(sheet, x, (top - GAP, top + 32.0 + LINE + GAP), title);
+}
+
+/// Draws a vertical line, with its title beside its lower end.
+fn threshold(sheet: &mut Sheet, x: f32, (top, bottom): (f32, f32), title: String) {
+    sheet.scene.line(at(x, top), at(x, bottom), Ink::Ink, 2.0);
+    let (x, align) = match width(&title, TEXT, true) + 6.0 < x {
+        true => (x - 6.0, Align::End),
+        false => (x + 6.0, Align::Start),
+    };
+    sheet.lines(&[title], (x, bottom - LINE / 2.0), Ink::Ink, align);
+    sheet.embolden();
+}
+
+pub(super) fn timeline(sheet: &mut Sheet, timeline: &Timeline) {
+    let (bars, deadline, top) = (&timeline.bars, timeline.deadline, sheet.y);
+    let start = bars.iter().map(|it| it.from).fold(deadline, Time::min);
+    let end = bars.iter().map(|it| it.to).fold(deadline, Time::max);
+    let titles = bars.iter().map(|it| width(&it.title, TEXT, false));
+    let left = titles.fold(0.0, f32::max).min(0.45 * sheet.width) + 2.0 * GAP;
+    let room = sheet.width - left - 70.0;
+    let x = |at: Time| left + room * at.since(start).0 as f32 / end.since(start).0.max(1) as f32;
+    for bar in bars {
+        let title = wrap(&bar.title, left - GAP);
+        let height = LINE * title.len() as f32 + 6.0;
+        let middle = sheet.y + height / 2.0;
+        sheet.lines(&title, (0.0, middle), Ink::Muted, Align::Start);
+        let length = (x(bar.to) - x(bar.from)).max(3.0);
+        let (fill, edge) = match bar.to > deadline {
+            true => (Ink::BadWash, Ink::Warn),
+            false => (Ink::Wash, Ink::Accent),
+        };
+        let area = rect(x(bar.from), middle - 7.0, length, 14.0);
+        (sheet.scene).rounded_rect(area, 1.5, Some(fill), Some((edge, 1.0)));
+        let (time, right) = (duration(bar.to.since(bar.from)), sheet.width);
+        sheet.lines(&[time], (right, middle), Ink::Ink, Align::End);
+        sheet.y += height;
+    }
+    sheet.y += LINE + 2.0;
+    let (title, bottom) = (timeline.deadline_title.clone(), sheet.y);
+    threshold(sheet, x(deadline), (top, bottom), title);
+}

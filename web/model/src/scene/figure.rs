@@ -1,0 +1,135 @@
+//! Scenes as figures of a target size, in fixed colours on white. The page and the command line
+//! write the same files.
+
+use super::layout::Layout;
+use super::measure::{SMALL, abridged};
+use super::stage::draw_stage;
+use super::stage_view::StageView;
+use super::{Align, Ink, Scene, svg};
+use crate::geometry::at;
+use crate::run::present::Present;
+use quorumscope_core::export::{Size, escape};
+use quorumscope_core::t;
+use std::fmt::Write;
+
+/// The height of the caption of a stage.
+const CAPTION: f32 = 24.0;
+/// The height of a stage in a column, if it is the only one.
+const COLUMN_STAGE: f32 = 400.0;
+
+/// The colours of the kinds of message, each with that of its letter, and those of a partition.
+const KINDS: [(&str, &str); 8] = [
+    ("#56b4e9", "#10161d"),
+    ("#e69f00", "#10161d"),
+    ("#0072b2", "#ffffff"),
+    ("#009e73", "#10161d"),
+    ("#cc79a7", "#10161d"),
+    ("#6b7683", "#ffffff"),
+    ("#d55e00", "#10161d"),
+    ("#f0e442", "#10161d"),
+];
+const SIDES: [&str; 4] = ["#0072b2", "#d55e00", "#009e73", "#cc79a7"];
+
+/// The colour of an ink in the page's light theme, but with white paper.
+#[must_use]
+pub const fn colour(ink: Ink) -> &'static str {
+    match ink {
+        Ink::Paper | Ink::Raised | Ink::Node | Ink::OnTraitor => "#ffffff",
+        Ink::Ink => "#18222e",
+        Ink::Muted => "#566170",
+        Ink::Faint => "#8b95a1",
+        Ink::Line => "#dcd7ca",
+        Ink::Edge => "#8a8f96",
+        Ink::Accent => "#0b5c9e",
+        Ink::Wash => "#e6eff7",
+        Ink::Good => "#00704f",
+        Ink::Bad => "#b13c00",
+        Ink::BadWash => "#fbe7dc",
+        Ink::Warn => "#7a5600",
+        Ink::Observer => "#6a3fb5",
+        Ink::Client => "#e9e5da",
+        Ink::Traitor => "#2b2233",
+        Ink::Kind(kind) => KINDS[kind as usize % KINDS.len()].0,
+        Ink::OnKind(kind) => KINDS[kind as usize % KINDS.len()].1,
+        Ink::Side(side) => SIDES[side as usize % SIDES.len()],
+    }
+}
+
+/// The width and the greatest height of a figure in the units of a scene, whose smallest type then
+/// has the least size of the target.
+#[must_use]
+pub fn room(size: Size) -> (f32, f32) {
+    let ((width, height), unit) = (size.pixels(), size.least_type() as f32 / SMALL);
+    (
+        (width as f32 / unit).floor(),
+        (height as f32 / unit).floor(),
+    )
+}
+
+/// An SVG image of the target's width. It shows an area of this extent, with each scene at its offset.
+#[must_use]
+pub fn image(
+    scenes: &[(Scene, (f32, f32))],
+    extent: (f32, f32),
+    size: Size,
+    title: &str,
+) -> String {
+    let ((w, h), width) = (extent, size.pixels().0 as f32);
+    let mut out = format!(
+        "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{width}\" height=\"{}\" viewBox=\"0 0 {w} {h}\" role=\"img\" \
+         font-family=\"Helvetica, Arial, sans-serif\" stroke-linecap=\"round\" stroke-linejoin=\"round\">\n<title>{}</title>\n\
+         <rect width=\"100%\" height=\"100%\" fill=\"#ffffff\"/>\n",
+        (h * width / w).round(),
+        escape(title),
+    );
+    for (scene, (x, y)) in scenes {
+        let _ = writeln!(out, "<g transform=\"translate({x} {y})\">");
+        for mark in &scene.marks {
+            svg::draw(&mut out, mark, &|ink| colour(ink).into());
+        }
+        out.push_str("</g>\n");
+    }
+    // Many programs other than browsers ignore the baseline attribute.
+    out.replace("dominant-baseline=\"central\"", "dy=\"0.35em\"") + "</svg>\n"
+}
+
+/// The stage of one run at one instant.
+pub struct Stage<'a> {
+    /// The state of the run.
+    pub present: &'a Present,
+    /// The selection and the viewpoint.
+    pub view: StageView<'a>,
+    /// The title of the run.
+    pub title: String,
+}
+
+/// Stages as one SVG image: side by side on a slide, and below each other in a column.
+#[must_use]
+pub fn stages(all: &[Stage<'_>], size: Size) -> String {
+    let (room, count) = (room(size), all.len().max(1) as f32);
+    let (each, step) = match size {
+        Size::Slide => ((room.0 / count, room.1), (room.0 / count, 0.0)),
+        _ => {
+            let height = (COLUMN_STAGE + CAPTION).min(room.1 / count);
+            ((room.0, height), (0.0, height))
+        }
+    };
+    let draw = |(index, stage): (usize, &Stage<'_>)| {
+        let layout = Layout::of((each.0, each.1 - CAPTION), stage.present);
+        let mut scene = draw_stage(stage.present, &layout, &stage.view);
+        // A long title gives way to the time.
+        let run = abridged(&stage.title, (12.0, false), each.0 - 130.0).unwrap_or_default();
+        let caption = t!("{run} at {time}", run, time = stage.present.now);
+        let middle = at(each.0 / 2.0, each.1 - CAPTION / 2.0);
+        scene.text(middle, caption, 12.0, Ink::Ink, Align::Middle);
+        (scene, (step.0 * index as f32, step.1 * index as f32))
+    };
+    let scenes = Vec::from_iter(all.iter().enumerate().map(draw));
+    let extent = (room.0, each.1 + step.1 * (count - 1.0));
+    image(
+        &scenes,
+        extent,
+        size,
+        all.first().map_or("", |it| &it.title),
+    )
+}
