@@ -115,8 +115,6 @@ pub struct Extras {
     pub scripted_stages: &'static [u8],
     /// The actions with which a preset scripts each step of a worked example.
     pub step_actions: &'static [&'static str],
-    /// Whether exports tell its messages and stages apart by value, not by sequence number.
-    pub labels_by_value: bool,
     /// The fault in the scenario of `quorumscope new`, if the usual one does not suit it: `slow`,
     /// or a `crash` without a restart.
     pub starter_fault: Option<&'static str>,
@@ -166,7 +164,6 @@ impl Extras {
         notable_stages: &[],
         scripted_stages: &[],
         step_actions: &[],
-        labels_by_value: false,
         starter_fault: None,
         main_metric: None,
         failover_settings: &[],

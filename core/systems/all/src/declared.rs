@@ -70,7 +70,6 @@ macro_rules! tables {
             notable_stages: &'static [u8],
             scripted_stages: &'static [u8],
             step_actions: &'static [&'static str],
-            labels_by_value: bool,
             starter_fault: Option<&'static str>,
             main_metric: Option<&'static str>,
             failover_settings: &'static [&'static str],

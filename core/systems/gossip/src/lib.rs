@@ -52,6 +52,5 @@ pub const EXTRAS: Extras = Extras {
     rule_terms: rules::TERMS,
     after_edit: spec::data_type::reconcile,
     step_actions: &["gossip"],
-    labels_by_value: true,
     ..Extras::NONE
 };

@@ -53,7 +53,6 @@ pub const EXTRAS: Extras = Extras {
     notable_stages: &[spec::REORGANIZED],
     scripted_stages: &[spec::FOUND],
     step_actions: &["mine"],
-    labels_by_value: true,
     needs: needs::ALL,
     ..Extras::NONE
 };
