@@ -1,6 +1,7 @@
 //! Exports a run in slices, so that the page stays responsive.
 
 use js_sys::Array;
+use quorumscope_core::engine::base::problem::Problem;
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::export::recorded::{MAX_BYTES, MAX_EVENTS};
@@ -56,6 +57,14 @@ pub fn begin(
     })
 }
 
+/// The text of a refusal. One for the size is a whole sentence, and needs no field's name.
+fn refusal(problem: &Problem) -> String {
+    match problem.path == "size" {
+        true => problem.message.clone(),
+        false => problem.to_string(),
+    }
+}
+
 #[wasm_bindgen]
 impl Writing {
     /// Continues for about `ms` milliseconds; returns true once the export is complete.
@@ -67,7 +76,7 @@ impl Writing {
         let mut text = String::new();
         while !self.done && js_sys::Date::now() <= end {
             let piece = self.run.go_on(self.steps_per_chunk);
-            match piece.map_err(|problem| problem.to_string())? {
+            match piece.map_err(|problem| refusal(&problem))? {
                 Piece::More(more) => text += &more,
                 Piece::Last(more, head) => {
                     text += &more;
