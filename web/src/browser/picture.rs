@@ -30,7 +30,7 @@ pub(crate) async fn png(
     let text: String = js_sys::encode_uri_component(svg).into();
     image.set_src(&format!("data:image/svg+xml,{text}"));
     JsFuture::from(image.decode()).await?;
-    let (width, height) = (width * scale, height * scale);
+    let (width, height) = ((width * scale).round(), (height * scale).round());
     let (canvas, context) = canvas(width as u32, height as u32)?;
     context.draw_image_with_html_image_element_and_dw_and_dh(&image, 0.0, 0.0, width, height)?;
     let made = Promise::new(&mut |done: Function, failed: Function| {
