@@ -8,6 +8,7 @@ pub mod applicable;
 pub mod draft;
 pub mod experiments;
 pub mod forms;
+pub mod goal_fields;
 pub mod ignored;
 pub mod lesson_draft;
 pub mod lesson_text;

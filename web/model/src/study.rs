@@ -1,6 +1,5 @@
 //! The state of the open course, as plain values.
 
-pub mod goal_fields;
 pub mod tabs;
 pub mod work;
 

@@ -4,7 +4,7 @@
 use crate::features::{Id, Inset, loader};
 use crate::widgets::PageContext;
 use quorumscope_core::t;
-use quorumscope_model::study::goal_fields::goal_fields;
+use quorumscope_model::edit::goal_fields::goal_fields;
 use yew::prelude::*;
 
 /// The controls, and where the goal's other settings are.

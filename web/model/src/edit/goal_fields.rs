@@ -1,6 +1,6 @@
 //! The settings that a goal offers as controls in the lesson itself.
 
-use crate::edit::setup::Field;
+use super::setup::Field;
 use quorumscope_core::course::lesson::Step;
 use quorumscope_core::engine::scenario::Scenario;
 
