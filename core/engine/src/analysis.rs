@@ -16,6 +16,8 @@ pub mod comparable;
 pub mod cuts;
 #[doc(hidden)]
 pub mod experiment;
+#[doc(hidden)]
+pub mod facts;
 pub mod forecast;
 pub mod lesson;
 #[doc(hidden)]

@@ -226,7 +226,7 @@ impl<'a> Operations<'a> {
     }
 
     /// The identifier at the start of a text, and the text after it.
-    fn parse<'t>(&self, text: &'t str) -> Option<(Op, &'t str)> {
+    pub(super) fn parse<'t>(&self, text: &'t str) -> Option<(Op, &'t str)> {
         let (client, rest) = digits(text.strip_prefix(['c', 'C'])?)?;
         let (number, rest) = digits(rest.strip_prefix('#')?)?;
         let client = u16::try_from(client).ok();

@@ -5,6 +5,7 @@ use crate::analysis::case::Cases;
 use crate::analysis::chart::Chart;
 use crate::analysis::comparable::{Comparable, Counterpart};
 use crate::analysis::experiment::Experiment;
+use crate::analysis::facts::{Facts, Violation};
 use crate::analysis::lesson::{Lesson, Reason};
 use crate::analysis::log_format::LogFormat;
 use crate::analysis::metric::{self, Metric};
@@ -71,6 +72,8 @@ pub struct Extras {
     pub closed_forms: &'static [ClosedForm],
     /// What explains the outcome of its runs.
     pub explainer: Option<&'static Explainer>,
+    /// The facts of a violation of one of its properties. `None` leaves them to the witness's values.
+    pub facts: fn(&Violation<'_>) -> Option<Facts>,
     /// Its statements and offences, if it has the setting `audit`.
     pub accountability: Option<&'static Accountability>,
     /// Its timeouts that a high latency makes expire.
@@ -143,6 +146,7 @@ impl Extras {
         counterparts: &[],
         closed_forms: &[],
         explainer: None,
+        facts: |_| None,
         accountability: None,
         timeouts: &[],
         rule_terms: &[],

@@ -5,6 +5,7 @@
 use quorumscope_engine::analysis::attack::Attacks;
 use quorumscope_engine::analysis::case::Cases;
 use quorumscope_engine::analysis::experiment::Experiment;
+use quorumscope_engine::analysis::facts::{Facts, Violation};
 use quorumscope_engine::analysis::log_format::LogFormat;
 use quorumscope_engine::analysis::opening::Opening;
 use quorumscope_engine::analysis::outcome::timeouts::Timeout;
@@ -62,6 +63,7 @@ macro_rules! tables {
             weight_lists: &'static [&'static str],
             quorum_lists: &'static [&'static str],
             attacks: Attacks,
+            facts: fn(&Violation<'_>) -> Option<Facts>,
             cases: Cases,
             log_format: LogFormat,
             problem_parameter: Option<&'static str>,

@@ -7,6 +7,7 @@
 #![allow(rustdoc::broken_intra_doc_links, reason = "`[12]` cites a rule")]
 
 mod display;
+mod facts;
 pub mod flaw;
 mod hold_back;
 mod message;
@@ -56,5 +57,6 @@ pub const EXTRAS: Extras = Extras {
     rule_terms: rules::TERMS,
     cosmetic_choices: &["content"],
     agrees_on_decision: false,
+    facts: facts::of,
     ..Extras::NONE
 };

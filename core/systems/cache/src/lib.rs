@@ -12,6 +12,7 @@ mod charts;
 mod client;
 mod display;
 mod edge;
+mod facts;
 pub mod flaw;
 mod kinds;
 mod labels;
@@ -59,6 +60,7 @@ pub const EXTRAS: Extras = Extras {
     aliases: &[("caching cdn", "")],
     rule_terms: rules::TERMS,
     main_metric: Some("hit"),
+    facts: facts::of,
     ..Extras::NONE
 };
 

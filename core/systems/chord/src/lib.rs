@@ -9,6 +9,7 @@
 mod circle;
 mod departure;
 mod display;
+mod facts;
 pub mod flaw;
 mod lookup;
 mod maintenance;
@@ -48,5 +49,6 @@ pub const EXTRAS: Extras = Extras {
     identifier_lists: &["ids", "keys"],
     per_node_lists: &["ids"],
     starter_fault: Some("crash"),
+    facts: facts::of,
     ..Extras::NONE
 };

@@ -12,6 +12,7 @@
 mod average;
 mod charts;
 mod display;
+mod facts;
 mod filter;
 pub mod flaw;
 mod kinds;
@@ -61,6 +62,7 @@ pub const EXTRAS: Extras = Extras {
     ],
     rule_terms: rules::TERMS,
     main_metric: Some("error_ms"),
+    facts: facts::of,
     ..Extras::NONE
 };
 

@@ -8,6 +8,7 @@
 
 mod comparable;
 mod display;
+mod facts;
 pub mod flaw;
 mod message;
 mod node;
@@ -47,5 +48,6 @@ pub const EXTRAS: Extras = Extras {
         ("3pc three-phase-commit", "phases=3"),
     ],
     rule_terms: rules::TERMS,
+    facts: facts::of,
     ..Extras::NONE
 };

@@ -11,6 +11,7 @@
 
 mod charts;
 mod display;
+mod facts;
 pub mod flaw;
 mod gossip;
 mod heartbeats;
@@ -66,6 +67,7 @@ pub const EXTRAS: Extras = Extras {
     rule_terms: rules::TERMS,
     starter_fault: Some("crash"),
     main_metric: Some("mistakes_per_hour"),
+    facts: facts::of,
     ..Extras::NONE
 };
 

@@ -7,6 +7,7 @@
 #![allow(rustdoc::broken_intra_doc_links, reason = "`[12]` cites a rule")]
 
 mod display;
+mod facts;
 pub mod flaw;
 mod message;
 mod needs;
@@ -49,5 +50,6 @@ pub const EXTRAS: Extras = Extras {
     identifier_lists: &["ids"],
     per_node_lists: &["ids"],
     starter_fault: Some("crash"),
+    facts: facts::of,
     ..Extras::NONE
 };

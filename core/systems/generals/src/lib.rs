@@ -15,6 +15,7 @@ mod cases;
 mod charts;
 mod comparable;
 mod display;
+mod facts;
 pub mod flaw;
 mod kinds;
 mod labels;
@@ -76,6 +77,7 @@ pub const EXTRAS: Extras = Extras {
     ],
     rule_terms: rules::TERMS,
     decision_property: "IC1",
+    facts: facts::of,
     ..Extras::NONE
 };
 

@@ -7,6 +7,7 @@
 #![allow(rustdoc::broken_intra_doc_links, reason = "`[12]` cites a rule")]
 
 mod display;
+mod facts;
 pub mod flaw;
 mod message;
 mod needs;
@@ -52,5 +53,6 @@ pub const EXTRAS: Extras = Extras {
     rule_terms: rules::TERMS,
     after_edit: spec::data_type::reconcile,
     step_actions: &["gossip"],
+    facts: facts::of,
     ..Extras::NONE
 };

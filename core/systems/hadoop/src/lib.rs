@@ -14,6 +14,7 @@ mod client;
 pub mod content;
 mod datanode;
 mod display;
+mod facts;
 pub mod flaw;
 mod kinds;
 pub mod ledger;
@@ -55,6 +56,7 @@ pub const EXTRAS: Extras = Extras {
     aliases: &[("mapreduce hdfs", "")],
     rule_terms: rules::TERMS,
     main_metric: Some("finished_ms"),
+    facts: facts::of,
     ..Extras::NONE
 };
 

@@ -10,6 +10,7 @@
 
 mod charts;
 mod display;
+mod facts;
 pub mod flaw;
 mod kinds;
 mod labels;
@@ -55,5 +56,6 @@ pub const EXTRAS: Extras = Extras {
     experiments: overview::EXPERIMENTS,
     attacks: overview::ATTACKS,
     aliases: &[("logical-clocks lamport-clocks vector-clocks", "")],
+    facts: facts::of,
     ..Extras::NONE
 };

@@ -7,6 +7,7 @@
 #![allow(rustdoc::broken_intra_doc_links, reason = "`[12]` cites a rule")]
 
 mod display;
+mod facts;
 pub mod flaw;
 mod message;
 mod needs;
@@ -54,5 +55,6 @@ pub const EXTRAS: Extras = Extras {
     rule_terms: rules::TERMS,
     quorum_lists: &[voting_sets::SETTING],
     starter_fault: Some("slow"),
+    facts: facts::of,
     ..Extras::NONE
 };

@@ -8,6 +8,7 @@
 
 mod attacker;
 mod block;
+mod facts;
 pub mod flaw;
 mod message;
 mod miner;
@@ -54,5 +55,6 @@ pub const EXTRAS: Extras = Extras {
     scripted_stages: &[spec::FOUND],
     step_actions: &["mine"],
     needs: needs::ALL,
+    facts: facts::of,
     ..Extras::NONE
 };

@@ -7,6 +7,7 @@
 mod client;
 mod display;
 mod error_code;
+mod facts;
 mod history;
 mod message;
 mod needs;
@@ -47,5 +48,6 @@ pub const EXTRAS: Extras = Extras {
     experiments: overview::EXPERIMENTS,
     problem_parameter: Some("type"),
     aliases: &[("maelstrom", "")],
+    facts: facts::of,
     ..Extras::NONE
 };

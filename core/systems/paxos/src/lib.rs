@@ -9,6 +9,7 @@
 mod acceptor;
 mod comparable;
 mod display;
+mod facts;
 pub mod flaw;
 mod learner;
 mod message;
@@ -59,5 +60,6 @@ pub const EXTRAS: Extras = Extras {
         ("multi-paxos", "multi=true"),
     ],
     rule_terms: rules::TERMS,
+    facts: facts::of,
     ..Extras::NONE
 };

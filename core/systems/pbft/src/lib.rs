@@ -24,6 +24,7 @@ mod client;
 mod comparable;
 mod compat;
 mod display;
+mod facts;
 pub mod flaw;
 mod kinds;
 mod message;
@@ -74,6 +75,7 @@ pub const EXTRAS: Extras = Extras {
     bound_settings: &["quorum"],
     aliases: &[("bft practical-bft practical-byzantine-fault-tolerance", "")],
     rule_terms: rules::TERMS,
+    facts: facts::of,
     ..Extras::NONE
 };
 

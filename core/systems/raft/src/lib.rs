@@ -21,6 +21,7 @@ mod charts;
 mod client;
 mod comparable;
 mod display;
+mod facts;
 pub mod flaw;
 mod history;
 mod kinds;
@@ -71,6 +72,7 @@ pub const EXTRAS: Extras = Extras {
     sizing_lists: &[("timeouts_ms", 6), ("logs", 6), ("terms", 6), ("votes", 6)],
     rule_terms: rules::TERMS,
     failover_settings: &["election_min_ms", "election_max_ms"],
+    facts: facts::of,
     ..Extras::NONE
 };
 

@@ -14,6 +14,7 @@ mod charts;
 mod client;
 mod cores;
 mod display;
+mod facts;
 pub mod flaw;
 mod kinds;
 mod labels;
@@ -58,6 +59,7 @@ pub const EXTRAS: Extras = Extras {
     aliases: &[("load-balancing load-balancer rpc", "")],
     rule_terms: rules::TERMS,
     scenario_opening: overview::rpc_opening,
+    facts: facts::of,
     ..Extras::NONE
 };
 

@@ -7,6 +7,7 @@
 #![allow(rustdoc::broken_intra_doc_links, reason = "`[12]` cites a rule")]
 
 mod display;
+mod facts;
 pub mod flaw;
 mod message;
 mod needs;
@@ -46,5 +47,6 @@ pub const EXTRAS: Extras = Extras {
     ],
     sizing_lists: &[("balances", 2)],
     rule_terms: rules::TERMS,
+    facts: facts::of,
     ..Extras::NONE
 };

@@ -13,6 +13,7 @@
 mod charts;
 mod client;
 mod display;
+mod facts;
 pub mod flaw;
 mod kinds;
 mod labels;
@@ -63,5 +64,6 @@ pub const EXTRAS: Extras = Extras {
         ("primary-backup", "mode=primary"),
     ],
     rule_terms: rules::TERMS,
+    facts: facts::of,
     ..Extras::NONE
 };

@@ -4,6 +4,9 @@ mod behaviours;
 mod lessons;
 mod metrics;
 mod properties;
+
+pub(crate) use properties::stores;
+
 mod settings;
 
 use super::{Store, kinds, rules};

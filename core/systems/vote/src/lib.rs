@@ -10,6 +10,7 @@
 
 mod charts;
 mod display;
+mod facts;
 pub mod flaw;
 mod kinds;
 mod labels;
@@ -49,5 +50,6 @@ pub const EXTRAS: Extras = Extras {
     experiments: overview::EXPERIMENTS,
     aliases: &[("flp", ""), ("ben-or", "coin=true")],
     rule_terms: rules::TERMS,
+    facts: facts::of,
     ..Extras::NONE
 };

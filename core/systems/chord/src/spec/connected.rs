@@ -23,6 +23,8 @@ pub(crate) struct Connected {
     omitted: LiteMap<NodeId, Peers>,
     has_restart: bool,
     violation: Option<Witness>,
+    /// The cycles of successors at the violation; empty if a member had no live successor.
+    pub(crate) cycles: Vec<Vec<Peer>>,
     /// Whether crashes took a member's last live successor, and no removed rule is to blame.
     pub(crate) has_lost_list: bool,
     /// Whether a member has left.
@@ -40,6 +42,7 @@ impl Connected {
             omitted: LiteMap::new(),
             has_restart: false,
             violation: None,
+            cycles: Vec::new(),
             has_lost_list: false,
             has_departure: false,
             postponed_until: None,
@@ -79,8 +82,12 @@ impl Connected {
             self.violation
                 .get_or_insert(witness(now, &[peer.node], &[], says));
         }
+        self.cycles.clear();
         if self.violation.is_none() {
             self.violation = self.check_cycles(now);
+            if self.violation.is_some() {
+                self.cycles = self.ring.cycles();
+            }
         }
     }
 

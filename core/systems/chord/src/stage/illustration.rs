@@ -199,7 +199,7 @@ impl CircleView<'_> {
         }
         let disc = &mut picture.discs[origin.index()];
         (disc.shade, disc.caption) = match trail.has_ended && trail.owner.is_none() {
-            true => (Tone::Bad, t!("lookup failed").into()),
+            true => (Tone::Warn, t!("lookup failed").into()),
             false => (Tone::Active, format!("lookup({key})").into()),
         };
         if let Some(owner) = trail.owner {

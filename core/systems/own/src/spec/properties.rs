@@ -12,10 +12,25 @@ mod validity;
 
 use crate::spec::no_errors::NO_ERRORS;
 use crate::spec::workload::Workload;
-use history_checker::{CLAIMS, HistoryCheck, checker};
+use history_checker::{CLAIMS, Clash, HistoryCheck, checker, clash};
+use quorumscope_engine::analysis::facts::Violation;
 use quorumscope_engine::check::property::Property;
 use quorumscope_engine::scenario::Scenario;
 use settling::Settling;
+
+/// The operations of a violation of a workload's property.
+pub(crate) fn operations<'a>(violation: &Violation<'a>) -> Option<&'a Clash> {
+    match violation.property {
+        "validity" => clash::<validity::Validity>(violation),
+        "progress" => clash::<progress::Progress>(violation),
+        "unique" => clash::<pairs::Unique>(violation),
+        "convergence" => clash::<convergence::Convergence>(violation),
+        "linearizable" => clash::<linearizable::Linearizable>(violation),
+        "agreement" => clash::<pairs::Agreement>(violation),
+        "exclusion" => clash::<pairs::Exclusion>(violation),
+        _ => None,
+    }
+}
 
 /// Whether a property applies to a scenario's workload and latency.
 pub(crate) fn applies(scenario: &Scenario, property: &Property) -> bool {

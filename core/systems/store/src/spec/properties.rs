@@ -8,6 +8,7 @@ mod durability;
 mod fresh;
 
 use super::settings::{self, Settings, Versioning};
+pub(crate) use converges::stores;
 use quorumscope_engine::check::assumptions::FaultAssumptions;
 pub(super) use quorumscope_engine::check::common_properties::{Write, describe_write, times};
 use quorumscope_engine::check::property::{Guarantee, Property};

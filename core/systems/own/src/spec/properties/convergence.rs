@@ -64,7 +64,7 @@ impl HistoryCheck for Convergence {
 
 /// Names the deadline in a violation: the program may only be slower than the scenario assumes.
 fn with_deadline(mut finding: Finding, settling: &Settling) -> Finding {
-    if let Finding::Violated(witness) = &mut finding {
+    if let Finding::Violated(witness, _) = &mut finding {
         witness.says = t!(
             "{violation}; an update must spread within {period} (the setting settle_ms)",
             violation = witness.says,

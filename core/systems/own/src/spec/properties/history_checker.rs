@@ -3,7 +3,9 @@
 use super::settling::Settling;
 use crate::history::{Event, Operation};
 use crate::spec::workload::Workload;
+use quorumscope_engine::analysis::facts::Violation;
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::check::common_properties::MAX_WITNESSES;
 use quorumscope_engine::check::property::{
     CheckContext, Checker, ClaimFilter, EnvironmentChange, Evaluation, EvaluationContext, Witness,
 };
@@ -23,17 +25,39 @@ pub(super) const CLAIMS: &[ClaimFilter] = &[
 /// The most operations that a witness lists.
 pub(super) const MAX_INVOLVED: usize = 12;
 
+/// The operations of a violation.
+pub(crate) struct Clash {
+    /// The one that `last` contradicts, if there is a single one.
+    pub(crate) earlier: Option<Operation>,
+    /// The one whose end violates the property.
+    pub(crate) last: Operation,
+}
+
+impl Clash {
+    fn between(earlier: Option<&Operation>, last: &Operation) -> Rc<Self> {
+        let (earlier, last) = (earlier.cloned(), last.clone());
+        Rc::new(Self { earlier, last })
+    }
+}
+
+/// The operations of a violation that the checker of `C` has found.
+pub(super) fn clash<'a, C: HistoryCheck>(violation: &Violation<'a>) -> Option<&'a Clash> {
+    let checker = violation.world.checker::<HistoryChecker<C>>()?;
+    checker.clashes.get(violation.index).map(Rc::as_ref)
+}
+
 /// What one operation shows about a property.
 pub(super) enum Finding {
     Nothing,
     Holds,
-    Violated(Witness),
+    Violated(Witness, Rc<Clash>),
     /// The property cannot be checked in this run, for this reason.
     Undecided(&'static str),
 }
 
 impl Finding {
-    /// A violation at the end of `last`. It lists the latest of the `others`.
+    /// A violation at the end of `last`. It lists the latest of the `others`, and `last`
+    /// contradicts them if they are one.
     pub(super) fn violation<'a>(
         description: String,
         last: &'a Operation,
@@ -41,15 +65,30 @@ impl Finding {
     ) -> Self {
         let mut involved: Vec<_> = others.into_iter().collect();
         involved.drain(..involved.len().saturating_sub(MAX_INVOLVED - 1));
+        let earlier = involved.first().copied().filter(|_| involved.len() == 1);
+        let clash = Clash::between(earlier, last);
         involved.push(last);
         involved.sort_by_key(|operation| operation.at);
-        Self::Violated(Witness {
-            at: last.ended,
-            nodes: vec![last.server],
-            sequence: 0,
-            values: involved.into_iter().map(Operation::describe).collect(),
-            says: description,
-        })
+        Self::Violated(
+            Witness {
+                at: last.ended,
+                nodes: vec![last.server],
+                sequence: 0,
+                values: involved.into_iter().map(Operation::describe).collect(),
+                says: description,
+            },
+            clash,
+        )
+    }
+
+    /// Names the operation that the last one of a violation contradicts.
+    pub(super) fn contradicting(self, earlier: Option<&Operation>) -> Self {
+        match self {
+            Self::Violated(witness, clash) => {
+                Self::Violated(witness, Clash::between(earlier, &clash.last))
+            }
+            other => other,
+        }
     }
 }
 
@@ -80,7 +119,9 @@ struct HistoryChecker<C> {
     has_checked: bool,
     why_undecided: Option<&'static str>,
     /// A violation that waits for the client's claim in the same step.
-    witness: Option<Witness>,
+    witness: Option<(Witness, Rc<Clash>)>,
+    /// The operations of each recorded violation.
+    clashes: Vec<Rc<Clash>>,
 }
 
 pub(super) fn checker<C: HistoryCheck>(scenario: &Scenario) -> Box<dyn Checker> {
@@ -91,10 +132,15 @@ pub(super) fn checker<C: HistoryCheck>(scenario: &Scenario) -> Box<dyn Checker> 
         has_checked: false,
         why_undecided: None,
         witness: None,
+        clashes: Vec::new(),
     })
 }
 
 impl<C: HistoryCheck> Checker for HistoryChecker<C> {
+    fn as_any(&self) -> Option<&dyn Any> {
+        Some(self)
+    }
+
     fn boxed(&self) -> Box<dyn Checker> {
         Box::new(self.clone())
     }
@@ -125,7 +171,7 @@ impl<C: HistoryCheck> Checker for HistoryChecker<C> {
                 {
                     Finding::Nothing => {}
                     Finding::Holds => self.has_checked = true,
-                    Finding::Violated(witness) => self.witness = Some(witness),
+                    Finding::Violated(witness, clash) => self.witness = Some((witness, clash)),
                     Finding::Undecided(why) => self.why_undecided = Some(why),
                 }
             }
@@ -134,7 +180,11 @@ impl<C: HistoryCheck> Checker for HistoryChecker<C> {
     }
 
     fn claim(&mut self, _claim: &Claim, context: &mut CheckContext<'_>) {
-        context.breaks.extend(self.witness.take());
+        if let Some((witness, clash)) = self.witness.take() {
+            context.breaks.push(witness);
+            self.clashes.push(clash);
+            self.clashes.truncate(MAX_WITNESSES);
+        }
     }
 
     fn settle(&mut self, _context: &EvaluationContext<'_>) -> Option<Evaluation> {

@@ -90,6 +90,7 @@ impl Key {
             last,
             self.reads.iter().chain(&self.updates).filter(matters),
         )
+        .contradicting(contradicted)
     }
 }
 

@@ -11,7 +11,9 @@ use quorumscope_engine::check::property::{
 use quorumscope_engine::model::protocol::{Claim, NodeId};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::text::template::{Fields, say};
+use quorumscope_engine::world::World;
 use quorumscope_engine::{t, text};
+use std::any::Any;
 
 pub(super) const CONVERGES: Property = Property {
     name: text!("converges"),
@@ -116,7 +118,18 @@ impl ConvergenceChecker {
     }
 }
 
+/// Whether a replica stores a write at present, according to its claims.
+pub(crate) fn stores(world: &dyn World, replica: NodeId, write: Write) -> Option<bool> {
+    let contents = &world.checker::<ConvergenceChecker>()?.contents;
+    let mut stored = contents.replicas.get(replica.index())?.iter();
+    Some(stored.any(|it| *it.1 == write))
+}
+
 impl Checker for ConvergenceChecker {
+    fn as_any(&self) -> Option<&dyn Any> {
+        Some(self)
+    }
+
     fn boxed(&self) -> Box<dyn Checker> {
         Box::new(self.clone())
     }

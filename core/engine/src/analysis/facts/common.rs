@@ -1,0 +1,131 @@
+//! The facts of the properties that several systems share.
+
+use super::{Facts, Violation, fact};
+use crate::check::common_properties::{times, write_of};
+use crate::model::key_value::key_name;
+use crate::model::protocol::{Claim, NodeId, Op};
+use crate::model::stage::Text;
+use crate::t;
+
+/// The facts of a shared property, by its usual name.
+#[must_use]
+pub fn facts(violation: &Violation<'_>) -> Option<Facts> {
+    match violation.property {
+        "validity" => invented(violation),
+        "exactly-once" => executed_twice(violation),
+        "order" => out_of_order(violation),
+        "answer" => wrong_answer(violation),
+        "progress" => unanswered(violation),
+        "fresh" | "atomic" | "linearizable" => stale_read(violation),
+        "no-false-accusation" => violation.at_each(t!("accused, but correct")),
+        _ => None,
+    }
+}
+
+fn invented(violation: &Violation<'_>) -> Option<Facts> {
+    let (node, op) = (violation.node(0)?, violation.op(0)?);
+    let executed = fact(node, t!("executed {op}", op = violation.op_name(op)));
+    let never = fact(op.client, t!("never requested it")).or(t!("not sent"));
+    Some(executed.or(t!("executed")).but(never))
+}
+
+fn executed_twice(violation: &Violation<'_>) -> Option<Facts> {
+    let (node, op) = (violation.node(0)?, violation.op_name(violation.op(0)?));
+    let again = fact(node, t!("executed it again")).or(t!("again"));
+    Some(fact(node, t!("executed {op}", op)).or(op).but(again))
+}
+
+fn out_of_order(violation: &Violation<'_>) -> Option<Facts> {
+    let (node, slot) = (violation.node(0)?, violation.witness.sequence);
+    let mut own = violation.claims().filter(|it| it.0.node == node);
+    let before = own.find_map(|(_, claim)| match claim {
+        Claim::Applied { label, .. } | Claim::TookOver { label } => Some(label.sequence),
+        Claim::RolledBack { to } => Some(*to),
+        _ => None,
+    });
+    let before = before.or(violation.has_all_events().then_some(0))?;
+    let was = fact(node, t!("was at position {slot}", slot = before)).or(before.to_string());
+    Some(was.but(fact(node, t!("executed position {slot}", slot)).or(slot.to_string())))
+}
+
+fn wrong_answer(violation: &Violation<'_>) -> Option<Facts> {
+    let (client, Claim::Answered { op, .. }) = violation.cause()? else {
+        return None;
+    };
+    let has = |it: &Op| (it.client, it.number) == (op.client, op.number);
+    let mut all = violation.claims();
+    let executed = all.find(|it| matches!(it.1, Claim::Applied { ops, .. } if ops.iter().any(has)));
+    Some(match executed {
+        Some((event, _)) => {
+            let text = t!("has a result for {op}", op = violation.op_name(*op));
+            let other = fact(client, t!("accepted another result")).or(t!("wrong result"));
+            fact(event.node, text).or(t!("result")).but(other)
+        }
+        None => {
+            let text = t!("accepted an invented result");
+            fact(client, text).or(t!("wrong result")).alone()
+        }
+    })
+}
+
+/// A client has no response to the operation in the witness.
+#[must_use]
+pub fn unanswered(violation: &Violation<'_>) -> Option<Facts> {
+    let text = t!(
+        "no response to {op}",
+        op = violation.operations().name(violation.op(0)?)
+    );
+    violation.at_each(Text::from(text).or(t!("no response")))
+}
+
+/// A key that has never been written, as cards show it.
+#[must_use]
+pub fn initial_value(key: u32) -> String {
+    t!("{key} = init", key = key_name(key))
+}
+
+/// A read, and the write or the read of the newer value that had ended before it began.
+fn stale_read(violation: &Violation<'_>) -> Option<Facts> {
+    let (client, Claim::Answered { op, result, .. }) = violation.cause()? else {
+        return None;
+    };
+    let read = |node: NodeId, value: String| fact(node, t!("read {value}", value)).or(value);
+    let stale = read(
+        client,
+        match write_of(*result) {
+            Some(_) => violation.operations().result(*op, *result)?,
+            None => initial_value(op.key),
+        },
+    );
+    let Some(newer) = violation.op(1) else {
+        return Some(stale.alone());
+    };
+    let (log, now) = (violation.world.event_log(), violation.witness.at);
+    let (write, value) = ((newer.client, newer.number), violation.op_name(newer));
+    let began = times(log, (op.client, op.number), now)?.0;
+    let is_acknowledged = times(log, write, began).is_some_and(|it| it.1.is_some());
+    let mut readers = violation.claims().filter(|(event, claim)| {
+        matches!(claim, Claim::Answered { op, result, .. }
+            if op.read && write_of(*result) == Some(write) && event.at <= began)
+    });
+    let first = match (!is_acknowledged).then(|| readers.next()).flatten() {
+        Some((event, _)) => read(event.node, value),
+        None => fact(newer.client, t!("wrote {value}", value)).or(value),
+    };
+    Some(first.but(stale))
+}
+
+/// All nodes began with the witness's first value, and one decided the second.
+#[must_use]
+pub fn not_unanimous(violation: &Violation<'_>) -> Option<Facts> {
+    let node = violation.node(0)?;
+    let (input, decision) = (t(violation.value(0)?), t(violation.value(1)?));
+    let began = fact(node, t!("all began with {value}", value = input)).or(input);
+    Some(began.but(fact(node, t!("decided {value}", value = decision)).or(decision)))
+}
+
+/// The nodes of the witness have not decided.
+#[must_use]
+pub fn undecided(violation: &Violation<'_>) -> Option<Facts> {
+    violation.at_each(Text::from(t!("never decided")).or(t!("undecided")))
+}

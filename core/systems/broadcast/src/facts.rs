@@ -1,0 +1,50 @@
+//! The facts of a violation, which the stage shows at their nodes.
+
+use crate::message::Id;
+use crate::spec::{BROADCAST, DELIVERED};
+use quorumscope_engine::analysis::facts::{Facts, Violation, fact};
+use quorumscope_engine::t;
+
+/// The facts of a violation of any property.
+pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
+    let (node, other, some) = (
+        violation.node(0)?,
+        violation.last_node()?,
+        name(violation, 0)?,
+    );
+    let order = |node, some: &str, last: &str| {
+        fact(node, t!("delivered {some} before {last}", some, last)).or(format!("{some}, {last}"))
+    };
+    let delivered = |node| fact(node, t!("delivered {some}", some)).or(&some);
+    let never = fact(node, t!("never delivered it")).or(t!("missing"));
+    Some(match (violation.property, name(violation, 1)) {
+        ("fifo-order", Some(last)) => {
+            let sender = Id::in_label(violation.cause_label()?.1).origin();
+            let sent = fact(sender, t!("sent {last} before {some}", some, last));
+            (sent.or(format!("{last}, {some}"))).but(order(node, &some, &last))
+        }
+        ("causal-order", Some(last)) => {
+            let sent = fact(other, t!("had {last}, then sent {some}", some, last));
+            (sent.or(format!("{last} → {some}"))).but(order(node, &some, &last))
+        }
+        (_, Some(last)) => order(other, &last, &some).but(order(node, &some, &last)),
+        ("integrity", _) => {
+            let id = Id::in_label(violation.cause_label()?.1);
+            let mut earlier = violation.reached(DELIVERED).filter(|it| it.0.node == node);
+            delivered(node).but(match earlier.any(|it| Id::in_label(it.1) == id) {
+                true => fact(node, t!("delivered it again")).or(t!("again")),
+                false => fact(id.origin(), t!("never broadcast it")).or(t!("not sent")),
+            })
+        }
+        ("validity", _) => (fact(other, t!("broadcast {some}", some)).or(&some)).but(never),
+        _ => delivered(other).but(never),
+    })
+}
+
+/// The display name of the message that the value with this index identifies.
+fn name(violation: &Violation<'_>, index: usize) -> Option<String> {
+    let plain = violation.value(index)?;
+    let mut sent = violation.reached(BROADCAST).map(|it| Id::in_label(it.1));
+    let found = sent.find(|id| id.plain() == plain);
+    Some(found.map_or_else(|| plain.into(), Id::name))
+}

@@ -1,0 +1,45 @@
+//! The facts of a violation, which the stage shows at their nodes.
+
+use crate::labels::{key_in, write_in};
+use quorumscope_engine::analysis::facts::{Facts, Violation, common, fact};
+use quorumscope_engine::analysis::operations::key_name;
+use quorumscope_engine::check::common_properties::write_of;
+use quorumscope_engine::model::protocol::{Claim, Op};
+use quorumscope_engine::t;
+
+/// The facts of a violation of any property.
+pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
+    match violation.property {
+        "bounded-stale" | "converges" => stale_copy(violation),
+        "one-fetch" => {
+            let (node, key) = (
+                violation.node(0)?,
+                key_name(violation.witness.sequence as u32),
+            );
+            let again = fact(node, t!("fetched it again")).or(t!("again"));
+            Some(fact(node, t!("was fetching {key}", key)).but(again))
+        }
+        _ => common::facts(violation),
+    }
+}
+
+/// The origin's latest write of a key, and the older value that an edge cache served.
+fn stale_copy(violation: &Violation<'_>) -> Option<Facts> {
+    let (edge, label) = violation.cause_label()?;
+    let value = match write_of(write_in(&label)) {
+        Some((client, number)) => violation.op_name(Op::plain(client, number, false)),
+        None => common::initial_value(key_in(&label)),
+    };
+    let served = fact(edge, t!("served {value}", value)).or(t!("stale"));
+    let stored = violation.claims().find_map(|(event, claim)| match claim {
+        Claim::Worked { op } if !op.read && op.key == key_in(&label) => {
+            let value = violation.op_name(*op);
+            Some(fact(event.node, t!("stored {value}", value)).or(value))
+        }
+        _ => None,
+    });
+    Some(match stored {
+        Some(stored) => stored.but(served),
+        None => served.alone(),
+    })
+}

@@ -1,0 +1,72 @@
+//! The facts of a violation, which the stage shows at their nodes.
+
+use crate::circle::Peers;
+use crate::message::key_in;
+use crate::spec::connected::Connected;
+use crate::spec::names;
+use quorumscope_engine::analysis::facts::{Facts, Violation, fact};
+use quorumscope_engine::t;
+
+/// The facts of a violation of any property.
+pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
+    let (node, checker) = (violation.node(0)?, violation.world.checker::<Connected>()?);
+    match violation.property {
+        "correct-lookup" => {
+            let key = key_in(violation.cause_label()?.1);
+            let told = t!("was told {some}", some = violation.value(0)?);
+            let owner = fact(violation.last_node()?, t!("owned key {key}", key));
+            Some(
+                owner
+                    .or(format!("K{key}"))
+                    .but(fact(node, told).or(t!("misled"))),
+            )
+        }
+        "ideal-ring" => wrong_pointer(violation, checker),
+        _ => {
+            let member = |node, count: usize| fact(node, t!("in a ring of {count}", count));
+            let mut cycles = checker.cycles.iter();
+            let other = cycles.find(|cycle| cycle.iter().all(|it| it.node != node));
+            let own = member(node, violation.witness.nodes.len());
+            Some(match other {
+                Some(other) => member(other.first()?.node, other.len()).but(own),
+                None if checker.cycles.is_empty() => fact(node, t!("no live successor")).alone(),
+                None => fact(node, t!("ring out of order")).alone(),
+            })
+        }
+    }
+}
+
+/// A member's pointers, and those of the ideal ring. They are checked on the present state.
+fn wrong_pointer(violation: &Violation<'_>, checker: &Connected) -> Option<Facts> {
+    let (node, ring, cast) = (
+        violation.node(0)?,
+        &checker.ring,
+        &violation.world.scenario().cast,
+    );
+    let (id, pointers) = (ring.settings.peer(node).id, ring.pointers(node));
+    let ideal: Peers = ring
+        .live
+        .successors(id)
+        .take(ring.settings.successors)
+        .collect();
+    let (actual, some) = match pointers.predecessor {
+        _ if pointers.successors != ideal => {
+            let some = names(cast, &pointers.successors);
+            (
+                fact(node, t!("successors {some}", some)).or(some),
+                names(cast, &ideal),
+            )
+        }
+        known => {
+            let text = match known {
+                Some(peer) => t!("predecessor {node}", node = violation.name(peer.node)),
+                None => t!("no predecessor").into(),
+            };
+            (
+                fact(node, text),
+                violation.name(ring.live.predecessor(id)?.node),
+            )
+        }
+    };
+    Some(actual.but(fact(node, t!("should be {some}", some)).or(some)))
+}

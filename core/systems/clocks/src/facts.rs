@@ -1,0 +1,57 @@
+//! The facts of a violation, which the stage shows at their nodes.
+
+use quorumscope_engine::analysis::facts::{Fact, Facts, Violation, fact};
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::model::protocol::{Claim, NodeId};
+use quorumscope_engine::t;
+
+/// The facts of a violation of any property.
+pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
+    let (
+        node,
+        &Claim::SetClock {
+            before,
+            after,
+            within,
+        },
+    ) = violation.cause()?
+    else {
+        return None;
+    };
+    let now = violation.witness.at;
+    Some(match violation.property {
+        "bound" => {
+            let bound = fact(node, t!("error bound {within}", within = within?));
+            bound
+                .or(format!("±{}", within?))
+                .but(error(node, after, now))
+        }
+        "monotonic" => {
+            let [before, after] = [before, after].map(|it| signed(it, ""));
+            let read = fact(node, t!("clock at {time}", time = before)).or(before);
+            read.but(fact(node, t!("then at {time}", time = after)).or(after))
+        }
+        _ => {
+            let other = violation.node(1)?;
+            let theirs = violation.claims().find_map(|(event, claim)| match claim {
+                Claim::SetClock { after, .. } if event.node == other => {
+                    Some(error(other, *after, event.at))
+                }
+                _ => None,
+            });
+            theirs?.but(error(node, after, now))
+        }
+    })
+}
+
+/// The error of a clock that was set to `reading` at the true time `at`.
+fn error(node: NodeId, reading: i64, at: Time) -> Fact {
+    let off = signed(reading - at.0.cast_signed(), "+");
+    fact(node, t!("clock error {off}", off)).or(off)
+}
+
+/// Microseconds with their sign; `plus` is that of a positive number.
+fn signed(micros: i64, plus: &str) -> String {
+    let sign = if micros < 0 { "−" } else { plus };
+    format!("{sign}{}", Span(micros.unsigned_abs()))
+}

@@ -1,0 +1,29 @@
+//! The facts of a violation, which the stage shows at their nodes.
+
+use crate::node::Node;
+use quorumscope_engine::analysis::facts::{Facts, Violation, fact};
+use quorumscope_engine::t;
+
+/// The facts of a violation of any property.
+pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
+    let (world, first) = (violation.world, violation.node(0)?);
+    if violation.property == "one-leader" {
+        let second = fact(violation.node(1)?, t!("became leader too")).or(t!("leader"));
+        return Some(fact(first, t!("was leader")).or(t!("leader")).but(second));
+    }
+    // Agreement is checked on the present state.
+    let nodes = world.node_states::<Node>()?;
+    let live = nodes
+        .iter()
+        .filter(|it| world.node_status(it.context.id()).up);
+    let highest = live.max_by_key(|it| it.identifier)?.context.id();
+    let mistaken = match nodes[first.index()].leader_identifier() {
+        Some(id) => fact(first, t!("names {id} as leader", id)).or(t!("names {id}", id)),
+        None => fact(first, t!("has no leader")),
+    };
+    Some(
+        fact(highest, t!("highest live identifier"))
+            .or(t!("highest"))
+            .but(mistaken),
+    )
+}

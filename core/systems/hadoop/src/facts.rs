@@ -1,0 +1,53 @@
+//! The facts of a violation, which the stage shows at their nodes.
+
+use crate::names::{block_in, task_in};
+use crate::node::stages::{ACKNOWLEDGED, COMMITTED, DELETED};
+use quorumscope_engine::analysis::facts::{Facts, Violation, common, fact};
+use quorumscope_engine::model::protocol::Claim;
+use quorumscope_engine::model::stage::Text;
+use quorumscope_engine::t;
+
+/// The facts of a violation of any property.
+pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
+    let slot = violation.witness.sequence;
+    match violation.property {
+        "durable" | "readable" => missing_block(violation),
+        "counts" => violation.at_each(Text::from(t!("read wrong word counts")).or(t!("wrong"))),
+        "counted-once" => {
+            let (node, label) = violation.cause_label()?;
+            let mut earlier = violation.reached(COMMITTED);
+            let (first, _) = earlier.find(|it| task_in(&it.1) == task_in(&label))?;
+            let text = t!("committed reduce task {round}", round = task_in(&label).1);
+            let again = fact(node, t!("committed it again")).or(t!("again"));
+            Some(fact(first.node, text).or(t!("committed")).but(again))
+        }
+        "one-master" => {
+            let block = t!("block {slot}", slot);
+            let allocated = |node| fact(node, t!("allocated block {slot}", slot)).or(&block);
+            Some(allocated(violation.node(0)?).but(allocated(violation.node(1)?)))
+        }
+        _ => common::facts(violation),
+    }
+}
+
+/// The node that relies on a block, and the last DataNode that had a replica.
+fn missing_block(violation: &Violation<'_>) -> Option<Facts> {
+    let slot = violation.witness.sequence;
+    let reporter = |stage| {
+        let cause = violation
+            .cause()
+            .filter(|it| matches!(it.1, Claim::Reached { stage: own, .. } if *own == stage));
+        let earlier = || violation.reached(stage).find(|it| block_in(&it.1) == slot);
+        (cause.map(|it| it.0)).or_else(|| Some(earlier()?.0.node))
+    };
+    let lost = match violation.node(0) {
+        Some(holder) => fact(holder, t!("crashed with block {slot}", slot)),
+        None => fact(reporter(DELETED)?, t!("lost block {slot}", slot)),
+    };
+    let lost = lost.or(t!("no replica"));
+    let Some(writer) = reporter(ACKNOWLEDGED).or_else(|| reporter(COMMITTED)) else {
+        return Some(lost.alone());
+    };
+    let written = fact(writer, t!("block {slot} was written", slot));
+    Some(written.or(t!("block {slot}", slot)).but(lost))
+}

@@ -1,0 +1,65 @@
+//! The facts of a violation, which the stage shows at their nodes.
+
+use crate::labels::StampedEvent;
+use crate::message::format_vector;
+use quorumscope_engine::analysis::facts::{Facts, Violation, fact};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::t;
+
+/// The facts of a violation of any property.
+pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
+    let (node, claim) = violation.cause()?;
+    let event = StampedEvent::in_claim(claim)?;
+    match violation.property {
+        "clock-condition" => not_rising(violation, node, &event),
+        _ => wrong_vector(violation, node, &event),
+    }
+}
+
+/// The events before a violation, with their nodes, the latest first.
+fn earlier<'a>(
+    violation: &Violation<'a>,
+) -> impl Iterator<Item = (NodeId, StampedEvent)> + use<'a> {
+    let all = violation.claims();
+    all.filter_map(|(event, claim)| Some((event.node, StampedEvent::in_claim(claim)?)))
+}
+
+/// An event, and its direct predecessor with the highest timestamp.
+fn not_rising(violation: &Violation<'_>, node: NodeId, event: &StampedEvent) -> Option<Facts> {
+    let is_send =
+        |(from, it): &(NodeId, StampedEvent)| event.send == Some((*from, it.number as u32));
+    let previous = earlier(violation).find(|it| it.0 == node);
+    let direct = previous.into_iter().chain(earlier(violation).find(is_send));
+    let (other, before) = direct.max_by_key(|it| it.1.lamport)?;
+    let [first, second] = [before.lamport, event.lamport].map(|it| format!("L = {it}"));
+    let later = fact(node, t!("later event: {value}", value = second)).or(second);
+    Some(
+        fact(other, t!("earlier event: {value}", value = first))
+            .or(first)
+            .but(later),
+    )
+}
+
+/// An event's causal history, which its vector clock should equal.
+fn wrong_vector(violation: &Violation<'_>, node: NodeId, event: &StampedEvent) -> Option<Facts> {
+    let wrong = fact(node, t!("a different vector clock")).or(t!("other clock"));
+    if !violation.has_all_events() {
+        return Some(wrong.alone());
+    }
+    let mut history = vec![0; violation.world.nodes()];
+    history[node.index()] = event.number as u32;
+    let mut follow = |node: NodeId, event: &StampedEvent| {
+        let is_past = event.number <= history[node.index()].into();
+        if let Some((from, number)) = event.send.filter(|_| is_past) {
+            history[from.index()] = history[from.index()].max(number);
+        }
+    };
+    follow(node, event);
+    earlier(violation).for_each(|(node, event)| follow(node, &event));
+    let value = format_vector(&history);
+    Some(
+        fact(node, t!("causal history {value}", value))
+            .or(value)
+            .but(wrong),
+    )
+}

@@ -1,0 +1,40 @@
+//! The facts of a violation, which the stage shows at their nodes.
+
+use crate::spec::ENTERED;
+use quorumscope_engine::analysis::facts::{Facts, Violation, fact};
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::stage::duration;
+use quorumscope_engine::t;
+
+/// The facts of a violation of any property.
+pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
+    let (first, last) = (violation.node(0)?, violation.last_node()?);
+    Some(match violation.property {
+        "mutual-exclusion" => {
+            let time = |at: Time| duration(at.since(Time::ZERO));
+            let (entry, _) = violation.reached(ENTERED).find(|it| it.0.node == first)?;
+            let inside = fact(first, t!("inside since {time}", time = time(entry.at)));
+            let entered = fact(
+                last,
+                t!("entered at {time}", time = time(violation.witness.at)),
+            );
+            inside.or(t!("inside")).but(entered.or(t!("inside")))
+        }
+        "fairness" => {
+            let asked = fact(
+                last,
+                t!("asked first, with {value}", value = violation.value(1)?),
+            );
+            let entered = t!("entered first, with {value}", value = violation.value(0)?);
+            asked
+                .or(t!("asked first"))
+                .but(fact(first, entered).or(t!("entered first")))
+        }
+        "fenced-writes" => {
+            let (highest, token) = (violation.value(0)?, violation.value(1)?);
+            let accepted = fact(first, t!("accepted token {token}", token = highest)).or(highest);
+            accepted.but(fact(first, t!("then token {token}", token)).or(token))
+        }
+        _ => violation.at_each(t!("waits forever"))?,
+    })
+}

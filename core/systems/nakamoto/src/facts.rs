@@ -1,0 +1,15 @@
+//! The facts of a violation, which the stage shows at their nodes.
+
+use quorumscope_engine::analysis::facts::{Facts, Violation, fact};
+use quorumscope_engine::t;
+
+/// The facts of a violation of any property.
+pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
+    let node = violation.node(0)?;
+    let confirmed = |node, block: &str| fact(node, t!("confirmed {block}", block)).or(block);
+    let first = confirmed(node, violation.value(0)?);
+    Some(first.but(match violation.property {
+        "finality" => fact(node, t!("dropped it")),
+        _ => confirmed(violation.node(1)?, violation.value(1)?),
+    }))
+}

@@ -1,0 +1,48 @@
+//! The facts of a violation, which the stage shows at their nodes.
+
+use crate::history::{Operation, Outcome, quoted};
+use crate::spec::properties::operations;
+use crate::spec::workload::Workload;
+use quorumscope_engine::analysis::facts::{Fact, Facts, Violation, fact};
+use quorumscope_engine::model::stage::Text;
+use quorumscope_engine::t;
+
+/// The facts of a violation of any property.
+pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
+    if violation.property == "no-errors" {
+        return violation.at_each(Text::from(t!("stopped with an error")).or(t!("error")));
+    }
+    let (clash, workload) = (
+        operations(violation)?,
+        Workload::of(violation.world.scenario()),
+    );
+    let (last, earlier) = (&clash.last, clash.earlier.as_ref());
+    let answer = |operation| answer(operation, workload);
+    Some(match (violation.property, earlier) {
+        ("exclusion", Some(holder)) => {
+            let second = fact(last.node, t!("got it too"));
+            fact(holder.node, t!("held the lock")).but(second)
+        }
+        ("convergence", Some(update)) if workload.is_set() => {
+            let missing = fact(last.server, t!("a later read lacked it")).or(t!("missing"));
+            answer(update).but(missing)
+        }
+        ("progress", _) | (_, None) => answer(last).alone(),
+        (_, Some(earlier)) => answer(earlier).but(answer(last)),
+    })
+}
+
+/// A request and its result, at the server: `write 3 → ok`, `read → 2`.
+fn answer(operation: &Operation, workload: Workload) -> Fact {
+    let mut request = operation.request_type().to_owned();
+    if let Some(argument) = workload.argument(&operation.request) {
+        request = format!("{request} {}", quoted(argument));
+    }
+    let reply = match (operation.result(workload), operation.error_code()) {
+        (Some(result), _) => quoted(result),
+        (_, Some(code)) => t!("error {code}", code),
+        _ if operation.outcome() == Outcome::Ok => "ok".into(),
+        _ => t!("no reply").into(),
+    };
+    fact(operation.server, format!("{request} → {reply}")).or(request)
+}

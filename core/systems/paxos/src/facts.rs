@@ -1,0 +1,21 @@
+//! The facts of a violation, which the stage shows at their nodes.
+
+use quorumscope_engine::analysis::facts::{Facts, Violation, common, fact};
+use quorumscope_engine::t;
+
+/// The facts of a violation of any property.
+pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
+    let node = violation.node(0)?;
+    let value = |index| violation.value(index).map(t);
+    let chose = |value: &str| fact(node, t!("had {value} chosen", value)).or(value);
+    let text = match violation.property {
+        "agreement" if violation.node(1).is_none() => {
+            return Some(chose(value(0)?).but(chose(value(1)?)));
+        }
+        "validity" => t!("accepted {value}, which nobody proposed", value = value(0)?),
+        "learned-chosen" => t!("decided {value} without a quorum", value = value(0)?),
+        "progress" => return common::undecided(violation),
+        _ => return None,
+    };
+    Some(fact(node, text).or(value(0)?).alone())
+}

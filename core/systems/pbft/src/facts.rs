@@ -1,0 +1,53 @@
+//! The facts of a violation, which the stage shows at their nodes.
+
+use quorumscope_engine::analysis::facts::{Facts, Violation, common, fact};
+use quorumscope_engine::model::protocol::{Claim, NodeId};
+use quorumscope_engine::t;
+
+/// The facts of a violation of any property.
+pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
+    match violation.property {
+        "committed-local" => unprepared(violation),
+        "unmoved" => forced(violation),
+        "reads" => {
+            let text = t!("got a newer state first");
+            let newer = fact(violation.node(0)?, text).or(t!("newer"));
+            let older = fact(violation.node(1)?, t!("read an older state")).or(t!("older"));
+            Some(newer.but(older))
+        }
+        _ => common::facts(violation),
+    }
+}
+
+/// A commit, and a correct replica that had not prepared that request.
+fn unprepared(violation: &Violation<'_>) -> Option<Facts> {
+    let (node, committed) = violation.cause_label()?;
+    let (world, slot) = (violation.world, committed.sequence);
+    let text = t!("committed {slot}", slot);
+    let claims = violation.claims().filter_map(|(event, claim)| match claim {
+        Claim::Reached { label, .. } if *label == committed => Some(event.node),
+        _ => None,
+    });
+    let holders = Vec::from_iter(claims.chain([node]));
+    let mut replicas = (0..world.scenario().servers()).map(NodeId);
+    let lacking = replicas.find(|it| world.node_status(*it).honest && !holders.contains(it));
+    Some(match lacking.filter(|_| violation.has_all_events()) {
+        Some(other) => {
+            let lacks = fact(other, t!("had not prepared it")).or(t!("unprepared"));
+            fact(node, text).but(lacks)
+        }
+        None => {
+            let why = t!("committed {slot}, which too few prepared", slot);
+            fact(node, why).or(text).alone()
+        }
+    })
+}
+
+fn forced(violation: &Violation<'_>) -> Option<Facts> {
+    let (node, Claim::GaveUp { round, .. } | Claim::Entered { round, .. }) = violation.cause()?
+    else {
+        return None;
+    };
+    let moved = fact(node, t!("forced into view {round}", round));
+    Some(moved.or(t!("view {round}", round)).alone())
+}

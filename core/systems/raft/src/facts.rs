@@ -1,0 +1,80 @@
+//! The facts of a violation, which the stage shows at their nodes.
+
+use crate::server::WRITTEN;
+use quorumscope_engine::analysis::facts::{Fact, Facts, Violation, common, fact};
+use quorumscope_engine::model::protocol::{Claim, NodeId};
+use quorumscope_engine::t;
+
+/// The facts of a violation of any property.
+pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
+    let slot = violation.witness.sequence;
+    let deleted = || {
+        let text = t!("deleted entry {slot}", slot);
+        Some(fact(violation.node(0)?, text).or(t!("deleted")))
+    };
+    match violation.property {
+        "election-safety" | "one-vote" | "terms-rise" => of_election(violation),
+        "leader-append-only" => Some(fact(violation.node(0)?, t!("was leader")).but(deleted()?)),
+        "log-matching" => mismatch(violation),
+        "leader-completeness" => {
+            let leader = fact(violation.node(0)?, t!("was elected without it"));
+            Some(committed(violation)?.but(leader.or(t!("lacked it"))))
+        }
+        "committed-stays" => Some(committed(violation)?.but(deleted()?)),
+        _ => common::facts(violation),
+    }
+}
+
+/// The server that first applied the entry of the witness.
+fn committed(violation: &Violation<'_>) -> Option<Fact> {
+    let slot = violation.witness.sequence;
+    let first = violation.world.event_log().decided.get(&slot)?;
+    Some(fact(first.node, t!("committed entry {slot}", slot)).or(t!("committed")))
+}
+
+/// The term in which a server makes a claim, if the claim tells it.
+const fn term_of(claim: &Claim) -> Option<u32> {
+    match claim {
+        Claim::Voted { round, .. } | Claim::Entered { round, .. } | Claim::GaveUp { round, .. } => {
+            Some(*round)
+        }
+        _ => None,
+    }
+}
+
+fn of_election(violation: &Violation<'_>) -> Option<Facts> {
+    let (node, claim) = violation.cause()?;
+    let (round, first, second) = (term_of(claim)?, violation.node(0)?, violation.node(1)?);
+    let led = |leader| fact(leader, t!("leader of term {round}", round)).or(t!("leader"));
+    let voted = |candidate: NodeId| {
+        let who = violation.name(candidate);
+        fact(node, t!("voted for {who} in term {round}", who, round)).or(t!("for {who}", who))
+    };
+    let reached = |round: u32| fact(node, t!("term {round}", round));
+    Some(match violation.property {
+        "election-safety" => led(first).but(led(second)),
+        "one-vote" => voted(first).but(voted(second)),
+        _ => {
+            let mut own = violation.claims().filter(|it| it.0.node == node);
+            let back = fact(node, t!("back in term {round}", round));
+            reached(own.find_map(|it| term_of(it.1))?).but(back.or(reached(round).text.full))
+        }
+    })
+}
+
+/// An entry, and the entry of a later term before it, or the first entry of its index and term.
+fn mismatch(violation: &Violation<'_>) -> Option<Facts> {
+    let (node, label) = violation.cause_label()?;
+    let entry = |node, slot: u64, round: u32| {
+        fact(node, t!("entry {slot} of term {round}", slot, round)).or(t!("entry {slot}", slot))
+    };
+    let written = || violation.reached(WRITTEN);
+    let before = written().find(|it| it.0.node == node && it.1.sequence + 1 == label.sequence);
+    if let Some((_, before)) = before.filter(|it| it.1.view > label.view) {
+        let later = entry(node, label.sequence, label.view);
+        return Some(entry(node, before.sequence, before.view).but(later));
+    }
+    let same = written().filter(|it| (it.1.sequence, it.1.view) == (label.sequence, label.view));
+    let other = fact(node, t!("has it in a different log")).or(t!("other log"));
+    Some(entry(same.last()?.0.node, label.sequence, label.view).but(other))
+}

@@ -1,0 +1,43 @@
+//! The facts of a violation, which the stage shows at their nodes.
+
+use quorumscope_engine::analysis::facts::{Facts, Violation, fact};
+use quorumscope_engine::model::protocol::{Claim, NodeId};
+use quorumscope_engine::model::stage::Text;
+use quorumscope_engine::t;
+
+/// The facts of a violation of any property.
+pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
+    match violation.property {
+        "once" => {
+            let (node, op) = (violation.node(0)?, violation.op_name(violation.op(0)?));
+            let again = fact(node, t!("completed it again")).or(t!("again"));
+            Some(fact(node, t!("completed {op}", op)).or(op).but(again))
+        }
+        "done-once" => processed_twice(violation),
+        "recovery" => {
+            let text = Text::from(t!("requests still failed after the faults"));
+            violation.at_each(text.or(t!("no recovery")))
+        }
+        "no-single-point" => {
+            let client = fact(violation.op(0)?.client, t!("no response"));
+            Some(fact(violation.node(0)?, t!("the only crash")).but(client))
+        }
+        _ => {
+            let client = NodeId(violation.world.scenario().cast.servers());
+            Some(fact(client, t!("the requests do not add up")).alone())
+        }
+    }
+}
+
+/// With fan-out every server processes a request, so the same server's earlier work comes first.
+fn processed_twice(violation: &Violation<'_>) -> Option<Facts> {
+    let (node, wanted) = (violation.node(0)?, violation.op(0)?);
+    let earlier = violation.claims().filter(|(_, claim)| {
+        matches!(claim, Claim::Worked { op } if (op.client, op.number) == (wanted.client, wanted.number))
+    });
+    let servers = Vec::from_iter(earlier.map(|it| it.0.node));
+    let first = *(servers.iter().find(|it| **it == node)).or(servers.last())?;
+    let op = violation.op_name(wanted);
+    let again = fact(node, t!("processed it again")).or(t!("again"));
+    Some(fact(first, t!("processed {op}", op)).or(op).but(again))
+}

@@ -1,0 +1,105 @@
+//! The facts of a violation, which the stage shows at their nodes.
+
+use crate::message::{amount_in, sender_in, snapshot_in, transfers_in};
+use crate::spec::{IN_CHANNEL, RECEIVED, RECORDED, money};
+use litemap::LiteMap;
+use quorumscope_engine::analysis::facts::{Fact, Facts, Violation, fact};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::Text;
+use quorumscope_engine::shared::stages::claimed;
+use quorumscope_engine::t;
+use quorumscope_engine::trace::{EventKind, Recipients};
+
+/// The facts of a violation of any property.
+pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
+    match violation.property {
+        "consistent-cut" => {
+            let (sender, some) = (violation.node(0)?, violation.value(0)?);
+            let received = fact(violation.node(1)?, t!("received it before recording"));
+            Some(sent_late(sender, some).but(received.or(t!("received"))))
+        }
+        "conservation" => miscounted(violation).or_else(|| {
+            let (node, some, last) = (
+                violation.cause()?.0,
+                violation.value(0)?,
+                violation.value(1)?,
+            );
+            let total = fact(node, t!("all began with {value}", value = last)).or(last);
+            Some(total.but(fact(node, t!("the snapshot has {some}", some)).or(some)))
+        }),
+        _ => violation.at_each(Text::from(t!("never finished recording")).or(t!("unfinished"))),
+    }
+}
+
+fn sent_late(sender: NodeId, some: &str) -> Fact {
+    fact(sender, t!("sent {some} after recording", some)).or(t!("sent {some}", some))
+}
+
+/// A transfer, as far as one snapshot is concerned.
+struct Transfer {
+    to: NodeId,
+    amount: u64,
+    /// Whether the amount had left the balance that the sender recorded.
+    is_debited: bool,
+    /// How often the recipient recorded it, in its balance or in a channel.
+    credits: u32,
+}
+
+/// The first transfer that the snapshot has lost, or counts twice.
+fn miscounted(violation: &Violation<'_>) -> Option<Facts> {
+    let id = snapshot_in(
+        violation
+            .cause_label()
+            .filter(|_| violation.has_all_events())?
+            .1,
+    );
+    let mut has_recorded = vec![false; violation.world.nodes()];
+    // By sender and serial number. The claim of a channel directly follows that of the receipt.
+    let (mut transfers, mut received) = (LiteMap::<(NodeId, u64), Transfer>::new(), None);
+    for event in violation.events() {
+        let has_recorded = &mut has_recorded[event.node.index()];
+        let claim = match &event.what {
+            &EventKind::Sent {
+                label,
+                to: Recipients::One(to),
+                ..
+            } if transfers_in(label) > 0 => {
+                let (amount, is_debited, credits) = (amount_in(label), !*has_recorded, 0);
+                let transfer = Transfer {
+                    to,
+                    amount,
+                    is_debited,
+                    credits,
+                };
+                transfers.insert((event.node, transfers_in(label)), transfer);
+                continue;
+            }
+            EventKind::Claimed(claim) => claimed(claim),
+            _ => continue,
+        };
+        let is_credit = match claim {
+            Some((RECORDED, label)) => {
+                *has_recorded |= snapshot_in(label) == id;
+                false
+            }
+            Some((RECEIVED, label)) => {
+                received = Some((sender_in(label), transfers_in(label)));
+                !*has_recorded
+            }
+            Some((IN_CHANNEL, label)) => snapshot_in(label) == id,
+            _ => false,
+        };
+        if let Some(transfer) = received.and_then(|key| transfers.get_mut(&key)) {
+            transfer.credits += u32::from(is_credit);
+        }
+    }
+    let mut all = transfers.iter();
+    let (&(from, _), transfer) = all.find(|it| it.1.credits != u32::from(it.1.is_debited))?;
+    let some = money(transfer.amount);
+    let sent = fact(from, t!("sent {some}", some));
+    Some(match (transfer.is_debited, transfer.credits) {
+        (true, 0) => sent.but(fact(transfer.to, t!("not recorded"))),
+        (true, _) => sent.but(fact(transfer.to, t!("recorded twice"))),
+        (false, _) => sent_late(from, &some).but(fact(transfer.to, t!("recorded it too"))),
+    })
+}

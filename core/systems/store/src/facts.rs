@@ -1,0 +1,33 @@
+//! The facts of a violation, which the stage shows at their nodes.
+
+use crate::spec::stores;
+use quorumscope_engine::analysis::facts::{Facts, Violation, common, fact};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::t;
+
+/// The facts of a violation of any property.
+pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
+    let lacks = |node| fact(node, t!("does not store it")).or(t!("missing"));
+    match violation.property {
+        "kept" => {
+            let (world, write) = (violation.world, violation.op(0)?);
+            // Only the replicas of the highest epoch count.
+            let replicas = (0..world.scenario().servers()).rev().map(NodeId);
+            let current = replicas.max_by_key(|it| world.sketch(*it).round)?;
+            let value = violation.op_name(write);
+            let written = fact(write.client, t!("wrote {value}", value)).or(value);
+            Some(written.but(lacks(current)))
+        }
+        "converges" => {
+            let (write, mut nodes) = (violation.op(0)?, [violation.node(0)?, violation.node(1)?]);
+            if !stores(violation.world, nodes[0], (write.client, write.number))? {
+                nodes.reverse();
+            }
+            let value = violation.op_name(write);
+            let stored = fact(nodes[0], t!("stores {value}", value)).or(value);
+            Some(stored.but(lacks(nodes[1])))
+        }
+        "available" => common::unanswered(violation),
+        _ => common::facts(violation),
+    }
+}
