@@ -23,6 +23,7 @@ pub mod present;
 pub mod repeats;
 pub mod request;
 pub mod session;
+mod sides;
 pub mod snapshots;
 pub mod sorting;
 pub mod time_scale;

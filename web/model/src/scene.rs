@@ -16,6 +16,10 @@ pub mod legend;
 
 pub mod measure;
 
+pub mod node_button;
+
+pub mod partition;
+
 pub mod stage_view;
 
 pub mod stage;

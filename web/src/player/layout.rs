@@ -44,7 +44,7 @@ pub(super) fn page(
             { memory_limit::memory_limit(context) }
             <main class="main" data-trace-hash={hash} data-events={view.present.events.to_string()} data-ended={view.present.ended.to_string()} data-end-hash={end}>
                 <div class="top">{ fill(Slot::Banner) }{ commentary::banner(context) }{ headline::headline(context) }{ phase_bar::phase_bar(context) }{ legend::beside(context) }</div>
-                <div class="stages">{ ring::ring(context, canvas, fill(Slot::Overlay)) }{ fill(Slot::SecondStage) }</div>
+                <div class="stages">{ ring::ring(context, canvas, [Slot::SelectedNode, Slot::Overlay].map(fill)) }{ fill(Slot::SecondStage) }</div>
                 <div class="notes">{ fill(Slot::Notes) }{ note::or_caption(context, caption::caption(context)) }</div>
                 <div class="controls">{ fill(Slot::Prompt) }{ transport::transport(context, fill(Slot::Timeline)) }</div>
                 { toolbar::toolbar(context) }

@@ -1,5 +1,6 @@
 //! Describes the stage for screen readers.
 
+use crate::run::conflict::Fact;
 use crate::run::present::Present;
 use quorumscope_core::engine::model::membership::Place;
 use quorumscope_core::engine::model::protocol::NodeId;
@@ -53,7 +54,7 @@ pub fn describe(present: &Present, viewpoint: Option<NodeId>) -> String {
     text + &describe_conflict(present).unwrap_or_default()
 }
 
-/// What the first Byzantine nodes tell whom, and the two facts of a violation.
+/// What the first Byzantine nodes tell whom, and the facts of a violation.
 fn describe_conflict(present: &Present) -> Option<String> {
     const MAX_LIARS: usize = 3;
     let (conflict, membership) = (present.board.conflict.as_ref()?, &present.membership);
@@ -67,14 +68,17 @@ fn describe_conflict(present: &Present) -> Option<String> {
     for node in liars.take(MAX_LIARS) {
         text = format!("{text} {}.", said(node)?);
     }
-    if let [one, other] = &conflict.facts[..] {
-        let (one, other) = (said(one.node)?, said(other.node)?);
-        text = format!(
-            "{text} {}",
-            t!("These facts conflict: {one}; {other}.", one, other)
-        );
-    }
-    Some(text)
+    let stated = |fact: &Fact| format!("{}: {}", membership.short(fact.node), fact.text.full);
+    let facts = Vec::from_iter(conflict.facts.iter().map(stated));
+    let sentence = match &facts[..] {
+        [] => return Some(text),
+        [one, other] if conflict.is_pair => t!("These facts conflict: {one}; {other}.", one, other),
+        _ => t!(
+            "This violates a property: {facts}.",
+            facts = facts.join("; ")
+        ),
+    };
+    Some(format!("{text} {sentence}"))
 }
 
 /// The title, metrics and notes above the stage; a node's local view has only the title.

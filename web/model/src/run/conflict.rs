@@ -1,13 +1,14 @@
-//! The conflict that the stage shows: two values, who states which to whom, and the two facts of a
-//! violation. All of it is read from the messages that the run sent and from its witnesses.
+//! The conflict that the stage shows: two values, who states which to whom, and the facts of a
+//! violation. All of it is read from the events of the run and from its witnesses.
 
+pub(crate) mod facts;
 mod statements;
 #[cfg(test)]
 pub(crate) mod tests;
 
 use crate::run::present::Present;
-use quorumscope_core::analysis::operations::Operations;
-use quorumscope_core::engine::check::property::{ClaimFilter, PropertyStatus, Witness};
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::check::property::Witness;
 use quorumscope_core::engine::model::membership::Membership;
 use quorumscope_core::engine::model::protocol::{Label, NodeId};
 use quorumscope_core::engine::model::spec::Spec;
@@ -112,7 +113,7 @@ impl Told {
     }
 }
 
-/// One of the two facts that violate a property together.
+/// A fact of a violation.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Fact {
     /// The node that it is about.
@@ -151,8 +152,14 @@ pub struct Conflict {
     pub is_aside: Vec<bool>,
     /// Each node's part, by its number.
     pub parts: Vec<Part>,
-    /// The two facts of the gravest violation that has two, or none.
+    /// The facts of one violation, or none.
     pub facts: Vec<Fact>,
+    /// Whether they are two that conflict; otherwise each is a violation by itself.
+    pub is_pair: bool,
+    /// Whether they are two nodes' values, which replace a row of their cards.
+    pub replaces_rows: bool,
+    /// The time of that violation.
+    pub at: Time,
 }
 
 impl Conflict {
@@ -163,30 +170,27 @@ impl Conflict {
 
     fn find(world: &dyn World, present: &Present) -> Option<Self> {
         let (values, mut conflict) = (present.spec.extensions().values, Self::default());
-        let violation = violation(present);
-        let known = violation.and_then(|it| conflict.add_facts(world, values, it));
+        let witness = facts::disagreement(present);
+        let known = witness.and_then(|it| Some((it, conflict.add_deeds(world, values?, it)?)));
         if let Some(values) = values {
-            let witness = violation.map(|it| it.1).zip(known);
-            conflict.add_statements(world, present, values, witness);
+            conflict.add_statements(world, present, values, known);
+        }
+        if known.is_none() {
+            conflict.add_facts(world, present);
         }
         (conflict.pairs.len() + conflict.facts.len() > 0).then_some(conflict)
     }
 
-    /// Adds the facts of a violation, and returns their values if the system knows them.
-    fn add_facts(
+    /// Adds what two nodes did with different values, and returns those, if the system knows them.
+    fn add_deeds(
         &mut self,
         world: &dyn World,
-        values: Option<&Values>,
-        (property, witness): (&PropertyStatus, &Witness),
+        values: &Values,
+        witness: &Witness,
     ) -> Option<[u64; 2]> {
-        let known = values.and_then(|values| {
-            let fact = |index| (values.deed)(world, witness, index);
-            Some((values, [fact(0)?, fact(1)?]))
-        });
-        let Some((values, facts)) = known else {
-            self.facts = plain_facts(world, property, witness);
-            return None;
-        };
+        let deed = |index| (values.deed)(world, witness, index);
+        let facts = [deed(0)?, deed(1)?];
+        (self.is_pair, self.replaces_rows, self.at) = (true, true, witness.at);
         let pair = [facts[0].value, facts[1].value];
         self.set_pairs(world, values, &[values.fixed.unwrap_or(pair)]);
         for (&node, Deed { value, text, votes }) in witness.nodes.iter().zip(facts) {
@@ -355,10 +359,10 @@ impl Conflict {
         Some(self.look(found.0))
     }
 
-    /// The fact about a node, if it has one.
+    /// The fact that replaces a row of a node's card, if one does.
     #[must_use]
     pub fn fact(&self, node: NodeId) -> Option<&Fact> {
-        self.facts.iter().find(|fact| fact.node == node)
+        (self.facts.iter()).find(|fact| fact.node == node && self.replaces_rows)
     }
 
     /// What a node tells whom; empty unless it is Byzantine.
@@ -375,38 +379,8 @@ impl Conflict {
             format!("{tells}: {}", told.name.full)
         });
         let mut parts: Vec<String> = told.collect();
-        parts.extend(self.fact(node).map(|fact| fact.text.full.clone()));
+        let own = self.facts.iter().filter(|fact| fact.node == node);
+        parts.extend(own.map(|fact| fact.text.full.clone()));
         (!parts.is_empty()).then(|| parts.join("; "))
     }
-}
-
-/// The gravest violation in which two nodes have different values.
-fn violation(present: &Present) -> Option<(&PropertyStatus, &Witness)> {
-    let firsts = present.properties.iter();
-    let firsts = firsts.filter_map(|property| Some((property, property.witnesses.first()?)));
-    let has_two = |(_, it): &(_, &Witness)| match (&it.nodes[..], &it.values[..]) {
-        ([a, b], [one, other]) => a != b && one != other,
-        _ => false,
-    };
-    firsts.filter(has_two).max_by_key(|it| it.0.promise.gravity)
-}
-
-/// The facts of a violation in the words of its witness, for a system that has none of its own.
-fn plain_facts(world: &dyn World, property: &PropertyStatus, witness: &Witness) -> Vec<Fact> {
-    let (done, slot) = (t(world.scenario().spec.words.done), witness.sequence);
-    let is_logged = slot > 0 && property.promise.hears == [ClaimFilter::Applied];
-    let fact = |index: usize| {
-        let value = Operations::of(world).compact(t(&witness.values[index]));
-        let is_first = witness.values[index] < witness.values[1 - index];
-        Fact {
-            node: witness.nodes[index],
-            votes: None,
-            look: if is_first { Look::First } else { Look::Second },
-            text: match is_logged {
-                true => Text::from(format!("{done} {slot}: {value}")).or(value),
-                false => value.into(),
-            },
-        }
-    };
-    vec![fact(0), fact(1)]
 }

@@ -186,6 +186,12 @@ impl Present {
         all.filter(|(_, lag)| *lag >= min_lag).collect()
     }
 
+    /// Whether a partition is in effect.
+    #[must_use]
+    pub fn is_partitioned(&self) -> bool {
+        self.actors.iter().any(|actor| actor.status.side.is_some())
+    }
+
     /// The number of currently Byzantine nodes.
     #[must_use]
     pub fn byzantine_count(&self) -> usize {

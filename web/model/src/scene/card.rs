@@ -11,7 +11,7 @@ pub(super) use traitor::draw_in_corner;
 
 use super::conflict::{self, TELLS_HEIGHT};
 use super::label::last_received;
-use super::layout::{GROWTH, Layout};
+use super::layout::{CardPlace, GROWTH, Layout, NodePlace};
 use super::measure::abridged;
 use super::pen::{FittedText, Pen};
 use super::stage_view::StageView;
@@ -21,8 +21,7 @@ use crate::run::board::Change;
 use crate::run::present::Present;
 use crate::ui::Target;
 use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::model::stage::{Card, Row, Text, Tone};
-use quorumscope_core::t;
+use quorumscope_core::engine::model::stage::{Card, Row, Text};
 use std::borrow::Cow;
 
 /// The padding at the left and right of a card.
@@ -158,20 +157,11 @@ pub(super) fn draw_expanded(
     }
     // The open card shows the rows that a fact has replaced.
     let is_whole = status.fact.take().is_none();
-    let middle = match place.card {
-        Some(shown) if is_whole && shown.rect.w >= width && shown.rect.h >= height => return,
-        // It opens downwards, so that the rows already shown stay in place.
-        Some(shown) => place.at.offset(0.0, (height - shown.rect.h) / 2.0),
-        // Beside a dot, towards the middle of the stage.
-        None => {
-            let direction = (layout.size.0 / 2.0 - place.at.x).signum();
-            place
-                .at
-                .offset(direction * (place.radius + 18.0 + width * 0.55), 0.0)
-        }
-    };
-    let stage = rect(0.0, 0.0, layout.size.0, layout.size.1).inflate(-4.0);
-    let place = Rect::from_center(middle, (width * GROWTH, height)).clamp_to(stage);
+    let fits = |shown: CardPlace| shown.rect.w >= width && shown.rect.h >= height;
+    if is_whole && place.card.is_some_and(fits) {
+        return;
+    }
+    let place = open_place(place, (width, height), layout);
     let mut style = CardStyle {
         status,
         full_width: true,
@@ -185,6 +175,23 @@ pub(super) fn draw_expanded(
         place,
         &style,
     );
+}
+
+/// Where a node's card opens, if its rows need this size.
+pub(super) fn open_place(place: NodePlace, (width, height): (f32, f32), layout: &Layout) -> Rect {
+    let middle = match place.card {
+        // It opens downwards, so that the rows already shown stay in place.
+        Some(shown) => place.at.offset(0.0, (height - shown.rect.h) / 2.0),
+        // Beside a dot, towards the middle of the stage.
+        None => {
+            let direction = (layout.size.0 / 2.0 - place.at.x).signum();
+            place
+                .at
+                .offset(direction * (place.radius + 18.0 + width * 0.55), 0.0)
+        }
+    };
+    let stage = rect(0.0, 0.0, layout.size.0, layout.size.1).inflate(-4.0);
+    Rect::from_center(middle, (width * GROWTH, height)).clamp_to(stage)
 }
 
 /// Restricts a card to what the viewpoint node knows, if there is one.
@@ -272,9 +279,6 @@ fn body(scene: &mut Scene, card: &Card, mut room: Rect, style: &CardStyle<'_>) {
 }
 
 fn outline(scene: &mut Scene, card: &Card, place: Rect, status: &Status<'_>) {
-    if let Some(side) = status.side {
-        partition_background(scene, place, side);
-    }
     if status.selected {
         let ring = Some((Ink::Accent, 2.0));
         scene.rounded_rect(place.inflate(3.5), CORNER + 3.0, Some(Ink::Wash), ring);
@@ -294,17 +298,6 @@ fn outline(scene: &mut Scene, card: &Card, place: Rect, status: &Status<'_>) {
     }
 }
 
-/// Draws the partition side's colour behind a card.
-pub(super) fn partition_background(scene: &mut Scene, place: Rect, side: u8) {
-    let background = scene.rounded_rect(
-        place.inflate(4.5),
-        CORNER + 4.0,
-        Some(Ink::Side(side)),
-        None,
-    );
-    background.faded(0.55);
-}
-
 /// Draws the name at the left and tags at the right. The first tag has priority over the full name.
 fn title(scene: &mut Scene, card: &Card, inner: Rect, status: &Status<'_>) {
     let y = inner.y + HEADER / 2.0 + 1.0;
@@ -313,9 +306,7 @@ fn title(scene: &mut Scene, card: &Card, inner: Rect, status: &Status<'_>) {
         node::crown(scene, at(inner.x + 6.0, y + 1.0), 0.6);
     }
     let own = Some(&card.tag).filter(|tag| !tag.is_empty() && !status.down);
-    let violation = Text::from(t!("violation")).toned(Tone::Bad).observed();
-    let violation = Some(&violation).filter(|_| status.violates);
-    let mut tags: Vec<&Text> = status.tags.iter().chain(own).chain(violation).collect();
+    let mut tags: Vec<&Text> = status.tags.iter().chain(own).collect();
     // During a partition, show a leader's term first: it distinguishes the two leaders.
     if status.leads && status.side.is_some() && !status.byzantine && own.is_some() {
         tags.swap(0, status.tags.len());
@@ -338,9 +329,7 @@ fn title(scene: &mut Scene, card: &Card, inner: Rect, status: &Status<'_>) {
         Some((pen.measure(&card.title, &name), tags))
     };
     let chosen = (0..=tags.len()).rev().find_map(|count| {
-        // A badge already shows a violation, so its tag never shortens the name.
-        let may_shorten = !(status.violates && count == tags.len());
-        let short = Some(&card.title.short).filter(|name| may_shorten && !name.is_empty());
+        let short = Some(&card.title.short).filter(|name| !name.is_empty());
         let unabridged = with(count, &card.title.full).or_else(|| with(count, short?));
         unabridged.or_else(|| abridge(count))
     });

@@ -1,18 +1,18 @@
 //! Draws conflicting values: their colours and shapes, what a Byzantine node tells whom, and the
-//! two facts of a violation.
+//! facts of a violation.
 
+mod facts;
 #[cfg(test)]
 mod tests;
 
 use super::card::draw_in_corner;
-use super::lane::Lane;
 use super::layout::{Layout, NodePlace};
 use super::measure::{SMALL, abridged};
 use super::pen::{FittedText, Pen};
 use super::shapes::shape;
 use super::stage_view::StageView;
 use super::token::is_free;
-use super::{Align, Ink, Scene};
+use super::{Align, Ink, Scene, partition};
 use crate::geometry::{Point, Rect, at, rect};
 use crate::run::conflict::{Conflict, Fact, Look, Told};
 use crate::run::present::Present;
@@ -28,17 +28,22 @@ const PAD: f32 = 7.0;
 const HEADING: f32 = 15.0;
 /// The height that shows recipients above their values.
 pub(super) const TELLS_HEIGHT: f32 = HEADING + CHIP + 5.0;
-/// The radius of the sign between two facts.
-const SIGN: f32 = 12.0;
 
-/// The stage's entry points into the drawings that only a run with a conflict needs.
+/// The stage's entry points into the drawings that only a run with a conflict or a partition needs.
 pub(super) trait Painter {
     /// See [`tells`].
     fn tells(&self, scene: &mut Scene, all: &[Told], membership: &Membership, room: Rect);
     /// Draws a fact at the left of a card's row.
     fn fact(&self, scene: &mut Scene, fact: &Fact, row: Rect);
-    /// See [`join`].
-    fn join(&self, scene: &mut Scene, present: &Present, layout: &Layout, taken: &mut Vec<Rect>);
+    /// Draws the line of a partition and the facts of a violation, on the layers below and above the
+    /// messages.
+    fn causes(
+        &self,
+        layers: [&mut Scene; 2],
+        present: &Present,
+        layout: &Layout,
+        taken: &mut Vec<Rect>,
+    );
     /// See [`draw_in_corner`].
     fn corner(
         &self,
@@ -62,8 +67,15 @@ impl Painter for Conflicts {
         chip.draw(scene, Rect { w, ..row });
     }
 
-    fn join(&self, scene: &mut Scene, present: &Present, layout: &Layout, taken: &mut Vec<Rect>) {
-        join(scene, present, layout, taken);
+    fn causes(
+        &self,
+        [below, above]: [&mut Scene; 2],
+        present: &Present,
+        layout: &Layout,
+        taken: &mut Vec<Rect>,
+    ) {
+        partition::draw([below, above], present, layout, taken);
+        facts::draw([below, above], present, layout, taken);
     }
 
     fn corner(
@@ -222,73 +234,6 @@ pub(super) fn unequal(scene: &mut Scene, centre: Point, radius: f32) {
         let end = |side: f32| centre.offset(side * x * radius, (y - side * slant) * radius);
         scene.line(end(-1.0), end(1.0), Ink::Bad, radius / 6.0);
     }
-}
-
-/// Marks a node that is involved in a property violation.
-pub(super) fn badge(scene: &mut Scene, place: NodePlace) {
-    let beside = place.at.offset(-place.radius * 0.86, place.radius * 0.86);
-    let corner = place.card.map(|card| at(card.rect.right(), card.rect.y));
-    unequal(scene, corner.unwrap_or(beside), 7.0);
-}
-
-/// Joins the two facts of a violation. Cards show their own; those of dots stand in the middle.
-fn join(scene: &mut Scene, present: &Present, layout: &Layout, taken: &mut Vec<Rect>) {
-    let Some([a, b]) = present.board.conflict.as_ref().map(|it| &it.facts[..]) else {
-        return;
-    };
-    let place = |fact: &Fact| layout.nodes[fact.node.index()];
-    let facts = if place(a).at.y <= place(b).at.y {
-        [a, b]
-    } else {
-        [b, a]
-    };
-    let chip = |fact: &Fact, side: f32| {
-        let (node, text) = (present.membership.short(fact.node), &fact.text);
-        let text =
-            Text::from(format!("{node}: {}", text.full)).or(format!("{node}: {}", text.short));
-        let chip = Chip::new(fact.look, &text, layout.radii.0 * 1.5);
-        let centre = layout.middle.offset(0.0, side * (SIGN + CHIP / 2.0 + 3.0));
-        (Rect::from_center(centre, (chip.width(), CHIP)), chip)
-    };
-    let chips = [chip(facts[0], -1.0), chip(facts[1], 1.0)];
-    let has_room = |(bounds, _): &(Rect, Chip)| is_clear(*bounds, layout, taken);
-    let mut centre = layout.middle;
-    if layout.cards.is_empty() && chips.iter().all(has_room) {
-        for (fact, (bounds, _)) in facts.into_iter().zip(&chips) {
-            // A line leaves its fact at the side, so that it passes the sign and the other fact.
-            let node = place(fact);
-            let end = at(
-                node.at.x.max(bounds.x).min(bounds.right()),
-                bounds.center().y,
-            );
-            let start = node
-                .at
-                .lerp(end, node.radius / node.at.distance(end).max(1.0));
-            scene.line(start, end, Ink::Bad, 2.0).dashed();
-        }
-        for (bounds, chip) in chips {
-            chip.draw(scene, bounds);
-            taken.push(bounds);
-        }
-    } else if let Some(lane) = Lane::between(layout, a.node, b.node) {
-        centre = lane.at(0.5);
-        // An illustration may have joined the two nodes with a label of its own.
-        let sign = Rect::from_center(centre, (2.0 * SIGN, 2.0 * SIGN));
-        if layout.panel.is_some() && !is_free(sign, layout, taken) {
-            return;
-        }
-        (scene.path(lane.up_to(1.0), None, Some((Ink::Bad, 2.0)))).dashed();
-    } else {
-        return;
-    }
-    let gaps = facts.map(|it| {
-        place(it)
-            .bounds()
-            .gap(Rect::from_center(centre, (0.0, 0.0)))
-    });
-    let radius = gaps[0].min(gaps[1]).clamp(7.0, SIGN);
-    unequal(scene, centre, radius);
-    taken.push(Rect::from_center(centre, (2.0 * radius, 2.0 * radius)));
 }
 
 /// Whether an area is on the stage, and clear of all texts and nodes.

@@ -1,7 +1,7 @@
 //! Partitions the network along a line drawn across the stage.
 
-use super::layout::Layout;
-use super::{Align, Ink, Scene};
+use super::layout::{Layout, NAME_RADIUS};
+use super::{Ink, Scene};
 use crate::geometry::Stroke;
 use crate::geometry::{Point, at};
 use quorumscope_core::engine::model::membership::Membership;
@@ -63,28 +63,22 @@ pub fn describe(sides: &[Vec<u16>; 2], membership: &Membership) -> String {
     format!("A: {} | B: {}", name(&sides[0]), name(&sides[1]))
 }
 
-/// Draws the partition line across the stage, and marks each node's side.
-pub(super) fn draw(scene: &mut Scene, stroke: Stroke, layout: &Layout, servers: usize) {
+/// The letter that names a side.
+#[must_use]
+pub fn letter(side: u8) -> String {
+    char::from(b'A' + side % 26).into()
+}
+
+/// Draws the line of a drag across the stage, and the letter of each node's side.
+pub(super) fn draw(scene: &mut Scene, stroke: Stroke, layout: &Layout) {
     let Stroke { from, to, .. } = stroke;
-    if let Some(sides) = sides(stroke, layout) {
-        for (side, nodes) in (0u8..).zip(&sides) {
-            for node in nodes {
-                let place = layout.nodes[usize::from(*node)];
-                let ink = Ink::Side(side);
-                if let Some(card) = place.card {
-                    scene.rounded_rect(card.rect.inflate(2.0), 9.0, None, Some((ink, 4.0)));
-                    continue;
-                }
-                scene
-                    .disc(place.at, place.radius + 11.0, Some(ink), Some((ink, 2.0)))
-                    .faded(0.3);
-                // On a crowded ring the first node's letter is omitted to leave room for the crown.
-                if place.radius > super::layout::NAME_RADIUS && (servers < 14 || *node > 0) {
-                    let letter = char::from(b'A' + side).to_string();
-                    let point = place.side_label_position(servers, 7.0);
-                    scene.text(point, letter, 14.0, Ink::Ink, Align::Middle);
-                }
-            }
+    for (side, nodes) in (0u8..).zip(sides(stroke, layout).unwrap_or_default()) {
+        let places = nodes.iter().map(|node| layout.nodes[usize::from(*node)]);
+        for place in places.filter(|it| it.card.is_some() || it.radius > NAME_RADIUS) {
+            let (bounds, inks) = (place.bounds(), [Ink::Raised, Ink::Ink]);
+            let (corner, index) = (at(bounds.x, bounds.y), usize::from(side));
+            scene.disc(corner, 9.0, Some(inks[index]), Some((Ink::Ink, 1.5)));
+            scene.bold(corner, letter(side), 12.0, inks[1 - index]);
         }
     }
     let scale = (layout.size.0 + layout.size.1) / from.distance(to).max(1.0);

@@ -7,7 +7,7 @@ use super::layout::{Layout, NodePlace};
 use super::node::{self, PeerStatus};
 use super::spacetime::marker_style;
 use super::stage_view::StageView;
-use super::{Ink, Scene, conflict, links, stage, token, traffic};
+use super::{Ink, Scene, links, partition, token, traffic};
 use crate::geometry::{Point, at};
 use crate::run::exercise::healthy_status;
 use crate::run::focus::Focus;
@@ -66,14 +66,6 @@ pub fn nodes(present: &Present) -> Vec<Entry> {
     let mut all: Vec<Entry> = states
         .map(|(description, setup)| entry(draw(setup), description))
         .collect();
-    all.push(entry(
-        violating(present),
-        t!("involved in a property violation; the mark stays"),
-    ));
-    all.push(entry(
-        partitioned(present),
-        t!("its side of a network partition"),
-    ));
     all.push(entry(selected(present), t!("selected")));
     all
 }
@@ -211,20 +203,6 @@ fn draw_node(scene: &mut Scene, present: &Present, setup: NodeSetup, view: &Stag
     node::draw(scene, present, &actor, &single_node(), view, peers);
 }
 
-fn violating(present: &Present) -> Scene {
-    let mut scene = Scene::default();
-    draw_node(&mut scene, present, |_, _| (), &still_view(present));
-    conflict::badge(&mut scene, single_node().nodes[0]);
-    scene
-}
-
-fn partitioned(present: &Present) -> Scene {
-    let mut scene = Scene::default();
-    stage::partition_disc(&mut scene, single_node().nodes[0].at, RADIUS + 8.0, 0);
-    draw_node(&mut scene, present, |_, _| (), &still_view(present));
-    scene
-}
-
 fn selected(present: &Present) -> Scene {
     let mut scene = Scene::default();
     let view = StageView {
@@ -249,7 +227,13 @@ pub fn links_and_messages(present: &Present) -> Vec<Entry> {
     });
     let messages = MESSAGE_STATES
         .map(|(description, setup)| entry(message_sample(present, setup), t(description)));
-    messages.into_iter().chain(faults).collect()
+    let mut line = Scene::default();
+    let ends = [at(SIZE.0 * 0.4, 6.0), at(SIZE.0 * 0.6, SIZE.1 - 6.0)];
+    partition::draw_line(&mut line, &[ends]);
+    let description =
+        t!("a network partition; each node names its side, and a click on the line heals it");
+    let all = messages.into_iter().chain(faults);
+    all.chain([entry(line, description)]).collect()
 }
 
 const LINK_FAULTS: [(LinkFaultKind, &str); 5] = [

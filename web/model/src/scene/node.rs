@@ -367,7 +367,7 @@ fn badge(scene: &mut Scene, centre: Point, symbol: &str, ink: Ink) {
     scene.bold(centre, symbol, 12.0, ink);
 }
 
-/// Draws a badge with the number of nodes that suspect it.
+/// Draws a badge with the number of nodes that suspect it. It is amber, as they may be wrong.
 fn suspicion_badge(scene: &mut Scene, place: NodePlace, suspicions: u32) {
     if suspicions == 0 {
         return;
@@ -382,7 +382,7 @@ fn suspicion_badge(scene: &mut Scene, place: NodePlace, suspicions: u32) {
         1.0,
         &corners,
         Some(Ink::Raised),
-        Some((Ink::Bad, 1.75)),
+        Some((Ink::Warn, 1.75)),
     );
-    scene.bold(centre, text, 12.0, Ink::Bad);
+    scene.bold(centre, text, 12.0, Ink::Warn);
 }

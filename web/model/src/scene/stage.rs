@@ -1,17 +1,15 @@
 //! Draws the stage: nodes, their state, and messages in flight.
 
-use super::layout::Layout;
+use super::layout::{Layout, NAME_RADIUS};
 use super::stage_view::StageView;
 use super::token::{self, is_free};
 use super::{
     Align, Ink, Mark, Scene, card, conflict, cut, headline, illustration, label, links, node,
     traffic,
 };
-use crate::geometry::{Point, Rect, Stroke};
+use crate::geometry::{Rect, Stroke};
 use crate::run::present::Present;
 use node::PeerStatus;
-use quorumscope_core::engine::model::membership::Place;
-use quorumscope_core::engine::model::protocol::NodeId;
 
 /// Draws the stage.
 #[must_use]
@@ -32,7 +30,7 @@ pub fn draw_stage(present: &Present, layout: &Layout, view: &StageView<'_>) -> S
         drawn = painter.draw([&mut scene, &mut top], present, (layout, view), &mut taken);
     } else if layout.cards.is_empty() {
         if view.viewpoint.is_none() {
-            draw_partition(&mut scene, present, layout);
+            draw_sides(&mut scene, present, layout);
         }
         let mut nodes = dots(present, layout, view);
         if let Some(painter) = conflict::painter().filter(|_| view.viewpoint.is_none()) {
@@ -45,8 +43,8 @@ pub fn draw_stage(present: &Present, layout: &Layout, view: &StageView<'_>) -> S
         card::draw_all(&mut top, present, layout, view);
         taken.extend(&layout.cards);
     }
-    if view.viewpoint.is_none() {
-        draw_violation(&mut top, present, layout, &mut taken);
+    if let Some(painter) = conflict::painter().filter(|_| view.viewpoint.is_none()) {
+        painter.causes([&mut scene, &mut top], present, layout, &mut taken);
     }
     // Message labels have priority over link labels.
     let (mut trails, mut messages) = (Scene::default(), Scene::default());
@@ -76,7 +74,7 @@ pub fn draw_stage(present: &Present, layout: &Layout, view: &StageView<'_>) -> S
             to,
             from_node: pull,
         }) if pull => links::draw_drag(&mut scene, from, to, layout),
-        Some(stroke) => cut::draw(&mut scene, stroke, layout, present.servers()),
+        Some(stroke) => cut::draw(&mut scene, stroke, layout),
         None => {}
     }
     scene
@@ -111,42 +109,6 @@ fn declutter(scene: &mut Scene, layout: &Layout, taken: &mut Vec<Rect>) {
     });
 }
 
-/// The nodes involved in the first recorded violation of a property, ignoring properties for which
-/// `is_state_based` holds.
-pub(super) fn witnesses(present: &Present) -> &[NodeId] {
-    let properties = present
-        .properties
-        .iter()
-        .filter(|p| !p.promise.is_state_based());
-    let mut witnesses = properties.filter_map(|property| property.witnesses.first());
-    witnesses.next().map_or(&[], |witness| &witness.nodes)
-}
-
-/// Joins the two facts of a violation, or else marks the nodes that are involved in one.
-fn draw_violation(scene: &mut Scene, present: &Present, layout: &Layout, taken: &mut Vec<Rect>) {
-    let before = scene.marks.len();
-    if let Some(painter) = conflict::painter() {
-        painter.join(scene, present, layout, taken);
-    }
-    if scene.marks.len() == before {
-        let nodes = witnesses(present).iter();
-        for place in nodes.filter_map(|node| layout.nodes.get(node.index())) {
-            conflict::badge(scene, *place);
-        }
-    }
-}
-
-/// Draws the partition colour under a node.
-pub(super) fn partition_disc(scene: &mut Scene, centre: Point, radius: f32, side: u8) {
-    scene
-        .disc(centre, radius, Some(Ink::Side(side)), None)
-        .faded(0.16);
-    scene
-        .disc(centre, radius, None, Some((Ink::Side(side), 1.5)))
-        .dashed()
-        .faded(0.9);
-}
-
 /// For each server, how many nodes suspect it.
 fn suspicion_counts(present: &Present) -> Vec<u32> {
     let mut counts = vec![0; present.servers()];
@@ -159,55 +121,13 @@ fn suspicion_counts(present: &Present) -> Vec<u32> {
     counts
 }
 
-/// Draws a background colour and a letter for each side of a partition.
-fn draw_partition(scene: &mut Scene, present: &Present, layout: &Layout) {
-    for (index, actor) in present.actors.iter().enumerate() {
-        let Some(side) = actor.status.side else {
-            continue;
-        };
-        let place = layout.nodes[index];
-        partition_disc(scene, place.at, partition_radius(layout, index), side);
-        if place.radius > super::layout::NAME_RADIUS {
+/// Writes the letter of its side of a partition beside each dot that has room for a name.
+fn draw_sides(scene: &mut Scene, present: &Present, layout: &Layout) {
+    for (actor, place) in present.actors.iter().zip(&layout.nodes) {
+        if let Some(side) = actor.status.side.filter(|_| place.radius > NAME_RADIUS) {
             let label = place.side_label_position(present.servers(), 13.0);
-            let letter = char::from(b'A' + side % 26);
-            scene.text(label, letter.to_string(), 13.0, Ink::Ink, Align::Middle);
+            scene.text(label, cut::letter(side), 13.0, Ink::Ink, Align::Middle);
         }
-    }
-    bridges(scene, present, layout);
-}
-
-/// The radius of a node's partition disc, limited to stay on the stage.
-fn partition_radius(layout: &Layout, index: usize) -> f32 {
-    let place = layout.nodes[index];
-    (place.radius + 24.0).min(layout.edge_distance(place.at) - 2.0)
-}
-
-/// Joins the backgrounds of neighbours on the same side of a partition.
-fn bridges(scene: &mut Scene, present: &Present, layout: &Layout) {
-    for (role, nodes) in present
-        .membership
-        .role_ranges()
-        .filter(|(role, _)| role.serves)
-    {
-        let (first, n) = (usize::from(nodes.start), nodes.len());
-        // Only in a ring are the last and first nodes neighbours.
-        let pairs = if role.place == Place::Ring {
-            n
-        } else {
-            n.saturating_sub(1)
-        };
-        for i in 0..pairs {
-            bridge(scene, present, layout, first + i, first + (i + 1) % n);
-        }
-    }
-}
-
-fn bridge(scene: &mut Scene, present: &Present, layout: &Layout, i: usize, j: usize) {
-    let side = |index: usize| present.actors[index].status.side;
-    if let (Some(on), true) = (side(i), side(i) == side(j) && i != j) {
-        let (from, to) = (layout.nodes[i], layout.nodes[j]);
-        let width = partition_radius(layout, i).min(partition_radius(layout, j)) * 1.2;
-        scene.line(from.at, to.at, Ink::Side(on), width).faded(0.13);
     }
 }
 

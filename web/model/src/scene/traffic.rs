@@ -149,11 +149,10 @@ pub(super) fn density(scene: &mut Scene, present: &Present, layout: &Layout, vie
     }
 }
 
-/// Draws recent events: a cross for a dropped message, a badge for a violation, and a ring
-/// around a dot that executed a request (cards show that themselves).
+/// Draws recent events: a cross for a dropped message, and a ring around a dot that
+/// executed a request (cards show that themselves).
 pub(super) fn flashes(scene: &mut Scene, present: &Present, layout: &Layout, view: &StageView<'_>) {
     let observer = view.viewpoint.is_none();
-    let has_fact = |node| conflict::shown(present, view).is_some_and(|it| it.fact(node).is_some());
     for flash in &present.flashes {
         let age = view.age(flash.at);
         let fade = 1.0 - age;
@@ -169,13 +168,6 @@ pub(super) fn flashes(scene: &mut Scene, present: &Present, layout: &Layout, vie
                 let place = layout.nodes[node.index()];
                 let radius = place.radius + 3.0 + if view.reduced_motion { 0.0 } else { 6.0 * age };
                 (scene.disc(place.at, radius, None, Some((Ink::Good, 2.0)))).faded(fade);
-            }
-            FlashKind::Violation(node) if observer && !has_fact(node) => {
-                let first = scene.marks.len();
-                conflict::badge(scene, layout.nodes[node.index()]);
-                for mark in &mut scene.marks[first..] {
-                    mark.faded(fade);
-                }
             }
             _ => {}
         }

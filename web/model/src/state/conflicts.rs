@@ -1,4 +1,4 @@
-//! Loads what finds and draws conflicting values, for the runs that can have them.
+//! Loads what finds and draws conflicting values, violations and partitions, for the runs that can have them.
 
 use super::{Controller, State};
 use crate::run::present::Present;
@@ -19,7 +19,8 @@ impl Controller for Conflicts {
 }
 
 impl State {
-    /// Whether a run on the stage has a traitor, a violation, or values that always have their looks.
+    /// Whether a run on the stage has a traitor, a violation, a partition, or values that always
+    /// have their looks.
     #[must_use]
     pub fn may_show_conflict(&self) -> bool {
         let may = |scenario: &Scenario, present: &Present| {
@@ -31,6 +32,7 @@ impl State {
                         .iter()
                         .any(|it| it.fault.family == Family::Byzantine)
             }) || present.properties.iter().any(|it| !it.holds())
+                || present.is_partitioned()
         };
         let view = &self.view;
         may(&view.scenario, &view.present)

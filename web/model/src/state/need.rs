@@ -2,7 +2,7 @@
 
 use super::State;
 use crate::action::Action;
-use crate::ui::{Dialog, Panel};
+use crate::ui::{Dialog, Panel, Target};
 use std::mem::discriminant;
 
 /// A reason to load a feature.
@@ -47,16 +47,18 @@ impl State {
         self.view.has_room_for_suggestion() && !self.lesson.is_awaited
     }
 
-    /// Whether the page shows the context menu, handles of script actions, or the comparison with
-    /// the run before the last change.
+    /// Whether the page shows the context menu, handles of script actions, the buttons of a node or
+    /// a partition, or the comparison with the run before the last change.
     #[must_use]
     pub fn shows_editing_tools(&self) -> bool {
         let (view, mode) = (&self.view, &self.ui.mode);
         let has_handles = !view.scenario.script.is_empty() && !self.ui.hides_future()
             || self.ui.side.panel == Panel::Faults;
+        let has_button = matches!(self.ui.selection.current, Some(Target::Node(_)))
+            || view.present.is_partitioned();
         !mode.embed
             && !mode.locked
-            && (has_handles || view.can_undo || self.ui.tools.menu.is_some())
+            && (has_handles || has_button || view.can_undo || self.ui.tools.menu.is_some())
     }
 
     /// Withdraws the dialog and the actions that wait for a feature that failed to load, so that

@@ -1,4 +1,5 @@
-//! Conflicts on the stage: what a traitor tells whom, and the two facts of a violation.
+//! Conflicts on the stage: what a traitor tells whom, the facts of a violation, and the line of a
+//! partition.
 
 use crate::features::Feature;
 use quorumscope_model::state::Controller;

@@ -3,6 +3,7 @@
 mod last_change;
 mod menu;
 mod script_actions;
+mod stage_controls;
 
 use crate::features::{Feature, Slot};
 use crate::widgets::PageContext;
@@ -23,7 +24,10 @@ impl Feature for Entry {
 
     fn view(&self, slot: Slot, context: &PageContext) -> Option<Html> {
         Some(match slot {
-            Slot::Overlay => html! { <menu::Menu ..context.clone() /> },
+            Slot::Overlay => {
+                html! { <>{ stage_controls::heal(context) }<menu::Menu ..context.clone() /></> }
+            }
+            Slot::SelectedNode => stage_controls::crash_or_restart(context)?,
             Slot::Timeline => html! { <script_actions::ScriptActions ..context.clone() /> },
             Slot::Toolbar => last_change::comparison_toggle(context),
             _ => return None,

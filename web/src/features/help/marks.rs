@@ -54,7 +54,7 @@ pub(super) fn marks(context: &PageContext) -> Html {
             { legend_list(&legend::nodes(present)) }
             <h3>{ t!("On the stage: messages and links") }</h3>
             { legend_list(&legend::links_and_messages(present)) }
-            <h3>{ t!("On the stage: conflicting values") }</h3>
+            <h3>{ t!("On the stage: conflicting values and violations") }</h3>
             { legend_list(&legend::conflicts(present)) }
             if is_offered(present.spec) {
                 <h3>{ t!("On the stage: the audit") }</h3>

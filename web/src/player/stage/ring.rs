@@ -7,6 +7,7 @@ use quorumscope_core::t;
 use quorumscope_model::action::{Action, Pointer, UiAction};
 use quorumscope_model::narration::stage::{describe, headline};
 use quorumscope_model::run::present::Actor;
+use quorumscope_model::scene::cut;
 use quorumscope_model::text::hundredths;
 use quorumscope_model::ui::Target;
 use quorumscope_model::view::View;
@@ -15,25 +16,29 @@ use yew::prelude::*;
 /// The maximum number of node buttons; larger clusters use the inspector's list.
 const MAX_BUTTONS: usize = 128;
 
-/// The stage.
-pub(crate) fn ring(context: &PageContext, canvas: &NodeRef, menu: Html) -> Html {
+/// The stage, with the controls of the selected node and what lies over it.
+pub(crate) fn ring(
+    context: &PageContext,
+    canvas: &NodeRef,
+    [controls, overlay]: [Html; 2],
+) -> Html {
     let view = &context.view;
     let cutting = view.ui.tools.partitioning;
     html! {
         <section class={classes!("stage", cutting.then_some("cutting"), view.ui.tools.menu.map(|_| "asks"))} aria-label={t!("Stage")}>
             <canvas ref={canvas.clone()} data-picture="ring" role="img" aria-label={describe(&view.present, view.ui.selection.viewpoint)}></canvas>
-            { buttons(context) }
+            { buttons(context, controls) }
             <p class="visually-hidden figures">{ headline(&view.present, view.ui.selection.viewpoint) }</p>
-            { menu }
+            { overlay }
         </section>
     }
 }
 
-fn buttons(context: &PageContext) -> Html {
+fn buttons(context: &PageContext, mut controls: Html) -> Html {
     let view = &context.view;
     let present = &view.present;
     if present.actors.len() > MAX_BUTTONS {
-        return html! { <div hidden=true></div> };
+        return html! { <div>{ controls }</div> };
     }
     let (layout, scale, lags) = (view.layout(), view.ui.viewport.scale, present.lags());
     let button = |actor: &Actor| {
@@ -60,10 +65,12 @@ fn buttons(context: &PageContext) -> Html {
         });
         let point = |at| context.on::<FocusEvent>(UiAction::Hover(at));
         let label = shared.map_or_else(|| node_label(view, actor, lag), |(_, card)| card.spoken());
+        let is_selected = view.ui.selection.current == Some(target);
+        let controls = is_selected.then(|| std::mem::take(&mut controls));
         Some(html! {
-            <button key={actor.id.0.to_string()} type="button" class={classes!("actor", actor.client.then_some("client"), shape.card.map(|_| "boxed"))} {style}
-                data-node={node.to_string()} aria-label={label} aria-expanded={shared.map(|_| "false")} aria-pressed={(view.ui.selection.current == Some(target)).to_string()}
-                {onclick} onfocus={point(Some(target))} onblur={point(None)}></button>
+            <key={actor.id.0.to_string()}><button type="button" class={classes!("actor", actor.client.then_some("client"), shape.card.map(|_| "boxed"))} {style}
+                data-node={node.to_string()} aria-label={label} aria-expanded={shared.map(|_| "false")} aria-pressed={is_selected.to_string()}
+                {onclick} onfocus={point(Some(target))} onblur={point(None)}></button>{ controls }</>
         })
     };
     html! { <div class="actors" role="group" aria-label={t!("Nodes")}>{ for present.actors.iter().filter_map(button) }</div> }
@@ -128,6 +135,8 @@ fn states(view: &View, actor: &Actor, lag: u64) -> Vec<String> {
     let lag = if all_seen { lag } else { 0 };
     let by = (lag > 0).then(|| t!("{lag} behind", lag));
     let suspected = (suspicions > 0).then(|| t!("suspected by {doubts}", doubts = suspicions));
+    let side = condition.side.filter(|_| all_seen);
+    let side = side.map(|side| t!("side {side}", side = cut::letter(side)));
     let all = [
         (!condition.up, t!("crashed")),
         (!condition.honest && all_seen, t!("Byzantine")),
@@ -144,6 +153,7 @@ fn states(view: &View, actor: &Actor, lag: u64) -> Vec<String> {
     let part = conflict.and_then(|it| it.spoken(actor.id, &view.present.membership));
     active
         .map(|(_, label)| (*label).to_owned())
+        .chain(side)
         .chain(part)
         .collect()
 }

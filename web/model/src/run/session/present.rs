@@ -99,6 +99,7 @@ impl Session {
             no_effect_actions: world.event_log().idle.clone(),
             board: Board::default(),
         };
+        crate::run::sides::separate(world, &mut present);
         if self.hides_faults {
             present = with_faults_hidden(present);
         }

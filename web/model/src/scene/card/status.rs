@@ -1,8 +1,7 @@
 //! The protocol-independent status of a card's nodes: crashes, partitions and Byzantine faults.
 
-use super::super::conflict;
-use super::super::stage::witnesses;
 use super::super::stage_view::StageView;
+use super::super::{conflict, cut};
 use crate::run::conflict::{Conflict, Fact, Look, Told};
 use crate::run::present::{Actor, Present};
 use quorumscope_core::engine::model::membership::Membership;
@@ -17,8 +16,6 @@ pub(in crate::scene) struct Status<'a> {
     pub(in crate::scene) down: bool,
     pub(in crate::scene) byzantine: bool,
     pub(in crate::scene) silent: bool,
-    /// Whether one of its nodes is involved in a property violation that is not drawn as facts.
-    pub(in crate::scene) violates: bool,
     pub(in crate::scene) leads: bool,
     pub(in crate::scene) selected: bool,
     /// Whether it is an end of the selected message or link.
@@ -69,7 +66,6 @@ impl<'a> Status<'a> {
         status.down = down == nodes.len();
         status.byzantine = actors().all(|actor| !actor.status.honest);
         status.silent = actors().all(|actor| actor.status.silent);
-        status.violates = witnesses(present).iter().any(|node| nodes.contains(node));
         status.leads = first.summary.leads && !status.down && nodes.len() == 1;
         status.side = first.status.side.filter(all_on_side);
         status.tags = status.fault_tags(first, down, actors().any(|it| !it.status.honest));
@@ -81,7 +77,6 @@ impl<'a> Status<'a> {
                 conflict.tells(node)
             };
             status.fact = conflict.fact(node);
-            status.violates &= conflict.facts.is_empty();
         }
         status
     }
@@ -97,7 +92,7 @@ impl<'a> Status<'a> {
         let byzantine = Text::from(t!("Byzantine")).or(t!("Byz.")).observed();
         add(has_byzantine, byzantine, Tone::Bad);
         if let Some(side) = self.side {
-            let side = char::from(b'A' + side % 26).to_string();
+            let side = cut::letter(side);
             add(
                 true,
                 Text::from(t!("side {side}", side)).or(side),

@@ -1,13 +1,13 @@
 //! Lies and violations are drawn, legibly, and only where the observer may see them.
 
 use super::*;
+use crate::run::conflict::facts::tests::{at_end, runs};
 use crate::run::conflict::tests::{at, attacked, preset};
-use crate::run::session::Session;
-use crate::scene::Mark;
 use crate::scene::stage::draw_stage;
 use crate::scene::stage::legibility::{STAGES, problems, render, seek, texts};
+use crate::scene::{Mark, Seg};
+use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::systems::presets;
 
 fn count(scene: &Scene, ink: Ink) -> usize {
     let has = |mark: &&Mark| matches!(mark, Mark::Path { fill, .. } if *fill == Some(ink));
@@ -99,39 +99,108 @@ fn a_vote_has_the_colour_and_the_shape_of_its_value() {
     assert!(seen[0] > 3 && seen[1] > 3, "{seen:?}");
 }
 
-#[test]
-fn every_violation_with_two_facts_shows_both() {
-    let mut systems = Vec::new();
-    for preset in presets::known() {
-        let (mut session, mut slices) = (Session::open(&preset.scenario()), 0);
-        session.precompute(&mut || {
-            slices += 1;
-            slices < 30
-        });
-        let end = session.horizon().0;
-        let present = seek(&mut session, end);
-        let facts = present.board.conflict.clone().unwrap_or_default().facts;
-        let (layout, scene) = render(&present, STAGES[0]);
-        for fact in &facts {
-            let value = if fact.text.short.is_empty() {
-                &fact.text.full
-            } else {
-                &fact.text.short
-            };
-            let start: String = value.chars().take(2).collect();
-            let area = layout.nodes[fact.node.index()].card.map(|card| card.rect);
-            let shown = texts_in(&scene, area.unwrap_or(rect(0.0, 0.0, 1e4, 1e4)));
-            assert!(
-                shown.iter().any(|it| it.contains(&start)),
-                "{}: {fact:?}",
-                preset.name
-            );
-            assert_eq!(problems(&layout, &scene), [""; 0], "{}", preset.name);
-            systems.push(present.spec.name);
+/// The bounds of a closed outline: a disc or a rounded rectangle.
+fn outline(segs: &[Seg]) -> Option<Rect> {
+    match *segs {
+        [Seg::Arc(centre, radius, ..)] | [Seg::Move(_), Seg::Arc(centre, radius, ..)] => {
+            Some(Rect::from_center(centre, (2.0 * radius, 2.0 * radius)))
+        }
+        [
+            Seg::Arc(to, radius, ..),
+            _,
+            Seg::Arc(from, ..),
+            _,
+            Seg::Close,
+        ] => Some(rect(from.x, from.y, to.x - from.x, to.y - from.y).inflate(radius)),
+        _ => None,
+    }
+}
+
+/// Whether a node has the frame or the fill of a fault.
+fn looks_faulty(scene: &Scene, place: NodePlace) -> bool {
+    let own = place.bounds();
+    scene.marks.iter().any(|mark| {
+        let Mark::Path {
+            segs, fill, stroke, ..
+        } = mark
+        else {
+            return false;
+        };
+        let mut inks = fill.iter().chain(stroke.iter().map(|it| &it.0));
+        let frames = |it: Rect| it.center().distance(place.at) < 2.0 && it.w > own.w * 0.8;
+        inks.any(|it| matches!(it, Ink::Bad | Ink::Traitor)) && outline(segs).is_some_and(frames)
+    })
+}
+
+/// What the stage lacks or gets wrong at an instant.
+fn flaws(present: &Present, size: (f32, f32)) -> Vec<String> {
+    let (layout, scene) = render(present, size);
+    let mut flaws = Vec::new();
+    for (actor, place) in present.actors.iter().zip(&layout.nodes) {
+        let is_correct = actor.status.up && actor.status.honest;
+        // The frame of a shared card is about all of its nodes.
+        let is_alone = layout.nodes.iter().filter(|it| it.at == place.at).count() == 1;
+        let is_marked = looks_faulty(&scene, *place);
+        if is_alone && (is_marked == is_correct) && (is_correct || place.card.is_some()) {
+            flaws.push(format!("node {} has the wrong frame", actor.id));
         }
     }
-    systems.dedup();
-    assert!(systems.len() >= 4, "{systems:?}");
+    let conflict = present.board.conflict.clone().unwrap_or_default();
+    for fact in &conflict.facts {
+        let near = texts_in(
+            &scene,
+            layout.nodes[fact.node.index()].bounds().inflate(100.0),
+        );
+        let forms = [&fact.text.full, &fact.text.short]
+            .into_iter()
+            .filter(|it| !it.is_empty());
+        let shows = |form: &String| near.iter().any(|it| it.ends_with(form.as_str()));
+        let is_abridged = conflict.replaces_rows && near.iter().any(|it| it.ends_with('…'));
+        if !forms.clone().any(shows) && !is_abridged {
+            flaws.push(format!("`{}` is not at its node", fact.text.full));
+        }
+    }
+    let is_join = |it: &Mark| {
+        matches!(
+            it,
+            Mark::Path {
+                stroke: Some((Ink::Bad, 2.0)),
+                dash: true,
+                ..
+            }
+        )
+    };
+    if conflict.is_pair && !scene.marks.iter().any(is_join) {
+        flaws.push("the facts are not joined".into());
+    }
+    if !conflict.facts.is_empty() {
+        flaws.extend(problems(&layout, &scene));
+    }
+    flaws
+}
+
+#[test]
+fn in_every_run_facts_are_legible_at_their_nodes_and_only_faulty_nodes_look_faulty() {
+    let (mut found, mut systems) = (Vec::new(), Vec::new());
+    for (name, mut session) in runs() {
+        let end = at_end(&mut session);
+        let firsts = end.properties.iter().filter_map(|it| it.witnesses.first());
+        for time in firsts.map(|it| it.at).chain([Time(end.now.0 / 2), end.now]) {
+            let present = seek(&mut session, time);
+            for size in STAGES {
+                let place = |flaw| format!("{name} at {time} on {size:?}: {flaw}");
+                found.extend(flaws(&present, size).into_iter().map(place));
+            }
+        }
+        let has_facts = end.board.conflict.is_some_and(|it| !it.facts.is_empty());
+        systems.extend((has_facts && !systems.contains(&end.spec.name)).then_some(end.spec.name));
+    }
+    assert!(found.is_empty(), "{}", found.join("\n"));
+    assert_eq!(
+        systems.len(),
+        quorumscope_core::systems::LISTED.len(),
+        "{systems:?}"
+    );
 }
 
 #[test]

@@ -8,7 +8,7 @@ use crate::scene::layout::NodePlace;
 use crate::scene::measure::{SMALL, abridged, width};
 use crate::scene::pen::{Pen, ink_of};
 use crate::scene::shapes::colour;
-use crate::scene::{Align, Ink, Mark, Seg, node, stage};
+use crate::scene::{Align, Ink, Mark, Seg, node};
 use crate::ui::Target;
 use quorumscope_core::engine::model::illustration::Disc;
 use quorumscope_core::engine::model::protocol::NodeId;
@@ -84,9 +84,6 @@ impl Drawing<'_> {
 
     pub(super) fn outline(&mut self, disc: &Disc, place: NodePlace, status: &Status<'_>) {
         let (centre, radius) = (place.at, place.radius);
-        if let Some(side) = status.side {
-            stage::partition_disc(self.below, centre, radius * 1.35, side);
-        }
         let scene = &mut *self.above;
         if status.selected {
             scene.disc(
@@ -166,9 +163,8 @@ impl Drawing<'_> {
             let lines = Vec::from_iter(texts.filter_map(|it| Pen::LINE.fit(it, room)));
             let width = lines.iter().map(|it| it.width).fold(0.0, f32::max);
             let size = (width, 13.0 * lines.len() as f32);
-            let margin = status.side.map_or(2.0, |_| place.radius * 0.35);
             if !lines.is_empty()
-                && let Some(area) = self.beside(place.bounds().inflate(margin), place.outward, size)
+                && let Some(area) = self.beside(place.bounds().inflate(2.0), place.outward, size)
             {
                 for (index, line) in lines.into_iter().enumerate() {
                     let down = 13.0 * (index as f32 + 0.5) - area.h / 2.0;

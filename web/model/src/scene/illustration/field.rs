@@ -89,7 +89,7 @@ pub(super) fn dot(scene: &mut Scene, centre: Point, hue: Option<Hue>) {
 }
 
 impl Drawing<'_> {
-    /// Draws the nodes as dots without names: a cross if crashed, ringed by a partition's colour.
+    /// Draws the nodes as dots without names: a cross if crashed, and ringed by any other fault.
     pub(super) fn dots(&mut self, discs: &[Disc]) {
         let (mut batches, is_global) = (Batches(Vec::new()), self.view.viewpoint.is_none());
         for (actor, place) in self.present.actors.iter().zip(&self.layout.nodes) {
@@ -109,10 +109,10 @@ impl Drawing<'_> {
                     &circle(centre, radius),
                 );
             }
-            let ring = match actor.status.side {
-                _ if !actor.status.honest => Some(Ink::Traitor),
-                _ if actor.status.silent || actor.status.slow > 0 => Some(Ink::Warn),
-                side => side.map(Ink::Side),
+            let ring = match () {
+                () if !actor.status.honest => Some(Ink::Traitor),
+                () if actor.status.silent || actor.status.slow > 0 => Some(Ink::Warn),
+                () => None,
             };
             if let Some(ink) = ring.filter(|_| is_global) {
                 batches.add((None, Some((ink, 1.0))), &circle(centre, radius * 1.35));

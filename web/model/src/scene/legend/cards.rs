@@ -24,7 +24,7 @@ fn cells(fill: Fill, flag: Option<String>, key: Option<u64>) -> Row {
     })
 }
 
-const SAMPLES: [(&str, CardSetup); 10] = [
+const SAMPLES: [(&str, CardSetup); 9] = [
     (
         text!("solid cells are final: committed, stored or done; dashed ones are tentative"),
         |card, _| card.rows = vec![cells(Fill::Tentative, None, None)],
@@ -56,9 +56,6 @@ const SAMPLES: [(&str, CardSetup); 10] = [
     }),
     (text!("crashed"), |_, status| status.down = true),
     (text!("Byzantine"), |_, status| status.byzantine = true),
-    (text!("its side of a network partition"), |_, status| {
-        status.side = Some(0);
-    }),
 ];
 
 /// How cards and their widgets look.

@@ -58,6 +58,10 @@ pub fn conflicts(present: &Present) -> Vec<Entry> {
     unequal(&mut scene, middle, 11.0);
     let description = t!("two facts that together violate a property; a dashed line joins them");
     all.push(entry(scene, description));
+    let mut scene = Scene::default();
+    chip(&mut scene, 2, (middle.x - 14.0, middle.y - 10.0));
+    let description = t!("a fact that violates a property by itself; its node need not be faulty");
+    all.push(entry(scene, description));
     all
 }
 

@@ -17,6 +17,7 @@ use quorumscope_core::analysis::opening::Opening;
 use quorumscope_core::analysis::preset;
 use quorumscope_core::engine::base::time::{Span, Time};
 use quorumscope_core::engine::model::illustration::Placement;
+use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::model::stage::{Card, Row, Text};
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::systems::LISTED;

@@ -1,0 +1,103 @@
+//! Chooses the violation that the stage shows, and gets its facts from its system.
+
+#[cfg(test)]
+pub(crate) mod tests;
+
+use super::{Conflict, Fact, Look};
+use crate::run::present::{FlashKind, Present};
+use quorumscope_core::analysis::facts::Violation;
+use quorumscope_core::engine::check::property::{ClaimFilter, Witness};
+use quorumscope_core::engine::model::stage::Text;
+use quorumscope_core::engine::world::World;
+use quorumscope_core::systems::declared;
+use quorumscope_core::t;
+
+/// Whether a witness says that two nodes have different values.
+fn is_disagreement(witness: &Witness) -> bool {
+    match (&witness.nodes[..], &witness.values[..]) {
+        ([a, b], [one, other]) => a != b && one != other,
+        _ => false,
+    }
+}
+
+/// The gravest violation in which two nodes have different values.
+pub(super) fn disagreement(present: &Present) -> Option<&Witness> {
+    let firsts = present.properties.iter();
+    let firsts = firsts.filter_map(|it| Some((it.promise.gravity, it.witnesses.first()?)));
+    let gravest = firsts
+        .filter(|it| is_disagreement(it.1))
+        .max_by_key(|it| it.0);
+    Some(gravest?.1)
+}
+
+/// The indices of the property and the witness to show: the violation that has just happened, as in
+/// the caption, and otherwise the first of the gravest property, as in the verdict.
+fn chosen(present: &Present) -> Option<(usize, usize)> {
+    let mut flashes = present.flashes.iter();
+    let latest = flashes.find(|it| matches!(it.kind, FlashKind::Violation(_)));
+    let all = present.properties.iter().enumerate().rev();
+    let all = all.filter(|it| !it.1.holds()).map(|(property, status)| {
+        let mut times = status.witnesses.iter().map(|it| it.at);
+        let recent = latest.and_then(|flash| times.position(|at| at == flash.at));
+        let rank = (recent.is_some(), status.promise.gravity);
+        (rank, (property, recent.unwrap_or(0)))
+    });
+    Some(all.max_by_key(|it| it.0)?.1)
+}
+
+impl Conflict {
+    /// Adds the facts of the violation to show, if there is one.
+    pub(super) fn add_facts(&mut self, world: &dyn World, present: &Present) -> Option<()> {
+        let (property, index) = chosen(present)?;
+        let violation = Violation::new(world, property, index)?;
+        self.at = violation.witness.at;
+        let Some(facts) = declared::facts(present.spec.name)(&violation) else {
+            let hears = present.properties[property].promise.hears;
+            return self.add_values(&violation, hears == [ClaimFilter::Applied]);
+        };
+        // Beside conflicting values, their colours would suggest those values.
+        let looks = match facts.is_pair && !self.has_values() {
+            true => [Look::First, Look::Second],
+            false => [Look::Other; 2],
+        };
+        self.is_pair = facts.is_pair;
+        for (index, fact) in facts.all.into_iter().enumerate() {
+            self.facts.push(Fact {
+                node: fact.node,
+                look: looks[index % 2],
+                text: fact.text,
+                votes: None,
+            });
+        }
+        Some(())
+    }
+
+    /// Adds the two values of a witness as it names them; `is_logged` if they were executed.
+    fn add_values(&mut self, violation: &Violation<'_>, is_logged: bool) -> Option<()> {
+        let nodes = [violation.node(0)?, violation.node(1)?];
+        let values = [violation.value(0)?, violation.value(1)?];
+        let done = t(violation.world.scenario().spec.words.done);
+        let slot = violation.witness.sequence;
+        for index in [0, 1] {
+            let value = violation.operations().compact(t(values[index]));
+            let is_first = (values[index], index) < (values[1 - index], 1 - index);
+            self.facts.push(Fact {
+                node: nodes[index],
+                votes: None,
+                look: if is_first { Look::First } else { Look::Second },
+                text: match () {
+                    // Entries of different rounds can have the same contents.
+                    () if index == 1 && values[0] == values[1] => {
+                        Text::from(t!("another entry with {value}", value)).or(t!("another"))
+                    }
+                    () if is_logged && slot > 0 => {
+                        Text::from(format!("{done} {slot}: {value}")).or(value)
+                    }
+                    () => value.into(),
+                },
+            });
+        }
+        (self.is_pair, self.replaces_rows) = (true, is_disagreement(violation.witness));
+        Some(())
+    }
+}

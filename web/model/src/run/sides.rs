@@ -1,0 +1,35 @@
+//! The sides of the network while several partitions overlap.
+
+use crate::run::present::Present;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::network::LinkFaultKind;
+use quorumscope_core::engine::world::World;
+
+/// A node's status has its side of the newest partition. This gives a further side to those that an
+/// older one still separates from the rest of theirs.
+pub(super) fn separate(world: &dyn World, present: &mut Present) {
+    let sides = present.actors.iter().filter_map(|it| it.status.side);
+    let Some(mut last) = sides.max() else {
+        return;
+    };
+    let is_cut = |a, b| {
+        (present.impairments.iter()).any(|it| it.ill == LinkFaultKind::Cut && it.joins(a, b))
+    };
+    let is_apart = |a, b| world.severed(a, b) && !is_cut(a, b);
+    // The first node of each group, its side of the newest partition, and the side to show.
+    let mut groups: Vec<(NodeId, u8, u8)> = Vec::new();
+    for actor in &mut present.actors {
+        let (node, Some(side)) = (actor.id, actor.status.side) else {
+            continue;
+        };
+        let alike = || groups.iter().filter(|it| it.1 == side);
+        let own = alike().find(|it| !is_apart(it.0, node) && !is_apart(node, it.0));
+        let (known, is_further) = (own.map(|it| it.2), alike().next().is_some());
+        actor.status.side = known.or_else(|| {
+            last = last.saturating_add(is_further.into());
+            let shown = if is_further { last } else { side };
+            groups.push((node, side, shown));
+            Some(shown)
+        });
+    }
+}

@@ -1,0 +1,290 @@
+//! Draws the facts of a violation, each at its node, and joins two that conflict.
+
+use super::{CHIP, Chip, unequal};
+use crate::geometry::{Point, Rect, at, rect};
+use crate::run::conflict::{Conflict, Fact};
+use crate::run::present::Present;
+use crate::scene::lane::Lane;
+use crate::scene::layout::{Layout, NodePlace};
+use crate::scene::measure::{SMALL, bounds};
+use crate::scene::shapes::on_circle;
+use crate::scene::token::is_free;
+use crate::scene::{Align, Ink, Mark, Scene, headline};
+use crate::text::ms;
+use quorumscope_core::engine::model::stage::Text;
+
+/// The largest and the smallest radius of the sign between two facts.
+const SIGN: f32 = 12.0;
+const MIN_SIGN: f32 = 7.0;
+/// The widest label; a longer fact takes its short form.
+const MAX_WIDTH: f32 = 250.0;
+/// The distances from its node at which a label may stand, and the number of directions.
+const GAPS: [f32; 4] = [7.0, 24.0, 48.0, 80.0];
+const DIRECTIONS: u8 = 16;
+/// How many of its best places each of two labels offers to the pair.
+const SHORTLIST: usize = 20;
+
+/// What a place costs, in pixels of distance from the node.
+mod cost {
+    pub(super) const SHORT_FORM: f32 = 110.0;
+    pub(super) const COVERED_TEXT: f32 = 90.0;
+    pub(super) const COVERED_NODE: f32 = 200.0;
+    pub(super) const ON_CARD: f32 = 260.0;
+    pub(super) const CROSSED_CARD: f32 = 45.0;
+    pub(super) const NEARER_TO_ANOTHER: f32 = 40.0;
+    pub(super) const AGAINST_READING_ORDER: f32 = 12.0;
+    pub(super) const NO_SIGN: f32 = 300.0;
+    pub(super) const OVERLAP: f32 = 1e5;
+    /// For each pixel of the line between two labels.
+    pub(super) const LENGTH: f32 = 0.08;
+}
+
+/// A possible place for a fact's label.
+#[derive(Clone)]
+struct Label {
+    area: Rect,
+    text: Text,
+    cost: f32,
+}
+
+/// Draws the facts on the layers below and above the messages.
+pub(super) fn draw(
+    [below, above]: [&mut Scene; 2],
+    present: &Present,
+    layout: &Layout,
+    taken: &mut Vec<Rect>,
+) {
+    let Some(conflict) = present.board.conflict.as_ref() else {
+        return;
+    };
+    let has_row = |fact: &Fact| {
+        let mut slots = present.board.arrangement.slots().zip(&present.board.cards);
+        let is_own = slots.any(|(slot, card)| slot.nodes == [fact.node] && !card.rows.is_empty());
+        is_own && !layout.cards.is_empty()
+    };
+    if conflict.replaces_rows && conflict.facts.iter().all(has_row) {
+        join_cards(above, conflict, layout, taken);
+        return;
+    }
+    let labels = place(conflict, present, layout, taken);
+    for (fact, label) in conflict.facts.iter().zip(&labels) {
+        let covers = |mark: &Mark| {
+            mark.text_bounds()
+                .is_some_and(|it| it.intersects(label.area))
+        };
+        for scene in [&mut *below, &mut *above] {
+            scene.marks.retain(|mark| !covers(mark));
+        }
+        draw_stem(
+            below,
+            layout.nodes[fact.node.index()],
+            label.area,
+            fact.look.ink(),
+        );
+        taken.push(label.area);
+    }
+    if let ([a, b], true) = (&labels[..], conflict.is_pair) {
+        let ends = ends(a.area, b.area);
+        below.line(ends[0], ends[1], Ink::Bad, 2.0).dashed();
+        let sign = draw_sign(above, &|along| ends[0].lerp(ends[1], along), layout, taken);
+        // A violation of the past is dated, because the nodes have moved on.
+        if conflict.at < present.now {
+            draw_time(above, sign, &ms(conflict.at), layout, taken);
+        }
+    }
+    for (fact, label) in conflict.facts.iter().zip(labels) {
+        Chip::new(fact.look, &label.text, label.area.w).draw(above, label.area);
+    }
+}
+
+/// Joins two cards that show their facts themselves.
+fn join_cards(scene: &mut Scene, conflict: &Conflict, layout: &Layout, taken: &mut Vec<Rect>) {
+    if let [a, b] = &conflict.facts[..]
+        && let Some(lane) = Lane::between(layout, a.node, b.node)
+    {
+        (scene.path(lane.up_to(1.0), None, Some((Ink::Bad, 2.0)))).dashed();
+        draw_sign(scene, &|along| lane.at(along), layout, taken);
+    }
+}
+
+/// Draws the line from a node to its label.
+fn draw_stem(scene: &mut Scene, node: NodePlace, label: Rect, ink: Ink) {
+    let x = node.at.x.max(label.x + 8.0).min(label.right() - 8.0);
+    let (end, bounds) = (at(x, label.center().y), node.bounds().inflate(-4.0));
+    let start = match node.card {
+        Some(_) => Rect::from_center(end, (0.0, 0.0)).clamp_to(bounds).center(),
+        None => node.at,
+    };
+    scene.line(start, end, ink, 2.0);
+}
+
+/// The ends of the line between two labels.
+fn ends(a: Rect, b: Rect) -> [Point; 2] {
+    [a.edge_towards(b.center()), b.edge_towards(a.center())]
+}
+
+fn square(centre: Point, radius: f32) -> Rect {
+    Rect::from_center(centre, (2.0 * radius, 2.0 * radius))
+}
+
+/// The largest free place for the sign on a path, as near to its middle as possible.
+fn sign_place(path: &dyn Fn(f32) -> Point, layout: &Layout, taken: &[Rect]) -> Option<Rect> {
+    let along = [0.5, 0.42, 0.58, 0.33, 0.67, 0.22, 0.78];
+    let sizes = [SIGN, 9.0, MIN_SIGN].into_iter();
+    let mut all = sizes.flat_map(|radius| along.map(|it| square(path(it), radius)));
+    all.find(|it| is_free(*it, layout, taken))
+}
+
+/// Draws the sign on a path, and returns its bounds.
+fn draw_sign(
+    scene: &mut Scene,
+    path: &dyn Fn(f32) -> Point,
+    layout: &Layout,
+    taken: &mut Vec<Rect>,
+) -> Rect {
+    let area = sign_place(path, layout, taken).unwrap_or_else(|| square(path(0.5), MIN_SIGN));
+    unequal(scene, area.center(), area.w / 2.0);
+    taken.push(area);
+    area
+}
+
+/// Writes the time of the violation beside the sign, if there is room.
+fn draw_time(scene: &mut Scene, sign: Rect, time: &str, layout: &Layout, taken: &mut Vec<Rect>) {
+    let text = bounds(sign.center(), time, (SMALL, false), Align::Middle);
+    let (x, y) = (sign.w.midpoint(text.w) + 3.0, sign.h.midpoint(text.h) + 2.0);
+    let shifts = [(x, 0.0), (-x, 0.0), (0.0, y), (0.0, -y)].into_iter();
+    let mut all =
+        shifts.map(|(x, y)| Rect::from_center(sign.center().offset(x, y), (text.w, text.h)));
+    if let Some(area) = all.find(|it| is_free(it.inflate(1.0), layout, taken)) {
+        scene.text(area.center(), time, SMALL, Ink::Bad, Align::Middle);
+        taken.push(area);
+    }
+}
+
+/// The best places for all labels. Those of a pair leave room for the sign between them.
+fn place(conflict: &Conflict, present: &Present, layout: &Layout, taken: &[Rect]) -> Vec<Label> {
+    let mut placed: Vec<Label> = Vec::new();
+    let options = |fact| options(fact, present, layout, taken);
+    let overlap = |a: &Label, b: &Label| f32::from(a.area.gap(b.area) < 1.0) * cost::OVERLAP;
+    if let ([a, b], true) = (&conflict.facts[..], conflict.is_pair) {
+        let (mut least, others) = (f32::MAX, options(b));
+        for one in options(a) {
+            for other in &others {
+                let own = one.cost + other.cost + overlap(&one, other);
+                let total = (own < least).then(|| own + line_cost([one.area, other.area], layout));
+                if let Some(total) = total.filter(|it| *it < least) {
+                    (least, placed) = (total, vec![one.clone(), other.clone()]);
+                }
+            }
+        }
+        return placed;
+    }
+    for fact in &conflict.facts {
+        let total =
+            |it: &Label| it.cost + placed.iter().map(|other| overlap(it, other)).sum::<f32>();
+        let best = options(fact)
+            .into_iter()
+            .min_by(|a, b| total(a).total_cmp(&total(b)));
+        placed.extend(best);
+    }
+    placed
+}
+
+/// The cost of the line between two labels.
+fn line_cost(labels: [Rect; 2], layout: &Layout) -> f32 {
+    let [from, to] = ends(labels[0], labels[1]);
+    let path = |along| from.lerp(to, along);
+    let crosses = |card: &&Rect| (1..12_u8).any(|it| card.contains(path(f32::from(it) / 12.0)));
+    let crossed = layout.cards.iter().filter(crosses).count() as f32;
+    let obstacles = [&layout.cards, &labels[..]].concat();
+    let sign = sign_place(&path, layout, &obstacles).map_or(0.0, |it| it.w / 2.0);
+    // The line must show on both sides of the sign.
+    let short_by = (56.0 - from.distance(to)).max(0.0);
+    let is_backwards = to.x + to.y < from.x + from.y;
+    from.distance(to) * cost::LENGTH
+        + f32::from(is_backwards) * cost::AGAINST_READING_ORDER
+        + short_by * 2.0
+        + crossed * cost::CROSSED_CARD
+        + (1.0 - sign / SIGN) * cost::NO_SIGN
+}
+
+/// The best places for a fact: around its node and clear of all cards, or else on its own card.
+fn options(fact: &Fact, present: &Present, layout: &Layout, taken: &[Rect]) -> Vec<Label> {
+    let top = if layout.has_headline {
+        headline::HEIGHT
+    } else {
+        0.0
+    };
+    let stage = rect(0.0, top, layout.size.0, layout.size.1 - top).inflate(-3.0);
+    let (node, name) = (
+        layout.nodes[fact.node.index()],
+        present.membership.short(fact.node),
+    );
+    let (own, mut all) = (node.bounds(), Vec::<Label>::new());
+    let mut add = |area: Rect, text: &Text, cost: f32| {
+        let place = all.partition_point(|it| it.cost <= cost);
+        if place < SHORTLIST && all.iter().all(|it| it.area != area) {
+            all.insert(
+                place,
+                Label {
+                    area,
+                    text: text.clone(),
+                    cost,
+                },
+            );
+            all.truncate(SHORTLIST);
+        }
+    };
+    let forms = [(&fact.text.full, 0.0), (&fact.text.short, cost::SHORT_FORM)];
+    for (form, penalty) in forms.into_iter().filter(|it| !it.0.is_empty()) {
+        let (text, room) = (
+            Text::from(format!("{name}: {form}")),
+            MAX_WIDTH.min(stage.w),
+        );
+        let size = (Chip::new(fact.look, &text, f32::MAX).width(), CHIP);
+        // Only a user's own value can be too long in both forms.
+        let penalty = penalty + f32::from(size.0 > room) * cost::NO_SIGN;
+        for area in around(own, (size.0.min(room), CHIP)).map(|it| it.clamp_to(stage)) {
+            if layout.cards.iter().all(|card| card.gap(area) >= 2.0) {
+                let texts = taken.iter().filter(|it| it.intersects(area)).count() as f32;
+                let nodes = layout.nodes.iter().filter(|it| it.bounds().gap(area) < 2.0);
+                let covered =
+                    texts * cost::COVERED_TEXT + nodes.count() as f32 * cost::COVERED_NODE;
+                let middle = Rect::from_center(area.center(), (0.0, 0.0));
+                let is_nearer = |card: &Rect| card.gap(middle) < own.gap(middle);
+                let misleading =
+                    f32::from(layout.cards.iter().any(is_nearer)) * cost::NEARER_TO_ANOTHER;
+                add(
+                    area,
+                    &text,
+                    penalty + own.gap(area).abs() + covered + misleading,
+                );
+            }
+        }
+    }
+    if node.card.is_some() {
+        let room = own.inflate(-2.0);
+        let size = (
+            Chip::new(fact.look, &fact.text, room.w).width().min(room.w),
+            CHIP,
+        );
+        for line in [0.0, 1.0] {
+            let centre = at(node.at.x, room.bottom() - CHIP / 2.0 - line * (CHIP + 1.0));
+            let area = Rect::from_center(centre, size).clamp_to(room);
+            add(area, &fact.text, cost::ON_CARD * (1.0 + line));
+        }
+    }
+    all
+}
+
+/// Areas of a size in all directions around a node.
+fn around(node: Rect, size: (f32, f32)) -> impl Iterator<Item = Rect> {
+    let reach = Rect::from_center(node.center(), (node.w + size.0, node.h + size.1));
+    GAPS.into_iter().flat_map(move |gap| {
+        (0..DIRECTIONS).map(move |step| {
+            let (x, y) = on_circle(f32::from(step) / f32::from(DIRECTIONS), 9.0);
+            let far = reach.center().offset(x * reach.w, y * reach.h);
+            Rect::from_center(reach.inflate(gap).edge_towards(far), size)
+        })
+    })
+}

@@ -1,0 +1,103 @@
+//! The place of the button that is attached to the selected node.
+
+use super::card::{height_steps, open_place};
+use super::conflict::TELLS_HEIGHT;
+use super::layout::Layout;
+use crate::geometry::{Rect, rect};
+use crate::run::present::Present;
+use quorumscope_core::engine::model::protocol::NodeId;
+
+/// The bounds of a node's card once it is open, if that card is built.
+fn open_card(node: NodeId, present: &Present, layout: &Layout) -> Option<Rect> {
+    let board = &present.board;
+    let slot = board
+        .arrangement
+        .slots()
+        .find(|it| it.nodes.contains(&node))?;
+    let tells = (board.conflict.as_ref()).is_some_and(|it| !it.tells(node).is_empty());
+    let height = height_steps(&board.card(node)?.rows).pop()? + f32::from(tells) * TELLS_HEIGHT;
+    let place = *layout.nodes.get(node.index())?;
+    Some(open_place(place, (slot.width.into(), height), layout))
+}
+
+/// Where a button of this size touches a node's card or dot, and covers the least of other nodes.
+#[must_use]
+pub fn place(node: NodeId, (w, h): (f32, f32), present: &Present, layout: &Layout) -> Option<Rect> {
+    let (own, open) = (
+        layout.nodes.get(node.index())?,
+        open_card(node, present, layout),
+    );
+    let anchor = match (own.card, open) {
+        (Some(card), Some(open)) => union(card.rect, open).inflate(2.0),
+        (Some(card), None) => card.rect.inflate(2.0),
+        // A tap near a small dot selects it too.
+        _ => own.bounds().inflate((16.0 - own.radius).max(4.0)),
+    };
+    let (start, end) = (anchor.x, anchor.right() - w);
+    let (above, below) = (anchor.y - h, anchor.bottom());
+    let (left, right) = (anchor.x - w, anchor.right());
+    let corners = [
+        (end, above),
+        (start, above),
+        (right, anchor.y),
+        (left, anchor.y),
+        (end, below),
+        (start, below),
+    ];
+    let stage = rect(0.0, 0.0, layout.size.0, layout.size.1).inflate(-2.0);
+    let places = corners.map(|(x, y)| rect(x, y, w, h).clamp_to(stage));
+    // Where the middle of a node is covered, that node could not be selected.
+    let cost = |place: &Rect| {
+        let others = layout
+            .nodes
+            .iter()
+            .map(|it| overlap(*place, it.bounds()) + f32::from(place.contains(it.at)) * w * h);
+        let own = [Some(anchor), open].into_iter().flatten();
+        (others.sum::<f32>() + 2.0 * own.map(|it| overlap(*place, it)).sum::<f32>()) as u32
+    };
+    places.into_iter().min_by_key(cost)
+}
+
+fn union(a: Rect, b: Rect) -> Rect {
+    let (x, y) = (a.x.min(b.x), a.y.min(b.y));
+    rect(
+        x,
+        y,
+        a.right().max(b.right()) - x,
+        a.bottom().max(b.bottom()) - y,
+    )
+}
+
+/// The area that two rectangles share.
+fn overlap(a: Rect, b: Rect) -> f32 {
+    let across = a.right().min(b.right()) - a.x.max(b.x);
+    across.max(0.0) * (a.bottom().min(b.bottom()) - a.y.max(b.y)).max(0.0)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::run::session::Session;
+    use crate::scene::stage::legibility::{STAGES, seek};
+    use quorumscope_core::engine::base::time::Time;
+    use quorumscope_core::engine::scenario::Scenario;
+    use quorumscope_core::systems;
+
+    #[test]
+    fn the_button_is_on_the_stage_and_beside_its_node_in_every_system() {
+        for spec in systems::known() {
+            let present = seek(&mut Session::open(&Scenario::of(spec)), Time(1_000));
+            for layout in STAGES.map(|size| Layout::of(size, &present)) {
+                for (node, own) in (0..).map(NodeId).zip(&layout.nodes) {
+                    let button = place(node, (72.0, 32.0), &present, &layout).unwrap();
+                    let (which, size) = ((spec.name, node, layout.size), layout.size);
+                    assert_eq!(button.clamp_to(rect(0.0, 0.0, size.0, size.1)), button);
+                    assert!(!button.contains(own.at), "{which:?}");
+                    let open = open_card(node, &present, &layout).filter(|_| own.card.is_some());
+                    let whole = union(own.bounds(), open.unwrap_or(own.bounds()));
+                    assert!(whole.gap(button) <= 16.0, "{which:?}");
+                }
+            }
+        }
+    }
+}

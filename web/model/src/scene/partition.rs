@@ -1,0 +1,295 @@
+//! The line of a network partition: straight if that separates its two sides, and otherwise the
+//! border between the regions that are nearest to each side.
+
+#[cfg(test)]
+mod tests;
+
+use super::conflict::is_clear;
+use super::layout::Layout;
+use super::measure::{SMALL, bounds};
+use super::shapes::on_circle;
+use super::{Align, Ink, Scene, Seg, headline};
+use crate::geometry::{Point, Rect, at, rect};
+use crate::run::present::Present;
+use quorumscope_core::t;
+use std::cell::RefCell;
+use std::rc::Rc;
+
+/// The length of the line's pieces, and the pitch of the grid on which a border is traced.
+const STEP: f32 = 6.0;
+/// The least distance between two sides that a straight line may pass through.
+const MIN_MARGIN: f32 = 8.0;
+/// The sizes of the line's label: with room for a long name, and for a short one.
+const LABELS: [(f32, f32); 2] = [(120.0, 34.0), (58.0, 34.0)];
+
+/// A straight piece of the line.
+type Piece = [Point; 2];
+/// The area of a node, and its side.
+type Site = (Rect, u8);
+
+/// The line of a partition.
+#[derive(Debug, PartialEq)]
+pub struct Border {
+    /// Its pieces, in no order.
+    pub pieces: Vec<Piece>,
+    /// The place of its label or button: on the line if there is room, and clear of all nodes.
+    pub label: Rect,
+}
+
+/// A border, and what it was computed from.
+struct Cached {
+    sites: Vec<Site>,
+    layout: Layout,
+    border: Option<Rc<Border>>,
+}
+
+thread_local! {
+    /// The borders of the latest stages; two can be shown side by side.
+    static CACHE: RefCell<Vec<Cached>> = const { RefCell::new(Vec::new()) };
+}
+
+impl Border {
+    /// The line between the sides of the network, if it has several.
+    #[must_use]
+    pub fn of(present: &Present, layout: &Layout) -> Option<Rc<Self>> {
+        let sites = sites(present, layout);
+        sites.iter().find(|it| it.1 != sites[0].1)?;
+        CACHE.with_borrow_mut(|cache| {
+            if let Some(known) = cache
+                .iter()
+                .find(|it| it.sites == sites && it.layout == *layout)
+            {
+                return known.border.clone();
+            }
+            let (border, layout) = (Self::new(&sites, layout).map(Rc::new), layout.clone());
+            cache.truncate(1);
+            cache.insert(
+                0,
+                Cached {
+                    sites,
+                    layout,
+                    border,
+                },
+            );
+            cache[0].border.clone()
+        })
+    }
+
+    fn new(sites: &[Site], layout: &Layout) -> Option<Self> {
+        let top = if layout.has_headline {
+            headline::HEIGHT
+        } else {
+            0.0
+        };
+        let stage = rect(0.0, top, layout.size.0, layout.size.1 - top);
+        let mut pieces = pieces(sites, stage);
+        // A panel beside the nodes, such as a tree of blocks, belongs to no side.
+        if let Some(panel) = layout.panel.filter(|it| it.w > 0.0) {
+            let is_at_top = panel.y < top + 4.0 * STEP;
+            let above = if is_at_top { panel.y } else { 0.0 };
+            let panel = rect(panel.x, panel.y - above, panel.w, panel.h + above);
+            pieces.retain(|it| !panel.contains(it[0]));
+        }
+        let on_line = pieces
+            .iter()
+            .step_by(pieces.len() / 160 + 1)
+            .map(|it| it[0]);
+        let on_line = Vec::from_iter(on_line);
+        // Where the line winds between dense nodes, a corner of the stage has more room.
+        let corners = [0.0, stage.right()].map(|x| [top, stage.bottom()].map(|y| at(x, y)));
+        let tries = [
+            (&on_line[..], 0),
+            (&on_line, 1),
+            (corners.as_flattened(), 0),
+            (corners.as_flattened(), 1),
+        ];
+        let found = tries.map(|(points, size)| label(points, LABELS[size], stage, layout));
+        let clear = found.into_iter().flatten().find(|it| it.1 > 0.0);
+        let (label, _) = clear.or(found[1])?;
+        Some(Self { pieces, label })
+    }
+
+    /// Whether the label has room for a long name.
+    #[must_use]
+    pub fn has_long_label(&self) -> bool {
+        self.label.w > LABELS[1].0
+    }
+}
+
+/// The nodes that have a side. A card whose nodes are on several is divided among them.
+fn sites(present: &Present, layout: &Layout) -> Vec<Site> {
+    let mut sites = Vec::new();
+    for (actor, place) in present.actors.iter().zip(&layout.nodes) {
+        let (Some(side), mut area) = (actor.status.side, place.bounds()) else {
+            continue;
+        };
+        let slot = (place.card).and_then(|card| present.board.arrangement.slots().nth(card.slot));
+        let nodes = slot.iter().flat_map(|slot| &slot.nodes);
+        let sides = nodes.filter_map(|node| present.actors[node.index()].status.side);
+        let all = sides
+            .chain([side])
+            .fold(0_u64, |all, it| all | 1 << (it % 64));
+        area.w /= all.count_ones() as f32;
+        area.x += area.w * (all & ((1 << (side % 64)) - 1)).count_ones() as f32;
+        sites.push((area, side));
+    }
+    sites.dedup();
+    sites
+}
+
+/// The pieces of a line within the stage that separates every two sites of different sides.
+fn pieces(sites: &[Site], stage: Rect) -> Vec<Piece> {
+    let mut pieces = straight(sites, stage).unwrap_or_else(|| traced(sites, stage));
+    pieces.retain(|it| stage.inflate(STEP).contains(it[0]) && it[0].y.min(it[1].y) >= stage.y);
+    pieces
+}
+
+/// The straight line with the widest margin between two sides, if there is one.
+fn straight(sites: &[Site], stage: Rect) -> Option<Vec<Piece>> {
+    const DIRECTIONS: u8 = 72;
+    let (first, second) = (sites[0].1, sites.iter().find(|it| it.1 != sites[0].1)?.1);
+    if sites.iter().any(|it| it.1 != first && it.1 != second) {
+        return None;
+    }
+    let lines = (0..DIRECTIONS).filter_map(|step| {
+        let (x, y) = on_circle(f32::from(step) / f32::from(DIRECTIONS), 1.0);
+        // How far the first side reaches in this direction, and where the second begins.
+        let (mut end, mut start) = (f32::MIN, f32::MAX);
+        for (area, side) in sites {
+            let middle = area.center().x * x + area.center().y * y;
+            let half = (area.w * x.abs()).midpoint(area.h * y.abs());
+            match *side == first {
+                true => end = end.max(middle + half),
+                false => start = start.min(middle - half),
+            }
+        }
+        // A level or upright line is calmer than one that is nearly so.
+        let bonus = if step % (DIRECTIONS / 4) == 0 {
+            1.5
+        } else {
+            1.0
+        };
+        (start - end >= MIN_MARGIN).then(|| ((start - end) * bonus, (x, y), start.midpoint(end)))
+    });
+    let (_, (x, y), offset) = lines.max_by(|a, b| a.0.total_cmp(&b.0))?;
+    let point = |step: i16| {
+        at(x * offset, y * offset).offset(-y * STEP * f32::from(step), x * STEP * f32::from(step))
+    };
+    let count = ((stage.right() + stage.bottom()) / STEP) as i16;
+    Some(Vec::from_iter(
+        (-count..count).map(|step| [point(step), point(step + 1)]),
+    ))
+}
+
+/// The distance from a point to an area; negative inside, so that adjacent areas differ there.
+fn distance(point: Point, area: Rect) -> f32 {
+    let x = (area.x - point.x).max(point.x - area.right());
+    let y = (area.y - point.y).max(point.y - area.bottom());
+    if x > 0.0 && y > 0.0 {
+        (x * x + y * y).sqrt()
+    } else {
+        x.max(y)
+    }
+}
+
+/// The border between the points that are nearest to each side, by marching squares.
+fn traced(sites: &[Site], stage: Rect) -> Vec<Piece> {
+    let (columns, rows) = ((stage.w / STEP) as usize + 2, (stage.h / STEP) as usize + 2);
+    let point = |index: usize| {
+        let (column, row) = (index % columns, index / columns);
+        at(stage.x + column as f32 * STEP, stage.y + row as f32 * STEP)
+    };
+    let nearest = Vec::from_iter((0..columns * rows).map(|index| {
+        let all = sites
+            .iter()
+            .map(|site| (distance(point(index), site.0), *site));
+        all.min_by(|a, b| a.0.total_cmp(&b.0))
+            .map_or(sites[0], |it| it.1)
+    }));
+    // Where the nearest sites of two neighbouring points are equally far, if their sides differ.
+    let crossing = |from: usize, to: usize| {
+        let (here, there) = (nearest[from], nearest[to]);
+        (here.1 != there.1).then(|| {
+            let lead =
+                |index| (distance(point(index), there.0) - distance(point(index), here.0)).abs();
+            point(from).lerp(point(to), lead(from) / (lead(from) + lead(to)).max(1e-3))
+        })
+    };
+    let mut pieces = Vec::new();
+    for index in (0..columns * (rows - 1)).filter(|it| it % columns + 1 < columns) {
+        let corners = [
+            index,
+            index + 1,
+            index + columns + 1,
+            index + columns,
+            index,
+        ];
+        let found = Vec::from_iter(corners.windows(2).filter_map(|it| crossing(it[0], it[1])));
+        match found[..] {
+            [from, to] => pieces.push([from, to]),
+            _ => {
+                let middle = point(index).offset(STEP / 2.0, STEP / 2.0);
+                pieces.extend(found.iter().map(|it| [*it, middle]));
+            }
+        }
+    }
+    pieces
+}
+
+/// The best place at one of these points for a label, and its distance from the nearest node.
+fn label(points: &[Point], size: (f32, f32), stage: Rect, layout: &Layout) -> Option<(Rect, f32)> {
+    /// Farther from a node than this, a label is clear of that node's own labels too.
+    const CLEAR: f32 = 60.0;
+    let places = points.iter().map(|point| {
+        let area = Rect::from_center(*point, size).clamp_to(stage.inflate(-4.0));
+        let nodes = layout.nodes.iter().map(|it| it.bounds().gap(area));
+        // The edge of a panel may be covered, and a node may not.
+        let panel = layout
+            .panel
+            .filter(|it| it.w > 0.0)
+            .map(|it| it.gap(area).max(1.0));
+        let gap = nodes.chain(panel).fold(CLEAR, f32::min);
+        // Messages cross the middle.
+        let outward = area.center().distance(layout.middle) / 4.0;
+        let score = gap + outward - area.center().distance(*point);
+        (score + f32::from(gap > 0.0) * 1e4, (area, gap))
+    });
+    Some(places.max_by(|a, b| a.0.total_cmp(&b.0))?.1)
+}
+
+/// Draws the line on the layer below the messages, and its name on the one above them.
+pub(super) fn draw(
+    [below, above]: [&mut Scene; 2],
+    present: &Present,
+    layout: &Layout,
+    taken: &mut Vec<Rect>,
+) {
+    let Some(border) = Border::of(present, layout) else {
+        return;
+    };
+    let mut line = Scene::default();
+    draw_line(&mut line, &border.pieces);
+    // It lies on the frames of groups, and under all texts.
+    let (shapes, texts): (Vec<_>, Vec<_>) = below
+        .marks
+        .drain(..)
+        .partition(|it| it.text_bounds().is_none());
+    below.marks = [shapes, line.marks, texts].concat();
+    let (name, centre) = (t!("partition"), border.label.center());
+    let area = bounds(centre, name, (SMALL, true), Align::Middle).inflate(4.0);
+    if area.w <= border.label.w && is_clear(area, layout, taken) {
+        above.rounded_rect(area, 5.0, Some(Ink::Paper), Some((Ink::Ink, 1.0)));
+        above.bold(centre, name, SMALL, Ink::Ink);
+    }
+    taken.push(border.label);
+}
+
+/// Draws a double line in the colour of text, which no term, value or kind of message has.
+pub(super) fn draw_line(scene: &mut Scene, pieces: &[Piece]) {
+    let segs = pieces
+        .iter()
+        .flat_map(|it| [Seg::Move(it[0]), Seg::Line(it[1])]);
+    let segs = Vec::from_iter(segs);
+    scene.path(segs.clone(), None, Some((Ink::Ink, 6.0)));
+    scene.path(segs, None, Some((Ink::Paper, 3.0)));
+}

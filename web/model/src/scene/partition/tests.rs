@@ -1,0 +1,152 @@
+//! The line separates exactly the sides of a partition, for as long as that lasts.
+
+use super::*;
+use crate::run::conflict::facts::tests::{at as seek, at_end, runs};
+use crate::run::session::Session;
+use crate::scene::Mark;
+use crate::scene::stage::draw_stage;
+use crate::scene::stage::legibility::{STAGES, problems, render};
+use crate::scene::stage_view::StageView;
+use quorumscope_core::engine::base::time::{Span, Time};
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::systems;
+use serde_json::{Value, json};
+
+fn has_line(scene: &Scene) -> bool {
+    let is_line = |it: &Mark| {
+        matches!(
+            it,
+            Mark::Path {
+                stroke: Some((Ink::Ink, 6.0)),
+                ..
+            }
+        )
+    };
+    scene.marks.iter().any(is_line)
+}
+
+/// How many pieces lie across the way between two points.
+fn crossings(pieces: &[Piece], [from, to]: Piece) -> usize {
+    let is_left = |[a, b]: Piece, c: Point| (b.x - a.x) * (c.y - a.y) < (b.y - a.y) * (c.x - a.x);
+    let parts = |line: Piece, [a, b]: Piece| is_left(line, a) != is_left(line, b);
+    let all = pieces
+        .iter()
+        .filter(|it| parts(**it, [from, to]) && parts([from, to], **it));
+    all.count()
+}
+
+/// Asserts that the stage has a line between any two nodes of different sides. With two sides, the
+/// way between two nodes of the same side crosses it an even number of times.
+fn check(present: &Present, name: &str) {
+    for size in STAGES {
+        let (layout, scene) = render(present, size);
+        assert!(has_line(&scene), "{name} on {size:?}");
+        let sites = sites(present, &layout);
+        let pieces = pieces(&sites, rect(0.0, 0.0, size.0, size.1));
+        let has_two = sites.iter().all(|it| it.1 < 2);
+        for (index, a) in sites.iter().enumerate().take(12) {
+            for b in &sites[index + 1..] {
+                // The shift keeps the way off the ends of the pieces.
+                let way = [
+                    a.0.center().offset(0.13, 0.29),
+                    b.0.center().offset(0.31, -0.17),
+                ];
+                let count = crossings(&pieces, way);
+                let is_right = match a.1 == b.1 {
+                    true => !has_two || layout.nodes.len() > 20 || count.is_multiple_of(2),
+                    false => count > 0,
+                };
+                assert!(is_right, "{name} on {size:?}: {a:?} and {b:?}");
+            }
+        }
+        let about_label = |it: &String| it.contains("`partition`");
+        assert!(!problems(&layout, &scene).iter().any(about_label), "{name}");
+    }
+}
+
+fn scripted(mut document: Value, script: Value) -> Session {
+    document["script"] = script;
+    Session::open(&Scenario::from_value(&document).expect("a valid scenario"))
+}
+
+#[test]
+fn every_partition_of_a_preset_an_experiment_or_a_counterexample_has_its_line() {
+    let mut count = 0;
+    for (name, mut session) in runs() {
+        let script = session.scenario().script;
+        let mut partitions = script
+            .iter()
+            .filter(|it| matches!(it.fault.name, "partition" | "isolate"));
+        let Some(first) = partitions.next() else {
+            continue;
+        };
+        let present = seek(&mut session, first.at + Span(1));
+        if present.is_partitioned() {
+            check(&present, &name);
+            count += 1;
+        }
+        let end = at_end(&mut session);
+        assert_eq!(
+            has_line(&render(&end, STAGES[0]).1),
+            end.is_partitioned(),
+            "{name}"
+        );
+    }
+    assert!(count > 20, "{count}");
+}
+
+#[test]
+fn any_grouping_has_its_line_in_every_system_until_it_heals() {
+    for spec in systems::known() {
+        let total = Scenario::of(spec).cast.total();
+        let mixed = |count: u16| {
+            let group = |side| Vec::from_iter((0..total).filter(|node| node % count == side));
+            json!({ "do": "partition", "groups": Vec::from_iter((0..count.min(total)).map(group)) })
+        };
+        for action in [
+            json!({ "do": "isolate", "node": total - 1 }),
+            mixed(2),
+            mixed(3),
+        ] {
+            let (name, heal) = (
+                format!("{}, {action}", spec.name),
+                json!({ "do": "heal", "at_ms": 2 }),
+            );
+            let mut session = scripted(json!({ "protocol": spec.name }), json!([action, heal]));
+            check(&seek(&mut session, Time(1_000)), &name);
+            let healed = seek(&mut session, Time(3_000));
+            assert!(!has_line(&render(&healed, STAGES[0]).1), "{name}");
+        }
+    }
+}
+
+#[test]
+fn overlapping_partitions_make_further_sides_and_a_failed_link_none() {
+    let isolate = |node: u16| json!({ "do": "isolate", "node": node });
+    let cut = json!({ "do": "cut", "from": 0, "to": 2, "both": true });
+    let mut session = scripted(json!({ "nodes": 13 }), json!([isolate(1), isolate(5), cut]));
+    let present = seek(&mut session, Time(1_000));
+    let sides = Vec::from_iter(present.actors.iter().filter_map(|it| it.status.side));
+    assert_eq!(sides[..7], [1, 2, 1, 1, 1, 0, 1]);
+    check(&present, "two isolated nodes");
+}
+
+#[test]
+fn exercises_and_local_views_have_no_line() {
+    let mut session = scripted(json!({}), json!([{ "do": "isolate", "node": 1 }]));
+    let present = seek(&mut session, Time(1_000));
+    let view = StageView {
+        viewpoint: Some((NodeId(0), &[])),
+        ..StageView::still(present.now)
+    };
+    assert!(!has_line(&draw_stage(
+        &present,
+        &Layout::of(STAGES[0], &present),
+        &view
+    )));
+    session.hide_faults();
+    assert!(!has_line(
+        &render(&session.present(Span::ZERO), STAGES[0]).1
+    ));
+}
