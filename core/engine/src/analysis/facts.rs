@@ -137,10 +137,13 @@ impl<'a> Violation<'a> {
         Operations::of(self.world)
     }
 
-    /// The short name of an operation: `x = 7` or `C5 req. 3`.
+    /// The short name of an operation: `x = 7`, `m3` or `C5 req. 3`, as on the stage.
     #[must_use]
     pub fn op_name(&self, op: Op) -> String {
-        self.operations().compact(&op.to_string())
+        match self.world.scenario().spec.extensions().numbers_requests {
+            true => format!("m{}", self.operations().value(op.client, op.number)),
+            false => self.operations().compact(&op.to_string()),
+        }
     }
 
     /// The short name of a node.

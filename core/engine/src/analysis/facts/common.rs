@@ -71,10 +71,12 @@ fn wrong_answer(violation: &Violation<'_>) -> Option<Facts> {
 /// A client has no response to the operation in the witness.
 #[must_use]
 pub fn unanswered(violation: &Violation<'_>) -> Option<Facts> {
-    let text = t!(
-        "no response to {op}",
-        op = violation.operations().name(violation.op(0)?)
-    );
+    let op = violation.op(0)?;
+    let op = match violation.world.scenario().spec.stores_keys() {
+        true => violation.operations().name(op),
+        false => violation.op_name(op),
+    };
+    let text = t!("no response to {op}", op);
     violation.at_each(Text::from(text).or(t!("no response")))
 }
 

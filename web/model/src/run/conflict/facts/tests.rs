@@ -34,8 +34,11 @@ pub(crate) fn runs() -> impl Iterator<Item = (String, Session)> {
                 let mut session = Session::open(&first);
                 match it.plan(&first)? {
                     Plan::Rerun(changed) => session = Session::open(&changed),
-                    Plan::Inject(action) => {
+                    Plan::Inject(mut action) => {
                         session.advance_until(it.ready);
+                        if let Some(node) = session.reader().with_world(|world| it.target(world)) {
+                            action["node"] = node.0.into();
+                        }
                         session.inject(parse_actions(&[action], &first).expect(it.title));
                         session.continue_move(&mut || true);
                     }
