@@ -67,10 +67,11 @@ fn buttons(context: &PageContext, mut controls: Html) -> Html {
         let label = shared.map_or_else(|| node_label(view, actor, lag), |(_, card)| card.spoken());
         let is_selected = view.ui.selection.current == Some(target);
         let controls = is_selected.then(|| std::mem::take(&mut controls));
+        // With keys, the button keeps the focus when the controls come and go.
         Some(html! {
-            <key={actor.id.0.to_string()}><button type="button" class={classes!("actor", actor.client.then_some("client"), shape.card.map(|_| "boxed"))} {style}
+            <key={actor.id.0.to_string()}><button key="node" type="button" class={classes!("actor", actor.client.then_some("client"), shape.card.map(|_| "boxed"))} {style}
                 data-node={node.to_string()} aria-label={label} aria-expanded={shared.map(|_| "false")} aria-pressed={is_selected.to_string()}
-                {onclick} onfocus={point(Some(target))} onblur={point(None)}></button>{ controls }</>
+                {onclick} onfocus={point(Some(target))} onblur={point(None)}></button><key="controls">{ controls }</></>
         })
     };
     html! { <div class="actors" role="group" aria-label={t!("Nodes")}>{ for present.actors.iter().filter_map(button) }</div> }
