@@ -16,10 +16,19 @@ pub(super) fn separate(world: &dyn World, present: &mut Present) {
         (present.impairments.iter()).any(|it| it.ill == LinkFaultKind::Cut && it.joins(a, b))
     };
     let is_apart = |a, b| world.severed(a, b) && !is_cut(a, b);
+    // A client of a user's program is on the side of its server.
+    let (servers, has_own) = (present.membership.servers(), present.spec.is_programmable());
+    let proxy = |node: NodeId| {
+        NodeId(if has_own {
+            node.0 % servers.max(1)
+        } else {
+            node.0
+        })
+    };
     // The first node of each group, its side of the newest partition, and the side to show.
     let mut groups: Vec<(NodeId, u8, u8)> = Vec::new();
     for actor in &mut present.actors {
-        let (node, Some(side)) = (actor.id, actor.status.side) else {
+        let (node, Some(side)) = (proxy(actor.id), actor.status.side) else {
             continue;
         };
         let alike = || groups.iter().filter(|it| it.1 == side);

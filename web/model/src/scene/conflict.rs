@@ -35,11 +35,11 @@ pub(super) trait Painter {
     fn tells(&self, scene: &mut Scene, all: &[Told], membership: &Membership, room: Rect);
     /// Draws a fact at the left of a card's row.
     fn fact(&self, scene: &mut Scene, fact: &Fact, row: Rect);
-    /// Draws the line of a partition and the facts of a violation, on the layers below and above the
-    /// messages.
+    /// Draws the line of a partition and the facts of a violation, on the layers of the links, of
+    /// the nodes, and of what lies in front of the messages.
     fn causes(
         &self,
-        layers: [&mut Scene; 2],
+        layers: [&mut Scene; 3],
         present: &Present,
         layout: &Layout,
         taken: &mut Vec<Rect>,
@@ -69,13 +69,13 @@ impl Painter for Conflicts {
 
     fn causes(
         &self,
-        [below, above]: [&mut Scene; 2],
+        [below, nodes, front]: [&mut Scene; 3],
         present: &Present,
         layout: &Layout,
         taken: &mut Vec<Rect>,
     ) {
-        partition::draw([below, above], present, layout, taken);
-        facts::draw([below, above], present, layout, taken);
+        partition::draw([below, front], present, layout, taken);
+        facts::draw([below, nodes, front], present, layout, taken);
     }
 
     fn corner(

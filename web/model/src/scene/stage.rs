@@ -43,8 +43,14 @@ pub fn draw_stage(present: &Present, layout: &Layout, view: &StageView<'_>) -> S
         card::draw_all(&mut top, present, layout, view);
         taken.extend(&layout.cards);
     }
+    let mut front = Scene::default();
     if let Some(painter) = conflict::painter().filter(|_| view.viewpoint.is_none()) {
-        painter.causes([&mut scene, &mut top], present, layout, &mut taken);
+        painter.causes(
+            [&mut scene, &mut top, &mut front],
+            present,
+            layout,
+            &mut taken,
+        );
     }
     // Message labels have priority over link labels.
     let (mut trails, mut messages) = (Scene::default(), Scene::default());
@@ -65,6 +71,7 @@ pub fn draw_stage(present: &Present, layout: &Layout, view: &StageView<'_>) -> S
     }
     scene.append(&mut top);
     scene.append(&mut messages);
+    scene.append(&mut front);
     if !drawn.details {
         card::draw_expanded(&mut scene, present, layout, view);
     }

@@ -47,9 +47,9 @@ struct Label {
     cost: f32,
 }
 
-/// Draws the facts on the layers below and above the messages.
+/// Draws the facts on the layers of the links, of the nodes, and in front of the messages.
 pub(super) fn draw(
-    [below, above]: [&mut Scene; 2],
+    [below, nodes, above]: [&mut Scene; 3],
     present: &Present,
     layout: &Layout,
     taken: &mut Vec<Rect>,
@@ -63,18 +63,12 @@ pub(super) fn draw(
         is_own && !layout.cards.is_empty()
     };
     if conflict.replaces_rows && conflict.facts.iter().all(has_row) {
-        join_cards(above, conflict, layout, taken);
+        join_cards(nodes, conflict, layout, taken);
         return;
     }
     let labels = place(conflict, present, layout, taken);
     for (fact, label) in conflict.facts.iter().zip(&labels) {
-        let covers = |mark: &Mark| {
-            mark.text_bounds()
-                .is_some_and(|it| it.intersects(label.area))
-        };
-        for scene in [&mut *below, &mut *above] {
-            scene.marks.retain(|mark| !covers(mark));
-        }
+        erase([below, nodes, above], label.area);
         draw_stem(
             below,
             layout.nodes[fact.node.index()],
@@ -87,6 +81,9 @@ pub(super) fn draw(
         let ends = ends(a.area, b.area);
         below.line(ends[0], ends[1], Ink::Bad, 2.0).dashed();
         let sign = draw_sign(above, &|along| ends[0].lerp(ends[1], along), layout, taken);
+        if !layout.cards.iter().any(|card| card.intersects(sign)) {
+            erase([below, nodes, above], sign);
+        }
         // A violation of the past is dated, because the nodes have moved on.
         if conflict.at < present.now {
             draw_time(above, sign, &ms(conflict.at), layout, taken);
@@ -94,6 +91,14 @@ pub(super) fn draw(
     }
     for (fact, label) in conflict.facts.iter().zip(labels) {
         Chip::new(fact.look, &label.text, label.area.w).draw(above, label.area);
+    }
+}
+
+/// Removes the texts that would lie under an area.
+fn erase(layers: [&mut Scene; 3], area: Rect) {
+    let is_under = |mark: &Mark| mark.text_bounds().is_some_and(|it| it.intersects(area));
+    for scene in layers {
+        scene.marks.retain(|mark| !is_under(mark));
     }
 }
 
