@@ -6,6 +6,7 @@ pub mod board;
 
 pub mod challenge;
 pub mod conflict;
+pub mod delay;
 pub mod exercise;
 pub mod focus;
 pub mod frame_step;

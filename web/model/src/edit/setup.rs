@@ -15,12 +15,10 @@ pub use quorumscope_core::systems::attack::with_traitors;
 pub use size::{ScriptLoss, script_losses, with_count, with_nodes};
 
 use quorumscope_core::engine::base::problem::Problem;
-use quorumscope_core::engine::base::rng::mix;
-use quorumscope_core::engine::base::time::{Span, Time};
+use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::fault::FaultInjection;
 use quorumscope_core::engine::model::knob::{ParameterType, Value};
 use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::network::latency::Latency;
 use quorumscope_core::engine::scenario::resize::is_initial_corruption;
 use quorumscope_core::engine::scenario::{Scenario, action_from_value};
 use quorumscope_core::systems::attack::leading;
@@ -122,18 +120,6 @@ pub fn with_traitor_toggled(scenario: &Scenario, node: NodeId) -> Scenario {
         script.insert(index, action);
     }
     changed
-}
-
-/// Estimates the mean latency by sampling.
-#[must_use]
-pub fn sampled_mean(latency: &Latency) -> Span {
-    const SAMPLES: u64 = 64;
-    let draw = |k: u64| {
-        let (from, to) = latency.pair(k);
-        latency.draw(from, to, mix(k)).0
-    };
-    let sum: u64 = (0..SAMPLES).map(draw).sum();
-    Span((sum / SAMPLES).max(1))
 }
 
 #[cfg(test)]

@@ -3,7 +3,7 @@
 pub mod effect;
 
 use crate::edit::rules;
-use crate::edit::setup::sampled_mean;
+use crate::run::delay::sampled_mean;
 use crate::text::capital;
 use quorumscope_core::analysis::operations::Operations;
 use quorumscope_core::engine::base::time::Time;

@@ -1,6 +1,6 @@
 //! An incremental index of the events that the timeline and the diagram mark.
 
-use crate::edit::setup::sampled_mean;
+use crate::run::delay::sampled_mean;
 use crate::run::idle::IdleTime;
 use crate::run::present::RunReader;
 use crate::run::repeats::Repeats;

@@ -3,8 +3,8 @@
 use super::{Effect, LOOK_AHEAD_MS, SLICE_MS, Signal, State};
 use crate::action::{Action, External, History, Navigation, Pointer, UiAction};
 use crate::edit::forms::Draft;
-use crate::edit::setup::sampled_mean;
 use crate::geometry::at;
+use crate::run::delay::sampled_mean;
 use crate::scene::spacetime::Window;
 use crate::study::Shared;
 use crate::ui::{BottomPanel, Dialog, Panel, Target, Theme};

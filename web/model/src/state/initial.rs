@@ -7,7 +7,7 @@ use super::{Effect, Environment, State, view_model};
 use crate::action::Change;
 use crate::address;
 use crate::address::options::Options;
-use crate::edit::setup::sampled_mean;
+use crate::run::delay::sampled_mean;
 use crate::scene::spacetime::Window;
 use crate::state::startup::from_seconds;
 use crate::study::CourseAction;

@@ -3,7 +3,7 @@
 use super::Environment;
 use crate::address::RequestedRun;
 use crate::address::options::Options;
-use crate::edit::setup::sampled_mean;
+use crate::run::delay::sampled_mean;
 use crate::run::frame_step::PlaybackLimits;
 use crate::run::memory;
 use crate::run::playback::{Pace, Playback};

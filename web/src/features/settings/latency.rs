@@ -8,7 +8,8 @@ use quorumscope_core::engine::network::latency::{Latency, Regions};
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::{t, text};
 use quorumscope_model::action::UiAction;
-use quorumscope_model::edit::setup::{check, sampled_mean};
+use quorumscope_model::edit::setup::check;
+use quorumscope_model::run::delay::sampled_mean;
 use std::rc::Rc;
 use yew::prelude::*;
 

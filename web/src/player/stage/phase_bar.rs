@@ -8,7 +8,7 @@ use quorumscope_core::analysis::overview::Occurs;
 use quorumscope_core::engine::base::time::{Span, Time};
 use quorumscope_core::t;
 use quorumscope_model::action::Navigation;
-use quorumscope_model::edit::setup::sampled_mean;
+use quorumscope_model::run::delay::sampled_mean;
 use quorumscope_model::run::phases::{PhaseState, Progress};
 use yew::prelude::*;
 

@@ -1,7 +1,7 @@
 //! The faults that people usually want for a node, a link, a message or the whole run, ready to apply.
 
 use crate::edit::forms::Draft;
-use crate::edit::setup::sampled_mean;
+use crate::run::delay::sampled_mean;
 use crate::run::present::Actor;
 use crate::ui::Target;
 use quorumscope_core::engine::base::time::Span;

@@ -1,6 +1,6 @@
 //! Latency as one number: the mean of any model.
 
-use super::sampled_mean;
+use crate::run::delay::sampled_mean;
 use quorumscope_core::engine::base::time::Span;
 use quorumscope_core::engine::network::latency::Latency;
 use std::rc::Rc;

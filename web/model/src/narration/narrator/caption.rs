@@ -2,7 +2,7 @@
 
 use super::story::Story;
 use super::{Line, Narrator, Tone};
-use crate::edit::setup::sampled_mean;
+use crate::run::delay::sampled_mean;
 use crate::run::sorting::insertion_sort_by_key;
 use crate::ui::Level;
 use quorumscope_core::engine::base::time::{Span, Time};

@@ -3,7 +3,7 @@
 mod buckets;
 
 use super::{Line, Narrator};
-use crate::edit::setup::sampled_mean;
+use crate::run::delay::sampled_mean;
 use crate::run::sorting::sorted_by_key;
 use crate::ui::Level;
 use quorumscope_core::engine::base::time::Span;

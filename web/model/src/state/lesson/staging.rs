@@ -1,7 +1,7 @@
 //! Opens a step's runs and views, and plays to the instant that shows the answer.
 
 use crate::action::Navigation;
-use crate::edit::setup::sampled_mean;
+use crate::run::delay::sampled_mean;
 use crate::run::memory;
 use crate::run::session::Session;
 use crate::scene::spacetime::Window;

@@ -1,7 +1,7 @@
 //! Shows the author's notes as playback reaches them, and pauses where they ask for it.
 
-use crate::edit::setup::sampled_mean;
 use crate::narration::narrator::caption::stale_span;
+use crate::run::delay::sampled_mean;
 use crate::run::notes::{self, NoteCursor};
 use crate::state::State;
 use quorumscope_core::engine::base::time::{Span, Time};
