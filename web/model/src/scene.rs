@@ -98,8 +98,6 @@ pub enum Ink {
     Kind(u8),
     /// The letter on a message glyph.
     OnKind(u8),
-    /// A side of a partition.
-    Side(u8),
 }
 
 /// A path segment.

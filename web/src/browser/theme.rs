@@ -4,15 +4,11 @@ use quorumscope_model::scene::Ink;
 use quorumscope_model::scene::shapes::COLOURS;
 use wasm_bindgen::JsValue;
 
-/// How many sides of a partition have a colour of their own.
-const SIDES: u8 = 4;
-
 /// The current value of each named colour.
 #[derive(Clone, Debug)]
 pub struct Theme {
     named: Vec<String>,
     kinds: Vec<(String, String)>,
-    sides: Vec<String>,
     /// The font of all text on the stage.
     pub font: String,
     /// CSS pixels per scene unit.
@@ -63,7 +59,7 @@ fn variable_index(ink: Ink) -> usize {
         Ink::Observer => 15,
         Ink::Traitor => 16,
         Ink::OnTraitor => 17,
-        Ink::Ink | Ink::Kind(_) | Ink::OnKind(_) | Ink::Side(_) => 2,
+        Ink::Ink | Ink::Kind(_) | Ink::OnKind(_) => 2,
     }
 }
 
@@ -72,7 +68,6 @@ fn variable_index(ink: Ink) -> usize {
 pub(crate) fn name(ink: Ink) -> String {
     match ink {
         Ink::Kind(kind) => format!("--kind-{kind}"),
-        Ink::Side(side) => format!("--side-{side}"),
         other => NAMES[variable_index(other)].into(),
     }
 }
@@ -95,9 +90,6 @@ impl Theme {
         Some(Self {
             named: NAMES.iter().map(|name| value(name)).collect(),
             kinds: (0..COLOURS).map(kind).collect(),
-            sides: (0..SIDES)
-                .map(|side| value(&format!("--side-{side}")))
-                .collect(),
             font: value("--sans"),
             scale: scale_of(&value("font-size")),
         })
@@ -109,7 +101,6 @@ impl Theme {
         match ink {
             Ink::Kind(kind) => &self.kinds[usize::from(kind) % COLOURS].0,
             Ink::OnKind(kind) => &self.kinds[usize::from(kind) % COLOURS].1,
-            Ink::Side(side) => &self.sides[usize::from(side % SIDES)],
             other => &self.named[variable_index(other)],
         }
     }
@@ -242,9 +233,7 @@ mod tests {
             Ink::Client,
             Ink::Traitor,
         ];
-        let numbered = (0..COLOURS as u8)
-            .map(Ink::Kind)
-            .chain((0..SIDES).map(Ink::Side));
+        let numbered = (0..COLOURS as u8).map(Ink::Kind);
         for ink in [text, tones, fills].concat().into_iter().chain(numbered) {
             let (_, value) = css.split_once(&format!("{}: ", name(ink))).unwrap();
             assert!(value.starts_with(colour(ink)), "{ink:?}");

@@ -28,7 +28,6 @@ const KINDS: [(&str, &str); 8] = [
     ("#d55e00", "#10161d"),
     ("#f0e442", "#10161d"),
 ];
-const SIDES: [&str; 4] = ["#0072b2", "#d55e00", "#009e73", "#cc79a7"];
 
 /// The colour of an ink in the page's light theme, but with white paper.
 #[must_use]
@@ -51,7 +50,6 @@ pub const fn colour(ink: Ink) -> &'static str {
         Ink::Traitor => "#2b2233",
         Ink::Kind(kind) => KINDS[kind as usize % KINDS.len()].0,
         Ink::OnKind(kind) => KINDS[kind as usize % KINDS.len()].1,
-        Ink::Side(side) => SIDES[side as usize % SIDES.len()],
     }
 }
 
