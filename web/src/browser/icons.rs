@@ -30,7 +30,6 @@ pub fn icon(name: &str) -> Html {
         "minus" => "M5 12h14",
         "left" => "M15 5l-7 7 7 7",
         "right" => "M9 5l7 7-7 7",
-        "skip" => "M-5 24l4-12M1 24l4-12",
         "note" => "M4 4h16v12H10l-4 4v-4H4zM8 8.5h8M8 12h5",
         "grid" => "M4 4h16v16H4zM4 12h16M12 4v16",
         "plot" => "M4 4v16h16M8 15l4-5 3 3 5-7",
@@ -75,6 +74,7 @@ pub fn message_icon(spec: &Spec, kind: u8, letter: char) -> Html {
 pub fn tick_shape(class: &str) -> &'static str {
     match class {
         "view" => "M0 29V3h7l-2 3 2 3H0",
+        "skip" => "M-5 24l4-12M1 24l4-12",
         "lifted" => "M0 26v-8l4.5-5L0 8l-4.5 5L0 18",
         "order" => "M0 30V11l4.5-5L0 1l-4.5 5L0 11",
         "note" => "M0 22l3 4h3v7H-6v-7h3z",

@@ -6,7 +6,7 @@ use quorumscope_core::engine::base::time::{Span, Time};
 use quorumscope_core::engine::trace::{Event, EventId, EventKind, event_index};
 
 /// An interval is idle from this many message delays on.
-const MIN_DELAYS: u64 = 15;
+const MIN_DELAYS: u64 = 12;
 /// More idle intervals than this are the run's rhythm, as between heartbeats or blocks. Then only
 /// those of [`UNUSUAL`] times the median length are compressed.
 const MAX_EXCEPTIONS: usize = 12;

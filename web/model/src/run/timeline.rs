@@ -17,7 +17,7 @@ const MAX_BREAKS: usize = 6;
 /// A lull is compressed if it would take more than this share of the timeline, and more than this
 /// many message delays.
 const MAX_SHARE: f64 = 0.25;
-const MIN_DELAYS: u64 = 20;
+const MIN_DELAYS: u64 = 12;
 /// The width of a compressed lull, as a share of what is at true scale.
 const BREAK_SHARE: f64 = 0.12;
 
