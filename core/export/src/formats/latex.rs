@@ -116,7 +116,7 @@ fn token<'a>(source: &'a str, tex: &mut String) -> Option<&'a str> {
     match first {
         '\'' => tex.push_str("{}'"),
         _ if first.is_ascii_alphanumeric() || " +-=<>,.:;()[]/*|".contains(first) => {
-            tex.push(first)
+            tex.push(first);
         }
         _ => tex.extend(["\\", symbols::in_math(first)?, " "]),
     }

@@ -49,8 +49,10 @@ const OWN_BLOCK: &str = text!("It must find a block before it can withhold one."
 pub(super) const EXPERIMENTS: &[Experiment] = &[
     Experiment::rerun(text!("Double-spend with 45 %"), |it| {
         let mut fields = attack(it, "double-spend", 45);
-        // An attacker that keeps a hopeless branch spends the whole run on one attempt.
-        fields["script"][0]["give_up"] = 3.into();
+        // One attempt can last a hundred blocks, so the attacker gets time and an impatient payee.
+        let long_enough = fields["settings"]["block_ms"].as_f64()? * 120.0;
+        fields["until_ms"] = it.until.ms().max(long_enough).into();
+        fields["settings"]["confirmations"] = it.settings.number("confirmations")?.min(2).into();
         Some(fields)
     })
     .promises("double_spends > 0 and violated(finality)"),

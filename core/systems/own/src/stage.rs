@@ -35,7 +35,6 @@ pub(crate) const STAGING: Staging<Node> = Staging {
     shared_card: cards::shared_card,
     label,
     state,
-    ..Staging::DEFAULT
 };
 
 pub(crate) const OPENING: Opening = Opening {

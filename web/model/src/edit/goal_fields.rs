@@ -93,7 +93,7 @@ pub fn goal_fields(step: &Step, given: &Scenario) -> Vec<Field> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use quorumscope_core::course::lesson::Lesson;
+    use quorumscope_core::course::lesson::{Goal, Lesson};
     use quorumscope_core::course::library;
 
     fn names(step: &Step) -> Vec<&'static str> {
@@ -106,7 +106,7 @@ mod tests {
     fn the_controls_of_every_goal_suffice_for_its_solution() {
         let mut count = 0;
         for step in library::lessons().flat_map(|it| it.steps.clone()) {
-            if !step.goal().is_some_and(|goal| goal.allows_settings()) {
+            if !step.goal().is_some_and(Goal::allows_settings) {
                 continue;
             }
             let (given, solution) = (&step.scenarios().unwrap()[0], step.solution().unwrap());

@@ -45,8 +45,11 @@ impl Lulls {
                 self.sends = SendCounts::default();
                 true
             }
-            // A new round is news only through its messages.
-            EventKind::Claimed(ref claim) => !matches!(claim, Claim::Entered { .. }),
+            // An election is news only through its messages.
+            EventKind::Claimed(ref claim) => !matches!(
+                claim,
+                Claim::Entered { .. } | Claim::GaveUp { .. } | Claim::Voted { .. }
+            ),
             EventKind::Delivered(_)
             | EventKind::Dropped(..)
             | EventKind::TimerSet { .. }

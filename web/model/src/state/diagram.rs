@@ -3,6 +3,7 @@
 use super::{Controller, Signal, State};
 use crate::scene::Scene;
 use crate::scene::spacetime::{Extent, Sources, spacetime};
+use crate::study::Study;
 use crate::ui::BottomPanel;
 use crate::view::Ui;
 use quorumscope_core::engine::base::time::Time;
@@ -49,7 +50,7 @@ fn fit_window(state: &mut State) {
     let stop = ui
         .study
         .as_ref()
-        .and_then(|it| it.rests_at())
+        .and_then(Study::rests_at)
         .filter(|_| !state.playback.playing);
     let around = |stop| {
         ui.bottom

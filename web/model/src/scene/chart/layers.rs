@@ -95,8 +95,8 @@ fn component(scene: &mut Scene, bounds: Rect, key: Key) {
     let (name, middle) = (t(key.name), bounds.center());
     let mut forms = [name, name.split(',').next().unwrap_or(name)].into_iter();
     match forms.find(|it| text_width(it) <= bounds.w - 2.0) {
-        Some(text) if fits_bold(text, bounds.w - 6.0) => _ = scene.bold(middle, text, SMALL, ink),
-        Some(text) => _ = scene.text(middle, text, SMALL, ink, Align::Middle),
+        Some(text) if fits_bold(text, bounds.w - 6.0) => scene.bold(middle, text, SMALL, ink),
+        Some(text) => scene.text(middle, text, SMALL, ink, Align::Middle),
         None if key.look == Look::Bad => {
             scene.line(middle.offset(-4.0, -4.0), middle.offset(4.0, 4.0), ink, 1.5);
             scene.line(middle.offset(-4.0, 4.0), middle.offset(4.0, -4.0), ink, 1.5);

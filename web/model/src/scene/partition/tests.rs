@@ -99,16 +99,19 @@ fn every_partition_of_a_preset_an_experiment_or_a_counterexample_has_its_line() 
 #[test]
 fn any_grouping_has_its_line_in_every_system_until_it_heals() {
     for spec in systems::known() {
-        let total = Scenario::of(spec).cast.total();
+        let membership = Scenario::of(spec).cast;
+        let total = membership.total();
+        // A partition spares the link from a client to a user's program.
+        let last = if spec.is_programmable() {
+            membership.servers()
+        } else {
+            total
+        } - 1;
         let mixed = |count: u16| {
             let group = |side| Vec::from_iter((0..total).filter(|node| node % count == side));
             json!({ "do": "partition", "groups": Vec::from_iter((0..count.min(total)).map(group)) })
         };
-        for action in [
-            json!({ "do": "isolate", "node": total - 1 }),
-            mixed(2),
-            mixed(3),
-        ] {
+        for action in [json!({ "do": "isolate", "node": last }), mixed(2), mixed(3)] {
             let (name, heal) = (
                 format!("{}, {action}", spec.name),
                 json!({ "do": "heal", "at_ms": 2 }),

@@ -139,7 +139,7 @@ fn covered(layout: &Layout, scene: &Scene) -> Vec<String> {
             (Mark::Text { text, .. }, Some(place))
                 if !layout.cards.iter().any(|it| it.intersects(place)) =>
             {
-                earlier.push((text, place))
+                earlier.push((text, place));
             }
             (
                 Mark::Path {
