@@ -60,7 +60,8 @@ test('the selected card or dot crashes and restarts with one click each', async 
     const selected = await page.locator('.stage .actor[aria-pressed="true"]').getAttribute('data-node');
     await press(button(page, 'Crash the selected node'));
     await page.getByRole('button', { name: new RegExp(`^Replica ${selected}, crashed`) }).waitFor();
-    await press(button(page, 'Restart the selected node'));
+    // A second tap this soon would be a double tap, which presses no button that has just appeared.
+    await button(page, 'Restart the selected node').click();
     assert.deepEqual(await actions(page, 2), [`crash ${selected}`, `restart ${selected}`]);
     await closePage(page);
   }
