@@ -103,7 +103,7 @@ async function playFrames(text) {
 
 test('the first ten minutes: a crash is tolerated, and two traitors need seven replicas', async () => {
   const page = await openPage({ path: '?autoplay=0', calm: true });
-  const { control, sees, usedAll } = reader(page, read('docs/walkthroughs/first-ten-minutes.md'));
+  const { control, named, sees, usedAll } = reader(page, read('docs/walkthroughs/first-ten-minutes.md'));
   const experiment = async (name) => {
     await control(name).click();
     await page.keyboard.press('End');
@@ -116,6 +116,11 @@ test('the first ten minutes: a crash is tolerated, and two traitors need seven r
   await sees('5 of 5 answered');
   await page.getByRole('button', { name: /^Replica 1, primary/ }).waitFor();
   await control('Undo').click();
+  await page.getByRole('button', { name: /^Replica 2,/ }).click();
+  await page.locator('.stage').getByRole('button', { name: named('Crash') }).click();
+  await page.getByRole('button', { name: /^Replica 2, crashed/ }).waitFor();
+  await page.keyboard.press('Control+z');
+  await page.keyboard.press('Escape');
   await experiment('Add too many traitors');
   await sees('2 traitors need n = 7');
   const violation = control('Agreement violated');
