@@ -1,4 +1,4 @@
-# Deploys main to GitHub Pages, with every release under /v/X.Y.Z/. See docs/hosting.md.
+# Deploys main to GitHub Pages, with every release under /v/X.Y.Z/. See docs/guides/hosting.md.
 name: pages
 on:
   push:

@@ -1,4 +1,4 @@
-# The checks that take too long for every push, or that time alone can break. See docs/hosting.md.
+# The checks that take too long for every push, or that time alone can break. See docs/guides/hosting.md.
 name: weekly
 on:
   schedule:

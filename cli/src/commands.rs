@@ -130,7 +130,7 @@ impl Command {
     }
 }
 
-/// The definition of every command and argument, from which `docs/cli.md` is generated.
+/// The definition of every command and argument, from which `docs/reference/cli.md` is generated.
 #[must_use]
 pub fn definition() -> clap::Command {
     Cli::command()

@@ -74,12 +74,12 @@ const HOW = {
 };
 
 for (const name of ['instructors', 'embedding']) {
-  const text = await readFile(new URL(`../../docs/${name}.md`, import.meta.url), 'utf8');
+  const text = await readFile(new URL(`../../docs/guides/${name}.md`, import.meta.url), 'utf8');
   for (const { language, body, line } of blocks(text)) {
-    test(`docs/${name}.md, line ${line}: ${language}`, async () => {
+    test(`docs/guides/${name}.md, line ${line}: ${language}`, async () => {
       assert.ok(language in HOW, `nothing here can run ${language}`);
       await HOW[language](body);
     });
   }
-  test(`docs/${name}.md: addresses in the text`, () => addresses(text.replaceAll(/^```[^]*?^```$/gm, '').replaceAll('`', ' ')));
+  test(`docs/guides/${name}.md: addresses in the text`, () => addresses(text.replaceAll(/^```[^]*?^```$/gm, '').replaceAll('`', ' ')));
 }

@@ -1,4 +1,4 @@
-// Completes the `node.` API, which docs/programs.md describes.
+// Completes the `node.` API, which docs/guides/programs.md describes.
 
 import { completionPath } from '@codemirror/lang-javascript';
 

@@ -201,7 +201,7 @@ fn the_command_in_the_error_bundles_typescript_and_packages() {
             ),
         ],
     );
-    let manual = include_str!("../../../docs/programs.md");
+    let manual = include_str!("../../../docs/guides/programs.md");
     for main in ["main.ts", "pasted.js", "plain.js"] {
         let error = program_error(&run(&root, &[main]));
         let command = error.split('`').nth(1).expect(&error);

@@ -1,6 +1,6 @@
 //! The glossary: the field's terms, each with a definition, a source, and where to see it here.
 //!
-//! `docs/glossary.md` is generated from it.
+//! `docs/reference/glossary.md` is generated from it.
 
 mod accountability;
 mod caching;

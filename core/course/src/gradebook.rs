@@ -1,4 +1,4 @@
-//! Marks a class: points, totals and flags for each student (see `docs/marking.md`).
+//! Marks a class: points, totals and flags for each student (see `docs/guides/marking.md`).
 //!
 //! A [`Marking`] takes one submission at a time, so that its caller can show progress and load
 //! systems in between. What needs the whole class is decided in [`Marking::finish`].

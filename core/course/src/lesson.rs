@@ -1,4 +1,4 @@
-//! A lesson: one Markdown file with steps, their runs and their tasks (see `docs/lessons.md`).
+//! A lesson: one Markdown file with steps, their runs and their tasks (see `docs/guides/lessons.md`).
 //!
 //! Parsing needs no system to be loaded. A step's scenarios are resolved when it is opened, and an
 //! [`Evaluation`] then computes its figures, its answer and its verdict from the runs.

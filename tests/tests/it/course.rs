@@ -207,7 +207,7 @@ fn a_step_fits_its_panel_and_each_topic_has_one_chapter() {
 
 #[test]
 fn the_syllabus_names_every_chapter_and_only_presets_that_exist() {
-    let syllabus = include_str!("../../../docs/syllabus.md");
+    let syllabus = include_str!("../../../docs/guides/syllabus.md");
     let course = library::course();
     for (index, chapter) in chapters().into_iter().enumerate() {
         let number = course.reading_number(index);

@@ -1,4 +1,4 @@
-//! The glossary is complete and leads to real runs and chapters, and `docs/glossary.md` is current.
+//! The glossary is complete and leads to real runs and chapters, and `docs/reference/glossary.md` is current.
 //!
 //! `UPDATE_GOLDENS=1 cargo test --test it glossary::` writes that page anew.
 
@@ -104,7 +104,7 @@ fn page() -> Result<String, std::fmt::Error> {
 
 #[test]
 fn the_generated_page_is_current() {
-    const FILE: &str = "docs/glossary.md";
+    const FILE: &str = "docs/reference/glossary.md";
     let page = page().unwrap();
     if std::env::var_os("UPDATE_GOLDENS").is_some() {
         std::fs::write(root().join(FILE), &page).unwrap();

@@ -1,4 +1,4 @@
-//! The lesson format of `docs/lessons.md`: parsing, queries, goals, checks and bundles.
+//! The lesson format of `docs/guides/lessons.md`: parsing, queries, goals, checks and bundles.
 
 mod accusations;
 mod bundles;
@@ -51,7 +51,7 @@ fn assert_only(found: &[String], start: &str, part: &str) {
 
 #[test]
 fn the_template_and_the_example_of_the_reference_have_no_diagnostics() {
-    let reference = include_str!("../../../docs/lessons.md");
+    let reference = include_str!("../../../docs/guides/lessons.md");
     let example = reference.split("````markdown\n").nth(1).unwrap();
     for text in [
         quorumscope_core::course::lesson::TEMPLATE,

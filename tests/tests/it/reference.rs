@@ -1,9 +1,9 @@
-//! The reference pages are current: `docs/scenario-reference.md`, `docs/cli.md`, `docs/systems/`
-//! and the JSON Schema in `static/`.
+//! The generated pages are current: `docs/reference/`, the index of `docs/systems/`, and the JSON
+//! Schema in `static/`.
 //!
 //! `UPDATE_GOLDENS=1 cargo test --test it reference::` rewrites them from the registries, the clap
-//! definition and the templates in `reference/`. `docs/scenario.md` and `docs/reports.md` are
-//! written by hand, and tested against the parser and real reports.
+//! definition and the templates in `reference/`. The other pages are written by hand; their examples
+//! are tested against the parser and real reports.
 
 mod actions;
 mod cli;
@@ -28,7 +28,7 @@ fn specs() -> impl Iterator<Item = &'static Spec> {
     systems::ALL.iter().map(|system| system.spec)
 }
 
-/// Links to the pages of the systems that satisfy `test`, for a page in `docs/`.
+/// Links to the pages of the systems that satisfy `test`, for a page in `docs/reference/`.
 fn systems_where(test: impl Fn(&Spec) -> bool) -> String {
     let link = |spec: &Spec| format!("[{0}](systems/{0}.md)", spec.name);
     let (those, others): (Vec<&Spec>, Vec<&Spec>) = specs().partition(|spec| test(spec));

@@ -7,10 +7,10 @@ pub const DOCUMENTS: [&str; 7] = [
     "README.md",
     "ARCHITECTURE.md",
     "CONTRIBUTING.md",
-    "docs/testing.md",
-    "docs/performance.md",
-    "docs/translating.md",
-    "docs/loading.md",
+    "docs/maintainers/testing.md",
+    "docs/maintainers/performance.md",
+    "docs/maintainers/translating.md",
+    "docs/maintainers/loading.md",
 ];
 
 /// Fails with a line for each fault that `look` finds in a document.

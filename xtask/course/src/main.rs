@@ -1,5 +1,5 @@
 //! `xtask-course FOLDER` writes the chapter files into a folder: in English, and in each language
-//! whose catalogues are there. See `docs/loading.md`.
+//! whose catalogues are there. See `docs/maintainers/loading.md`.
 
 mod html;
 mod preview;

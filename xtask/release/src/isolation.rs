@@ -43,7 +43,7 @@ fn check_leaks(modules: &Needs, functions: &Functions) -> Result<()> {
         let size: usize = own.clone().map(|(_, size)| size).sum();
         ensure!(
             size <= MAX_LEAK,
-            "every visitor downloads {size} bytes of {system}; see docs/loading.md: {:#?}",
+            "every visitor downloads {size} bytes of {system}; see docs/maintainers/loading.md: {:#?}",
             Vec::from_iter(own)
         );
     }
@@ -62,7 +62,7 @@ fn check_readers(modules: &Needs, functions: &Functions) -> Result<()> {
     let reader = early.find(|part| reads(part));
     ensure!(
         reader.is_none(),
-        "the part {} or the first one reads deferred declarations; see docs/loading.md",
+        "the part {} or the first one reads deferred declarations; see docs/maintainers/loading.md",
         reader.unwrap_or_default()
     );
     Ok(())

@@ -1,5 +1,5 @@
 //! Counterexample search: varies a scenario's seed, workload, delays and faults until a property is
-//! violated, then shrinks that run (see `docs/search.md`).
+//! violated, then shrinks that run (see `docs/guides/search.md`).
 //!
 //! A search is a sequence of independent [`Trial`]s of [`RUNS_PER_TRIAL`] runs each. A trial is a
 //! pure function of the [`Search`] and its number, so threads, workers and machines can share the

@@ -1,5 +1,5 @@
 //! Parameter sweeps: runs a scenario for every combination of some fields' values, with several
-//! seeds each, and measures the runs (see `docs/sweeps.md`).
+//! seeds each, and measures the runs (see `docs/guides/sweeps.md`).
 //!
 //! A combination is a *cell*. Runs are numbered with the first field varying slowest and the seed
 //! fastest. A run is a pure function of the [`Sweep`] and its number, so threads, workers and

@@ -55,7 +55,7 @@ impl System {
 }
 
 /// What generic code knows of a system besides its specification. In the page, each field is linked
-/// only where it is read, or else arrives with the system: see `docs/loading.md`.
+/// only where it is read, or else arrives with the system: see `docs/maintainers/loading.md`.
 #[derive(Clone, Copy, Debug)]
 pub struct Extras {
     /// The display names of its roles, messages and properties.

@@ -1,5 +1,5 @@
 //! The bound on traitors, found by experiment: a sweep over the numbers of servers and of traitors
-//! that tries several attacks in each cell (see `docs/sweeps.md`).
+//! that tries several attacks in each cell (see `docs/guides/sweeps.md`).
 //!
 //! A run is a pure function of the [`BoundMap`] and its number, so workers can share the runs in
 //! any way. Runs are numbered by f, then n, then attack, so that the costly ones come last.

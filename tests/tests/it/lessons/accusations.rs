@@ -20,7 +20,7 @@ fn ruling(step: &Rc<Step>, seed: Option<u64>) -> Ruling {
 
 /// The example of the manual, as a lesson.
 fn example() -> String {
-    let manual = include_str!("../../../../docs/lessons.md");
+    let manual = include_str!("../../../../docs/guides/lessons.md");
     let section = manual.split_once("### Accusations").expect("it is there").1;
     let example = section.split("````").nth(1).expect("it has an example");
     example.replacen("markdown", "# Test", 1)

@@ -1,4 +1,4 @@
-//! Generates `docs/cli.md` from the clap definition and the registry of export formats.
+//! Generates `docs/reference/cli.md` from the clap definition and the registry of export formats.
 
 use super::markdown::{banner, blocks, code, codes, fill, plain, table};
 use super::{assert_current, specs};
@@ -62,7 +62,9 @@ fn section(command: &Command) -> String {
             .filter(|one| one.get_name() != "help");
         let nested = |one| section(one).replacen("## `", &format!("### `{name} "), 1);
         let inner: String = inner.map(nested).collect();
-        return format!("## `{name}`\n\n{about}. See [Writing lessons](lessons.md).\n\n{inner}");
+        return format!(
+            "## `{name}`\n\n{about}. See [Writing lessons](../guides/lessons.md).\n\n{inner}"
+        );
     }
     let arguments = command.get_arguments().filter(|arg| arg.get_id() != "help");
     let table = table(["argument", "default", "meaning"], arguments.map(argument));
@@ -145,7 +147,7 @@ fn findings() -> String {
 
 #[test]
 fn the_page_is_current() {
-    assert_current("docs/cli.md", &page());
+    assert_current("docs/reference/cli.md", &page());
 }
 
 #[test]

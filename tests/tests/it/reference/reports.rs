@@ -1,4 +1,4 @@
-//! Every field of a real report is documented in `docs/reports.md`.
+//! Every field of a real report is documented in `docs/guides/reports.md`.
 
 use super::markdown::spans;
 use quorumscope_core::engine::base::time::Time;
@@ -55,7 +55,7 @@ fn fields_of(system: &System) -> BTreeSet<(String, bool)> {
 
 #[test]
 fn every_field_of_a_report_is_documented() {
-    let page = read("docs/reports.md");
+    let page = read("docs/guides/reports.md");
     let (general, states) = page.split_once("| system | role | `state` |").unwrap();
     let (mut seen, mut missing) = (BTreeSet::new(), Vec::new());
     for system in systems::ALL {
@@ -73,7 +73,10 @@ fn every_field_of_a_report_is_documented() {
             seen.insert(field);
         }
     }
-    assert!(missing.is_empty(), "not in docs/reports.md: {missing:#?}");
+    assert!(
+        missing.is_empty(),
+        "not in docs/guides/reports.md: {missing:#?}"
+    );
     for rare in ["says", "since_ms"] {
         assert!(seen.contains(rare), "no report had the field {rare}");
     }
@@ -81,7 +84,7 @@ fn every_field_of_a_report_is_documented() {
 
 #[test]
 fn every_reason_for_a_lost_message_is_documented() {
-    let page = read("docs/reports.md");
+    let page = read("docs/guides/reports.md");
     for name in DropReason::ALL.map(DropReason::name) {
         assert!(spans(&page).any(|span| span == name), "{name}");
     }

@@ -1,4 +1,4 @@
-//! Generates `docs/scenario-reference.md`, and tests its hand-written tables against the scenario reader.
+//! Generates `docs/reference/scenario.md`, and tests its hand-written tables against the scenario reader.
 
 use super::markdown::{banner, code, codes, commas, fill, plain, rows_under, spans, table};
 use super::parameters::{default_and_meaning, type_of};
@@ -81,7 +81,7 @@ fn first_column(rows: &[Vec<&str>]) -> BTreeSet<String> {
 
 #[test]
 fn the_page_is_current() {
-    assert_current("docs/scenario-reference.md", &page());
+    assert_current("docs/reference/scenario.md", &page());
 }
 
 #[test]

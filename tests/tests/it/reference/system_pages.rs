@@ -1,4 +1,4 @@
-//! Generates the index of `docs/systems/`, and each system's page down to its specification.
+//! Generates the index of `docs/systems/`, and each system's reference page.
 
 use super::markdown::{banner, code, codes, commas, plain, section, table};
 use super::{actions, assert_current, parameters, rules, specs};
@@ -9,41 +9,44 @@ use quorumscope_core::engine::model::removable::RemovableRule;
 use quorumscope_core::engine::model::spec::{Choice, Spec};
 use quorumscope_core::engine::text::template::capital;
 use quorumscope_core::systems::{self, System};
-use quorumscope_tests::files::root;
-
-/// The first line of the hand-written part of a page.
-const SPECIFICATION: &str = "## Specification";
 
 pub(super) fn index() -> String {
     let row = |spec: &Spec| {
-        let link = format!("[{}]({}.md)", plain(spec.title), spec.name);
-        [link, code(spec.name), plain(spec.says)]
+        let (title, name) = (plain(spec.title), spec.name);
+        let tables = format!("[`{name}`](../reference/systems/{name}.md)");
+        [format!("[{title}]({name}.md)"), plain(spec.says), tables]
     };
     banner("This page is generated from the registry of systems")
-        + "# Systems\n\nEach page lists what a [scenario](../scenario.md) can set and what a \
-           [report](../reports.md) contains, then specifies the algorithm and its simplifications.\n\n"
-        + table(["system", "`protocol`", "summary"], specs().map(row)).trim_end()
+        + "# Systems\n\nA system's page has its idea, three runs to try and what is simplified, and \
+           then its rules. Its reference lists the settings, properties and presets. \
+           [Sources](../guides/sources.md) says which citations were checked.\n\n"
+        + table(["system", "summary", "reference"], specs().map(row)).trim_end()
         + "\n"
 }
 
-/// The generated part of a system's page.
-pub(super) fn head(system: &System) -> String {
+/// The path of a system's reference page.
+pub(super) fn file(system: &System) -> String {
+    format!("docs/reference/systems/{}.md", system.spec.name)
+}
+
+/// A system's reference page.
+pub(super) fn page(system: &System) -> String {
     let spec = system.spec;
-    let [title, says, source] = [spec.title, spec.says, spec.source].map(plain);
+    let [title, source] = [spec.title, spec.source].map(plain);
     let name = spec.name;
     let parts = [
-        banner("This page is generated from the system's Spec, down to the heading Specification"),
-        format!("# {title}\n\n{says}\n\nSource: {source}.\n\n"),
-        format!("![{title}: the nodes during a run](../pictures/system-{name}.webp)\n\n"),
+        banner("This page is generated from the system's Spec"),
         format!(
-            "Select it with `{{ \"protocol\": \"{name}\" }}` in a [scenario](../scenario.md), or \
-             `?protocol={name}` in a link. See also the [other systems](README.md).\n\n"
+            "# {title}: reference\n\nSelect it with `{{ \"protocol\": \"{name}\" }}` in a \
+             [scenario](../../guides/scenario.md), or `?protocol={name}` in a link. \
+             [The system's page](../../systems/{name}.md) has the idea and the rules.\n\n\
+             Source: {source}.\n\n"
         ),
         roles(spec),
         settings(spec),
         section(
             "Workload",
-            "The fields of the scenario's [`workload`](../scenario-reference.md#workload).",
+            "The fields of the scenario's [`workload`](../scenario.md#workload).",
             &parameters::settings(spec, spec.workload),
         ),
         properties(spec),
@@ -55,7 +58,7 @@ pub(super) fn head(system: &System) -> String {
         presets(system),
         rules::trace_rules(spec),
     ];
-    parts.concat()
+    format!("{}\n", parts.concat().trim_end())
 }
 
 fn roles(spec: &Spec) -> String {
@@ -103,7 +106,7 @@ fn properties(spec: &Spec) -> String {
     });
     section(
         "Properties",
-        "A report gives a [verdict](../reports.md#properties) on each.",
+        "A report gives a [verdict](../../guides/reports.md#properties) on each.",
         &table(["identifier", "name", "statement", "source"], rows),
     )
 }
@@ -140,7 +143,7 @@ fn removable_rules(spec: &Spec) -> String {
 /// The section on the system's script actions, with the field values specific to this system.
 fn script(spec: &Spec) -> String {
     let accepted = quorumscope::reference::actions::accepted(spec);
-    let links = accepted.map(|one| format!("[`{0}`](../scenario-reference.md#{0})", one.name));
+    let links = accepted.map(|one| format!("[`{0}`](../scenario.md#{0})", one.name));
     let mut body = format!("{}.\n\n", commas(links));
     let values = [
         ("Further values of `keeps` in `restart`", spec.disks),
@@ -155,7 +158,7 @@ fn script(spec: &Spec) -> String {
 
 fn behaviours(spec: &Spec) -> String {
     let mut introduction = String::from(
-        "The action [`corrupt`](../scenario-reference.md#corrupt) takes a `behaviour` and its fields.",
+        "The action [`corrupt`](../scenario.md#corrupt) takes a `behaviour` and its fields.",
     );
     if !spec.no_lies.is_empty() {
         introduction += &format!(" None of them forges messages: {}.", plain(spec.no_lies));
@@ -205,30 +208,10 @@ fn presets(system: &System) -> String {
     section("Presets", &introduction, &presets)
 }
 
-/// `head`, followed by the hand-written part of the `old` page if it has one.
-fn with_head(head: &str, old: &str) -> String {
-    let lines = old.split_inclusive('\n');
-    let tail = lines.skip_while(|line| line.trim_end() != SPECIFICATION);
-    match tail.collect::<String>().as_str() {
-        "" => format!("{}\n", head.trim_end()),
-        tail => format!("{head}{tail}"),
-    }
-}
-
-#[test]
-fn the_hand_written_part_is_preserved() {
-    let tail = "## Specification\r\n\n  text \n\n\n";
-    let old = format!("# Old\n\nSee ## Specification\n\n{tail}");
-    assert_eq!(with_head("# New\n\n", &old), format!("# New\n\n{tail}"));
-    assert_eq!(with_head("# New\n\n", ""), "# New\n");
-}
-
 #[test]
 fn the_pages_are_current() {
     assert_current("docs/systems/README.md", &index());
     for system in systems::ALL {
-        let file = format!("docs/systems/{}.md", system.spec.name);
-        let old = std::fs::read_to_string(root().join(&file)).unwrap_or_default();
-        assert_current(&file, &with_head(&head(system), &old));
+        assert_current(&file(system), &page(system));
     }
 }

@@ -250,7 +250,7 @@ fn height_is_reported_in_three_formats() {
 
 #[test]
 fn docs_list_every_method_parameter_and_event() {
-    let page = include_str!("../../../../docs/embedding.md");
+    let page = include_str!("../../../../docs/guides/embedding.md");
     let methods = calls::METHODS.iter().map(|(name, ..)| *name);
     let parameters = calls::METHODS.iter().flat_map(|(_, names, _)| *names);
     let events = Topic::ALL.iter().map(|(name, _)| *name);
