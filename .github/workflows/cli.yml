@@ -1,4 +1,4 @@
-# Builds, packs and tests the command line on each platform. See docs/guides/hosting.md.
+# Builds, packs and tests the command line on each platform. See docs/maintainers/releasing.md.
 name: command line
 on:
   workflow_call:

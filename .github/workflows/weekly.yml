@@ -1,4 +1,4 @@
-# The checks that take too long for every push, or that time alone can break. See docs/guides/hosting.md.
+# The checks that take too long for every push, or that time alone can break. See docs/maintainers/releasing.md.
 name: weekly
 on:
   schedule:

@@ -63,7 +63,7 @@ test('the one file opens from a disk, asks for nothing else, runs what its link 
 });
 
 test('a deck on a disk plays runs from the one file without a network', async () => {
-  const manual = await readFile(new URL('../../docs/guides/instructors.md', import.meta.url), 'utf8');
+  const manual = await readFile(new URL('../../docs/guides/embedding.md', import.meta.url), 'utf8');
   const [frame] = manual.match(/<iframe src="quorumscope\.html.*?<\/iframe>/);
   await copyFile(ONE_FILE, join(folder, 'quorumscope.html'));
   await writeFile(join(folder, 'deck.html'), `<!doctype html><title>Slides</title>${frame}${frame.replace(/preset=[\w-]+/, 'protocol=raft&requests=1')}`);

@@ -212,7 +212,7 @@ fn the_syllabus_names_every_chapter_and_only_presets_that_exist() {
     for (index, chapter) in chapters().into_iter().enumerate() {
         let number = course.reading_number(index);
         let link = format!(
-            "{number}. [{}](../course/{})",
+            "{number}. [{}](../../course/{})",
             chapter.title,
             file_of(&chapter)
         );
