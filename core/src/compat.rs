@@ -1,7 +1,7 @@
 //! Deprecated paths and names, kept so that programs written for earlier versions compile.
 //!
 //! Each module here stood at the root of the crate, and is still exported there. Nothing else in
-//! this repository may use one; `docs/guides/compatibility.md` lists the replacements.
+//! this repository may use one; `docs/guides/rust-api.md` explains how to replace them.
 
 #![allow(deprecated)]
 
