@@ -24,6 +24,18 @@ fn pages() -> BTreeMap<String, String> {
     tables.chain(others).collect()
 }
 
+#[test]
+fn the_runs_to_try_on_a_systems_page_are_of_that_system() {
+    for spec in specs() {
+        let page = read(&format!("docs/systems/{}.md", spec.name));
+        let runs = page.lines().filter(|line| line.starts_with("- `?"));
+        for query in runs.filter_map(|line| spans(line).next()) {
+            let (scenario, _) = link::open(query).expect(query);
+            assert_eq!(scenario.spec.name, spec.name, "{query}");
+        }
+    }
+}
+
 /// Wraps a JSON example (a script action, a latency model or a full scenario) in candidate
 /// scenarios.
 fn scenarios_with(example: Value) -> Vec<Value> {

@@ -123,6 +123,49 @@ fn every_picture_is_small() {
 }
 
 #[test]
+fn the_index_lists_every_page() {
+    let index = read("docs/README.md");
+    let mut pages = files(&["docs"]);
+    pages.retain(|file| file.ends_with(".md") && !file.contains("/systems/"));
+    pages.retain(|file| !index.contains(&file.replacen("docs/", "](", 1)));
+    assert_eq!(pages, ["docs/README.md"]);
+}
+
+#[test]
+fn every_system_opens_with_one_screen_for_a_student() {
+    let sources = read("docs/guides/sources.md");
+    for name in crate::systems() {
+        let page = read(&format!("docs/systems/{name}.md"));
+        let (opening, _) = page.split_once("\n## Specification\n").expect(&name);
+        let words = opening.split_whitespace().count();
+        assert!(words <= 150, "{name} opens with {words} words");
+        assert_eq!(opening.matches("\n- `?").count(), 3, "runs to try: {name}");
+        let picture = format!("](../pictures/system-{name}.webp)");
+        for part in [&picture, "**What is simplified.**", "](#simplifications)"] {
+            assert!(opening.contains(part), "{name} lacks {part}");
+        }
+        let row = format!("](../systems/{name}.md) |");
+        assert!(sources.contains(&row), "sources.md lacks {name}");
+    }
+}
+
+#[test]
+fn users_read_no_commit_hashes() {
+    let is_hash = |word: &&str| {
+        (7..=8).contains(&word.len())
+            && word.chars().all(|c| c.is_ascii_hexdigit())
+            && !word.ends_with("00")
+    };
+    let folders = ["docs/guides", "docs/systems", "docs/walkthroughs"];
+    for file in files(&["README.md"]).iter().chain(&files(&folders)) {
+        let text = read(file);
+        let prose = text.split('`').step_by(2);
+        let mut words = prose.flat_map(|part| part.split(|c: char| !c.is_alphanumeric()));
+        assert_eq!(words.find(is_hash), None, "{file}");
+    }
+}
+
+#[test]
 fn the_readme_has_under_800_words() {
     let words = read("README.md").split_whitespace().count();
     assert!(words < 800, "{words} words");
