@@ -20,7 +20,7 @@ jobs:
       - id: pages
         uses: actions/configure-pages@v6
       - uses: ./.github/actions/setup
-      - name: Build the page
+      - name: Build the page and its manual
         run: cargo xtask build --url "$SITE"
         env:
           SITE: ${{ steps.pages.outputs.base_url }}

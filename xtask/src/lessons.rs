@@ -5,7 +5,7 @@ use std::fs;
 use std::path::Path;
 
 /// What a deployment adds to the site after the build.
-const RESERVED: [&str; 3] = ["presets", "v", "quorumscope.html"];
+const RESERVED: [&str; 4] = [crate::manual::FOLDER, "presets", "v", "quorumscope.html"];
 
 /// Copies the contents of `folder` beside the page, except its README and hidden files.
 pub(crate) fn publish(folder: &Path, site: &Path) -> Result<()> {

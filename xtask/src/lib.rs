@@ -8,6 +8,7 @@ pub mod browser;
 mod imports;
 pub mod lab;
 mod lessons;
+pub mod manual;
 pub mod module;
 pub mod policy;
 pub mod project;

@@ -54,10 +54,12 @@ enum Task {
         /// Make a development build: one large module, mostly unoptimized
         #[arg(long, conflicts_with = "echo")]
         draft: bool,
-        /// Where the site will be: adds a preview page with a picture for each preset
+        /// Where the site will be: adds the manual, and a preview page with a picture for each preset
         #[arg(long, value_parser = url, conflicts_with_all = ["echo", "draft"])]
         url: Option<String>,
     },
+    /// Add the manual, with its search, to the page in dist/
+    Manual,
     /// Put what people download into release/: a site, one file, sums
     Release {
         /// Where the site will be, for pictures in previews of links
@@ -145,6 +147,7 @@ fn run_task(task: Task) -> Result<()> {
         }
         Task::Build { url: Some(url), .. } => release_tools(["previews", &url]),
         Task::Build { .. } => release_tools(["build"]),
+        Task::Manual => xtask::manual::add(&project::dist()),
         Task::Release { url } => release_tools(["downloads"].into_iter().chain(url.as_deref())),
         Task::Test { names, slow } => steps::test(&names, slow),
         Task::TrunkHook => trunk::post_build(),

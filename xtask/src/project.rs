@@ -61,7 +61,7 @@ pub fn quorumscope(words: &[&str]) -> Result<String> {
 }
 
 /// Builds a program as `cargo test` does, and returns its path.
-fn test_build(program: &str) -> Result<PathBuf> {
+pub(crate) fn test_build(program: &str) -> Result<PathBuf> {
     let shell = shell()?;
     // An example among the targets enables the features of dev-dependencies, as a test does.
     cmd!(

@@ -1,6 +1,6 @@
 //! Tells whether a built page is older than its sources.
 
-use crate::project;
+use crate::{manual, project};
 use anyhow::Result;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -37,12 +37,12 @@ impl Stamp {
         }
     }
 
-    /// Whether the folder holds this build, made from the present sources.
+    /// Whether the folder holds this build, made from the present sources. A manual that was added
+    /// later changes nothing in that.
     pub fn is_current(&self) -> bool {
-        let index = fs::read(&self.index).ok();
-        index.is_some()
-            && index == fs::read(&self.copy).ok()
-            && modified(&self.copy) > last_change()
+        let read = |file| Some(fs::read_to_string(file).ok()?.replace(manual::LINK, ""));
+        let index = read(&self.index);
+        index.is_some() && index == read(&self.copy) && modified(&self.copy) > last_change()
     }
 
     /// Records a finished build that began at `started`.

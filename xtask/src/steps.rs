@@ -233,6 +233,11 @@ fn rust_slow() -> Result<()> {
         "cargo test --package xtask-release --profile dev --locked"
     )
     .run()?;
+    cmd!(
+        shell,
+        "cargo test --package xtask-manual --profile dev --locked"
+    )
+    .run()?;
     Ok(())
 }
 

@@ -2,7 +2,7 @@
 //!
 //! | file | for |
 //! |---|---|
-//! | `site.zip` | any static host: unpack and serve |
+//! | `site.zip` | any static host: unpack and serve; it has the manual |
 //! | `quorumscope.html` | email, a USB stick or an upload: one file that opens offline |
 //! | `scorm-1.2.zip`, `scorm-2004.zip` | a learning management system: the course, with scores |
 //! | `SHA256SUMS` | checking them: `sha256sum --check SHA256SUMS` |
@@ -11,12 +11,12 @@ use crate::{archive, page, previews, scorm, single, sums};
 use anyhow::{Context, Result};
 use std::fs;
 use xtask::module::{Profile, Variant};
-use xtask::{browser, project, site, words};
+use xtask::{browser, manual, project, site, words};
 
 pub(crate) const SITE: &str = "site.zip";
 pub(crate) const SINGLE: &str = "quorumscope.html";
 /// The browser tests that open the downloads.
-const TESTS: [&str; 3] = ["release", "scorm", "smoke"];
+const TESTS: [&str; 4] = ["manual", "release", "scorm", "smoke"];
 /// The number of preset previews that are built for tests.
 const FEW: usize = 2;
 
@@ -24,7 +24,7 @@ const FEW: usize = 2;
 pub(crate) fn release(url: Option<&str>) -> Result<()> {
     words::check_complete()?;
     browser::CHROMIUM.ensure_installed()?;
-    site_with_previews(url)?;
+    published_site(url)?;
     pack(url)?;
     test()
 }
@@ -47,15 +47,19 @@ pub(crate) fn test() -> Result<()> {
     Ok(())
 }
 
-/// Builds the page with a preview page for each preset; false if there is no browser for pictures.
-pub(crate) fn site_with_previews(url: Option<&str>) -> Result<bool> {
+/// Builds the page with the manual and a preview page for each preset; false if there is no browser
+/// for pictures.
+pub(crate) fn published_site(url: Option<&str>) -> Result<bool> {
     page::fresh()?;
+    manual::add(&project::dist())?;
     previews::write(url, usize::MAX)
 }
 
-/// Builds the extra files that browser tests open: the single-file page and a few previews.
+/// Builds the extra files that browser tests open: the single-file page, the manual and a few
+/// previews.
 pub(crate) fn for_tests() -> Result<()> {
     with_echo()?;
+    manual::add(&project::dist())?;
     previews::write(None, FEW).map(drop)
 }
 

@@ -33,7 +33,7 @@ enum Task {
     Fresh,
     /// Check its download size limits, and that systems stay in their own parts
     Weight,
-    /// Add a preview page for each preset to it
+    /// Add the manual and a preview page for each preset to it
     Previews { url: String },
     /// Put what people download into release/
     Downloads { url: Option<String> },
@@ -66,7 +66,7 @@ fn main() -> Result<()> {
             isolation::check()?;
             weight::check(&rows)
         }
-        Task::Previews { url } => downloads::site_with_previews(Some(&url)).map(drop),
+        Task::Previews { url } => downloads::published_site(Some(&url)).map(drop),
         Task::Downloads { url } => downloads::release(url.as_deref()),
         Task::TestDownloads => downloads::test(),
         Task::Archive(build) => cli::release(&build),

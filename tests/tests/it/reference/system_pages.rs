@@ -13,14 +13,23 @@ use quorumscope_core::systems::{self, System};
 pub(super) fn index() -> String {
     let row = |spec: &Spec| {
         let (title, name) = (plain(spec.title), spec.name);
-        let tables = format!("[`{name}`](../reference/systems/{name}.md)");
-        [format!("[{title}]({name}.md)"), plain(spec.says), tables]
+        let tables = format!("[Reference](../reference/systems/{name}.md)");
+        [
+            format!("[{title}]({name}.md)"),
+            code(name),
+            plain(spec.says),
+            tables,
+        ]
     };
     banner("This page is generated from the registry of systems")
         + "# Systems\n\nA system's page has its idea, three runs to try and what is simplified, and \
            then its rules. Its reference lists the settings, properties and presets. \
            [Sources](../guides/sources.md) says which citations were checked.\n\n"
-        + table(["system", "summary", "reference"], specs().map(row)).trim_end()
+        + table(
+            ["system", "`protocol`", "summary", "settings and presets"],
+            specs().map(row),
+        )
+        .trim_end()
         + "\n"
 }
 

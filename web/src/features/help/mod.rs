@@ -3,12 +3,13 @@
 mod marks;
 
 use crate::browser::icons::message_icon;
+use crate::browser::window;
 use crate::features::{Feature, Slot};
 use crate::widgets::dialog::{dismissed, use_dialog};
 use crate::widgets::{PageContext, glossed};
 use quorumscope_core::engine::model::protocol::Kind;
 use quorumscope_core::engine::model::spec::Spec;
-use quorumscope_core::{t, text};
+use quorumscope_core::{systems, t, text};
 use quorumscope_model::action::UiAction;
 use quorumscope_model::ui::Dialog;
 use yew::prelude::*;
@@ -101,6 +102,7 @@ fn about(context: &PageContext) -> Html {
         <>
             <p class="lead">{ t!("This is a deterministic simulation: everything you see is computed from the scenario in the \
                 URL. Pause, step back or change anything, and the rest of the run is recomputed.") }</p>
+            { manual(spec) }
             <h3>{ t(spec.title) }</h3>
             <p>{ glossed(t(spec.says)) }{ " " }<cite>{ t(spec.source) }</cite></p>
             <p>{ t!("The main message types:") }</p>
@@ -108,6 +110,24 @@ fn about(context: &PageContext) -> Html {
             <details hidden={others.is_empty()}><summary>{ t!("Other messages") }</summary>{ kinds(spec, &others) }</details>
         </>
     }
+}
+
+/// Links to the manual, if it was published beside the page.
+fn manual(spec: &Spec) -> Option<Html> {
+    let link = window::document()?
+        .query_selector("link[rel=help]")
+        .ok()??;
+    let folder = link.get_attribute("href")?;
+    let is_built_in = systems::LISTED.iter().any(|it| it.name == spec.name);
+    let system = is_built_in.then(|| format!("{folder}systems/{}.html", spec.name));
+    Some(html! {
+        <p class="manual">
+            <a href={folder} target="_blank" rel="noopener">{ t!("Open the manual") }</a>
+            if let Some(href) = system {
+                <a {href} target="_blank" rel="noopener">{ t!("This system's rules and simplifications") }</a>
+            }
+        </p>
+    })
 }
 
 fn kinds(spec: &Spec, kinds: &[(u8, &Kind)]) -> Html {

@@ -12,6 +12,8 @@ use quorumscope_core::t;
 /// The most characters of a title that the schema of SCORM 1.2 allows.
 const MAX_TITLE: usize = 200;
 const PAGE: &str = "index.html";
+/// The link from a published page to its manual, which a package does not include.
+const MANUAL: &str = r#"<link rel="help" href="manual/">"#;
 /// The package's folder for the lessons.
 const LESSONS: &str = "lessons";
 /// The download limit for one of the site's files.
@@ -99,6 +101,7 @@ async fn page(names: &[String], element: &str) -> Result<String, String> {
         let bytes = download(path).await?;
         let page = String::from_utf8_lossy(&bytes);
         if page.contains(folder) {
+            let page = page.replacen(MANUAL, "", 1);
             return Ok(page.replacen("<script", &format!("{element}<script"), 1));
         }
     }

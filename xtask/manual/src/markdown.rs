@@ -1,0 +1,28 @@
+//! Reads Markdown, and replaces parts of it while keeping the rest as it is.
+
+use pulldown_cmark::{Event, Options, Parser};
+use std::ops::Range;
+
+/// A range of bytes, and the text that replaces it.
+pub(crate) type Edit = (Range<usize>, String);
+
+/// The events of a page, each with its range of bytes.
+pub(crate) fn events(text: &str) -> impl Iterator<Item = (Event<'_>, Range<usize>)> {
+    Parser::new_ext(text, Options::ENABLE_TABLES).into_offset_iter()
+}
+
+/// Applies edits that do not overlap.
+pub(crate) fn edited(text: &str, mut edits: Vec<Edit>) -> String {
+    edits.sort_by_key(|(range, _)| range.start);
+    let mut text = text.to_owned();
+    for (range, new) in edits.into_iter().rev() {
+        text.replace_range(range, &new);
+    }
+    text
+}
+
+/// The label of an inline link, from the link's source.
+pub(crate) fn label(link: &str) -> &str {
+    let label = link.rsplit_once("](").map_or(link, |(label, _)| label);
+    label.split_once('[').map_or(label, |(_, label)| label)
+}
