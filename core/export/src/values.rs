@@ -51,6 +51,7 @@ pub(crate) fn number(text: &str, field: &str) -> Result<Value, String> {
 
 /// Reads a number with a unit. As in JSON, a dot is a decimal point.
 fn amount(text: &str, field: &str) -> Result<Value, String> {
+    numbers::check_comma(text, field)?;
     let number = numbers::numeral(text).or_else(|| numbers::with_unit(text, field));
     number.ok_or_else(|| {
         t!(

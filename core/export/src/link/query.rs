@@ -288,6 +288,7 @@ fn loss(document: &mut Value, text: &str) -> Result<(), String> {
             value = given(text)
         )
     };
+    values::numbers::check_comma(text, "")?;
     let per_cent = number(text, "").ok().and_then(|it| it.as_f64());
     let per_mille = libm::round(per_cent.ok_or_else(refuse)? * 10.0);
     if !(0.0..=1000.0).contains(&per_mille) {

@@ -188,6 +188,21 @@ fn a_readable_link_says_what_its_words_say() {
 }
 
 #[test]
+fn a_comma_in_a_number_gets_the_hint_that_a_file_gets() {
+    for (name, value, hint) in [
+        ("latency", "1,5", "has a decimal comma: write 1.5"),
+        ("latency", "1,5..3", "has a decimal comma: write 1.5"),
+        ("gap", "0,5s", "has a decimal comma: write 0.5s"),
+        ("loss", "0,5%", "has a decimal comma: write 0.5"),
+        ("until", "1,500", "is ambiguous: write 1500 or 1.5"),
+    ] {
+        let (_, notices) = read_query(&pairs(&[(name, value)]));
+        assert!(notices[0].message.ends_with(hint), "{notices:?}");
+    }
+    assert!(read_query(&pairs(&[("until", "1,000,000")])).1.is_empty());
+}
+
+#[test]
 fn a_bad_value_gives_a_notice_and_the_default() {
     let query = [
         ("n", "0"),

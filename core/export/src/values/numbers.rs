@@ -88,6 +88,14 @@ pub(crate) fn read(text: &str, style: Style, field: &str) -> Result<Option<Value
     Ok(with_unit(&text, field))
 }
 
+/// Rejects a number with a comma, and suggests how to write it.
+pub(crate) fn check_comma(text: &str, field: &str) -> Result<(), String> {
+    match parts(&plain(text), field) {
+        Some((digits, unit, _)) => check_separator(digits, unit, true, Style::Plain),
+        None => Ok(()),
+    }
+}
+
 /// Reads a number with a unit of this field. A single dot is a decimal point.
 pub(super) fn with_unit(text: &str, field: &str) -> Option<Value> {
     let text = plain(text);
