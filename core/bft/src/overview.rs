@@ -1,10 +1,23 @@
-//! The scenario edits behind the experiments with traitors, for `Experiment::edit`.
+//! The experiment that crashes the leader, and the scenario edits behind those with traitors.
 
 use quorumscope_engine::analysis::attack::Attacks;
+use quorumscope_engine::analysis::experiment::{Experiment, has_leader, has_requests_left};
 use quorumscope_engine::analysis::overview::byzantine_count;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::Scenario;
+use serde_json::json;
+
+/// Crashes the leader while requests are left, so that another takes over.
+#[must_use]
+pub const fn crash_leader(title: &'static str) -> Experiment {
+    Experiment::inject(title, |_| Some(json!({ "do": "crash", "node": "leader" })))
+        .when(|world| has_leader(world) && has_requests_left(world))
+        .promises(
+            "down == before.down + 1 and lost(to = target, reason = crashed) \
+                and (byzantine + down > 1 or elected(time_ms > at_ms) and all_answered)",
+        )
+}
 
 /// The first leader is two-faced, unless it lies already.
 #[must_use]

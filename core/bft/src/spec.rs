@@ -1,9 +1,33 @@
-//! The lies that every protocol with proposals and votes can tell. `Protocol::lie` gets their names.
+//! Parts of a `Spec`: message kinds, and the lies that every protocol with proposals and votes can
+//! tell. `Protocol::lie` gets the names of the lies.
 
 use quorumscope_engine::fault::Behaviour;
 use quorumscope_engine::fault::behaviours::{PER_MILLE, TO, rule};
 use quorumscope_engine::model::knob::NodeFilter;
+use quorumscope_engine::model::protocol::{About, Kind};
 use quorumscope_engine::network::ByzantineAct;
+
+/// A message kind. Its title is given without and with its indefinite article:
+/// `("REQUEST", "a REQUEST")`.
+#[must_use]
+pub const fn kind(
+    name: &'static str,
+    letter: char,
+    about: About,
+    (title, one): (&'static str, &'static str),
+    story: &'static str,
+    news: &'static str,
+) -> Kind {
+    Kind {
+        name,
+        title,
+        one,
+        letter,
+        story,
+        about,
+        news,
+    }
+}
 
 /// Equivocation: a leader sends every recipient two conflicting proposals.
 #[must_use]

@@ -1,8 +1,9 @@
 //! The message kinds of HotStuff, as the page, reports and narration name them.
 
 use crate::block::Phase;
+use quorumscope_bft::spec::kind;
 use quorumscope_engine::model::protocol::About::{Number, Request, View};
-use quorumscope_engine::model::protocol::{About, Kind};
+use quorumscope_engine::model::protocol::Kind;
 
 pub(crate) const REQUEST: usize = 0;
 pub(crate) const DECIDE: usize = 3;
@@ -29,26 +30,6 @@ pub(crate) const fn vote(phase: Phase) -> usize {
 
 /// The message kinds of a request in chained HotStuff without faults.
 pub(crate) const PATH: &[&str] = &["request", "proposal", "vote", "reply"];
-
-/// `titles` are the kind's title without and with its indefinite article.
-const fn kind(
-    name: &'static str,
-    letter: char,
-    about: About,
-    (title, one): (&'static str, &'static str),
-    story: &'static str,
-    news: &'static str,
-) -> Kind {
-    Kind {
-        name,
-        title,
-        one,
-        letter,
-        story,
-        about,
-        news,
-    }
-}
 
 /// All kinds, in the order of `Message::kind`.
 pub(crate) const KINDS: &[Kind] = &[

@@ -3,11 +3,10 @@
 mod attacks;
 
 pub(crate) use attacks::ATTACKS;
-use quorumscope_bft::overview::{enough_servers, lying_leader, too_many_traitors};
-use quorumscope_engine::analysis::experiment::{Experiment, has_leader, has_requests_left};
+use quorumscope_bft::overview::{crash_leader, enough_servers, lying_leader, too_many_traitors};
+use quorumscope_engine::analysis::experiment::Experiment;
 use quorumscope_engine::analysis::overview::{Bound, Occurs, Overview, Phase, Topic};
 use quorumscope_engine::text;
-use serde_json::json;
 
 pub(crate) const OVERVIEW: Overview = Overview {
     topic: Topic::Consensus,
@@ -29,14 +28,7 @@ pub(crate) const OVERVIEW: Overview = Overview {
 };
 
 pub(crate) const EXPERIMENTS: &[Experiment] = &[
-    Experiment::inject(text!("Crash the leader"), |_| {
-        Some(json!({ "do": "crash", "node": "leader" }))
-    })
-    .when(|world| has_leader(world) && has_requests_left(world))
-    .promises(
-        "down == before.down + 1 and lost(to = target, reason = crashed) \
-            and (byzantine + down > 1 or elected(time_ms > at_ms) and all_answered)",
-    ),
+    crash_leader(text!("Crash the leader")),
     Experiment::edit(text!("Let the leader lie"), |it| lying_leader(&ATTACKS, it))
         .promises("count(sent(kind = proposal, from = 0, sequence = 1)) > 1 and holds(agreement)"),
     Experiment::edit(text!("Add too many traitors"), |it| {

@@ -1,30 +1,9 @@
 //! The message kinds of pBFT, as the page, reports and narration name them.
 
+use quorumscope_bft::spec::kind;
 use quorumscope_engine::model::protocol::About::{Number, Request, State, View};
-use quorumscope_engine::model::protocol::{About, Kind};
+use quorumscope_engine::model::protocol::Kind;
 use quorumscope_engine::text;
-
-/// A message kind's title without and with its indefinite article: `("REQUEST", "a REQUEST")`.
-type Words = (&'static str, &'static str);
-
-const fn kind(
-    name: &'static str,
-    letter: char,
-    about: About,
-    (title, one): Words,
-    story: &'static str,
-    news: &'static str,
-) -> Kind {
-    Kind {
-        name,
-        title,
-        one,
-        letter,
-        story,
-        about,
-        news,
-    }
-}
 
 /// The message kinds of a request in the normal case (§4.2).
 pub(super) const PATH: &[&str] = &["request", "pre-prepare", "prepare", "commit", "reply"];

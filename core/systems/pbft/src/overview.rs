@@ -3,11 +3,10 @@
 mod attacks;
 
 pub(super) use attacks::ATTACKS;
-use quorumscope_bft::overview::{enough_servers, lying_leader, too_many_traitors};
-use quorumscope_engine::analysis::experiment::{Experiment, has_leader, has_requests_left};
+use quorumscope_bft::overview::{crash_leader, enough_servers, lying_leader, too_many_traitors};
+use quorumscope_engine::analysis::experiment::Experiment;
 use quorumscope_engine::analysis::overview::{Bound, Occurs, Overview, Phase, Topic};
 use quorumscope_engine::text;
-use serde_json::json;
 
 pub(super) const OVERVIEW: Overview = Overview {
     topic: Topic::Consensus,
@@ -34,14 +33,7 @@ pub(super) const OVERVIEW: Overview = Overview {
 };
 
 pub(super) const EXPERIMENTS: &[Experiment] = &[
-    Experiment::inject(text!("Crash the primary"), |_| {
-        Some(json!({ "do": "crash", "node": "primary" }))
-    })
-    .when(|world| has_leader(world) && has_requests_left(world))
-    .promises(
-        "down == before.down + 1 and lost(to = target, reason = crashed) \
-            and (byzantine + down > 1 or elected(time_ms > at_ms) and all_answered)",
-    ),
+    crash_leader(text!("Crash the primary")),
     Experiment::edit(text!("Let the primary lie"), |it| {
         lying_leader(&ATTACKS, it)
     })

@@ -3,13 +3,12 @@
 mod attacks;
 
 pub(crate) use attacks::ATTACKS;
-use quorumscope_bft::overview::{enough_servers, lying_leader, too_many_traitors};
+use quorumscope_bft::overview::{crash_leader, enough_servers, lying_leader, too_many_traitors};
 use quorumscope_engine::analysis::experiment::{Experiment, has_leader, has_requests_left};
 use quorumscope_engine::analysis::overview::{Bound, Overview, Phase, Topic};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::text;
 use quorumscope_engine::world::World;
-use serde_json::json;
 
 pub(crate) const OVERVIEW: Overview = Overview {
     topic: Topic::Consensus,
@@ -28,14 +27,12 @@ pub(crate) const OVERVIEW: Overview = Overview {
 };
 
 pub(crate) const EXPERIMENTS: &[Experiment] = &[
-    Experiment::inject(text!("Crash the proposer"), |_| {
-        Some(json!({ "do": "crash", "node": "leader" }))
-    })
-    .when(|world| is_about_to_propose(world) && has_requests_left(world))
-    .promises(
-        "down == before.down + 1 and lost(to = target, reason = crashed) \
+    crash_leader(text!("Crash the proposer"))
+        .when(|world| is_about_to_propose(world) && has_requests_left(world))
+        .promises(
+            "down == before.down + 1 and lost(to = target, reason = crashed) \
             and (byzantine + down > 1 or max_round > 0 and all_answered)",
-    ),
+        ),
     Experiment::edit(text!("Let the proposer lie"), |it| {
         lying_leader(&ATTACKS, it)
     })
