@@ -1,10 +1,7 @@
-//! The checkers of `strong-convergence` and `right-count`.
+//! The checker of `strong-convergence`.
 
-use crate::node::{Cause, Change};
-use crate::spec::settings::Settings;
-use crate::state::{Operation, State, UpdateId};
-use crate::value::Value;
-use quorumscope_engine::base::persistent_map::PersistentMap;
+use crate::node::Change;
+use crate::state::State;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::check::property::{CheckContext, Checker, Evaluation, EvaluationContext};
 use quorumscope_engine::model::protocol::{Claim, NodeId};
@@ -93,79 +90,5 @@ impl Checker for Convergence {
             judged: true,
             breaks: Vec::new(),
         })
-    }
-}
-
-#[derive(Clone)]
-pub(crate) struct RightCount {
-    is_counter: bool,
-    amounts: PersistentMap<UpdateId, i64>,
-    /// By node, its value and the sum of its updates, if they differ.
-    pub(crate) errors: Vec<Option<[Value; 2]>>,
-}
-
-impl RightCount {
-    pub(super) fn new(scenario: &Scenario) -> Self {
-        let settings = Settings::read(&scenario.settings, &scenario.cast);
-        Self {
-            is_counter: settings.data_type.is_counter(),
-            amounts: PersistentMap::default(),
-            errors: vec![None; settings.nodes.into()],
-        }
-    }
-}
-
-impl Checker for RightCount {
-    fn boxed(&self) -> Box<dyn Checker> {
-        Box::new(self.clone())
-    }
-
-    fn as_any(&self) -> Option<&dyn Any> {
-        Some(self)
-    }
-
-    fn informed(&mut self, _: Time, node: NodeId, fact: &dyn Any) {
-        let Some(Change { state, cause }) = fact.downcast_ref().filter(|_| self.is_counter) else {
-            return;
-        };
-        match *cause {
-            Cause::Update(id, Operation::Increment(by)) => self.amounts.insert(id, by.into()),
-            Cause::Update(id, Operation::Decrement(by)) => self.amounts.insert(id, -i64::from(by)),
-            _ => {}
-        }
-        let sum = Value::Count(
-            state
-                .seen
-                .iter()
-                .filter_map(|id| self.amounts.get(*id))
-                .sum(),
-        );
-        self.errors[node.index()] = (sum != state.value).then(|| [state.value.clone(), sum]);
-    }
-
-    fn claim(&mut self, _: &Claim, context: &mut CheckContext<'_>) {
-        if let Some(values) = &self.errors[context.node.index()] {
-            let [value, sum] = values.each_ref().map(Value::to_string);
-            let says = t!(
-                "{node} counts {value}, but the updates that it has seen add up to {sum}",
-                node = context.cast.name(context.node),
-                value = value.as_str(),
-                sum = sum.as_str()
-            );
-            context
-                .breaks
-                .push(witness(context.now, &[context.node], &[&value, &sum], says));
-        }
-    }
-
-    fn settle(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
-        Some(Evaluation {
-            judged: self.is_counter,
-            breaks: Vec::new(),
-        })
-    }
-
-    fn why_unchecked(&self) -> Option<String> {
-        (!self.is_counter).then(|| t!("The data type is not a counter.").into())
     }
 }

@@ -1,8 +1,8 @@
 //! The properties of gossip, and the assumptions under which they are guaranteed.
 
-use super::convergence::{Convergence, RightCount};
+use super::convergence::Convergence;
 use super::delivery::Delivery;
-use super::right_value::RightValue;
+use super::right_value::{RightCount, RightValue};
 use crate::rules::{DEMERS, SHAPIRO, SHAPIRO_CRDT};
 use crate::spec::settings::{DataType, Settings, Spread};
 use quorumscope_engine::check::assumptions::{FaultAssumptions, FaultEffect};

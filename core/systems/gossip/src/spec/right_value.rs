@@ -1,5 +1,5 @@
-//! The checker of `right-value`: it derives the value of a register or a set from the updates that
-//! a node has seen, and reads none of the node's tags or timestamps.
+//! The checkers of `right-count` and `right-value`: they derive a node's value from the updates that
+//! it has seen, and read none of its entries, tags or timestamps.
 
 use crate::node::{Cause, Change};
 use crate::spec::settings::{DataType, Settings};
@@ -16,6 +16,129 @@ use std::any::Any;
 use std::cmp::Reverse;
 use std::rc::Rc;
 
+/// The checker of `right-count`.
+pub(crate) type RightCount = Conformance<Counter>;
+/// The checker of `right-value`.
+pub(crate) type RightValue = Conformance<RegisterOrSet>;
+
+/// The value that some data types specify for a set of updates.
+pub(crate) trait Specification: Clone + 'static {
+    /// The specification before any update.
+    fn new(data_type: DataType) -> Self;
+
+    /// Why it does not apply to a data type, if it does not.
+    fn objection(data_type: DataType) -> Option<&'static str>;
+
+    /// Records a new update, whose node has seen `seen`.
+    fn record(&mut self, id: UpdateId, operation: Operation, seen: &[UpdateId]);
+
+    /// The value of a node that has seen these updates.
+    fn value_after(&self, seen: &[UpdateId]) -> Value;
+
+    /// The sentence for a node whose value is not the right one.
+    fn describe(node: &str, value: &str, right: &str) -> String;
+}
+
+/// Compares each node's value with the specified one.
+#[derive(Clone)]
+pub(crate) struct Conformance<S> {
+    data_type: DataType,
+    /// `None` if it does not apply to the data type.
+    specification: Option<S>,
+    /// By node, its value and the one that its updates give, if they differ.
+    pub(crate) errors: Vec<Option<[Value; 2]>>,
+}
+
+impl<S: Specification> Conformance<S> {
+    pub(super) fn new(scenario: &Scenario) -> Self {
+        let settings = Settings::read(&scenario.settings, &scenario.cast);
+        let data_type = settings.data_type;
+        Self {
+            data_type,
+            specification: S::objection(data_type).is_none().then(|| S::new(data_type)),
+            errors: vec![None; settings.nodes.into()],
+        }
+    }
+}
+
+impl<S: Specification> Checker for Conformance<S> {
+    fn boxed(&self) -> Box<dyn Checker> {
+        Box::new(self.clone())
+    }
+
+    fn as_any(&self) -> Option<&dyn Any> {
+        Some(self)
+    }
+
+    fn informed(&mut self, _: Time, node: NodeId, fact: &dyn Any) {
+        let (Some(Change { state, cause }), Some(specification)) =
+            (fact.downcast_ref(), &mut self.specification)
+        else {
+            return;
+        };
+        if let Cause::Update(id, operation) = *cause {
+            specification.record(id, operation, &state.seen);
+        }
+        let right = specification.value_after(&state.seen);
+        self.errors[node.index()] = (right != state.value).then(|| [state.value.clone(), right]);
+    }
+
+    fn claim(&mut self, _: &Claim, context: &mut CheckContext<'_>) {
+        if let Some(values) = &self.errors[context.node.index()] {
+            let [value, right] = values.each_ref().map(Value::to_string);
+            let says = S::describe(&context.cast.name(context.node), &value, &right);
+            let found = witness(context.now, &[context.node], &[&value, &right], says);
+            context.breaks.push(found);
+        }
+    }
+
+    fn settle(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
+        Some(Evaluation {
+            judged: self.specification.is_some(),
+            breaks: Vec::new(),
+        })
+    }
+
+    fn why_unchecked(&self) -> Option<String> {
+        S::objection(self.data_type).map(String::from)
+    }
+}
+
+/// A counter is the sum of its updates' amounts.
+#[derive(Clone)]
+pub(crate) struct Counter(PersistentMap<UpdateId, i64>);
+
+impl Specification for Counter {
+    fn new(_: DataType) -> Self {
+        Self(PersistentMap::default())
+    }
+
+    fn objection(data_type: DataType) -> Option<&'static str> {
+        (!data_type.is_counter()).then(|| t!("The data type is not a counter."))
+    }
+
+    fn record(&mut self, id: UpdateId, operation: Operation, _: &[UpdateId]) {
+        match operation {
+            Operation::Increment(by) => self.0.insert(id, by.into()),
+            Operation::Decrement(by) => self.0.insert(id, -i64::from(by)),
+            _ => {}
+        }
+    }
+
+    fn value_after(&self, seen: &[UpdateId]) -> Value {
+        Value::Count(seen.iter().filter_map(|id| self.0.get(*id)).sum())
+    }
+
+    fn describe(node: &str, value: &str, sum: &str) -> String {
+        t!(
+            "{node} counts {value}, but the updates that it has seen add up to {sum}",
+            node,
+            value,
+            sum
+        )
+    }
+}
+
 /// What an update means, given what its node had seen.
 #[derive(Clone)]
 struct Update {
@@ -27,28 +150,14 @@ struct Update {
     cancels: Rc<[UpdateId]>,
 }
 
+/// A register or a set has the elements that no update cancels, or else that of the last write.
 #[derive(Clone)]
-pub(crate) struct RightValue {
+pub(crate) struct RegisterOrSet {
     data_type: DataType,
     updates: PersistentMap<UpdateId, Update>,
-    /// By node, its value and the one that its updates give, if they differ.
-    pub(crate) errors: Vec<Option<[Value; 2]>>,
 }
 
-impl RightValue {
-    pub(super) fn new(scenario: &Scenario) -> Self {
-        let settings = Settings::read(&scenario.settings, &scenario.cast);
-        Self {
-            data_type: settings.data_type,
-            updates: PersistentMap::default(),
-            errors: vec![None; settings.nodes.into()],
-        }
-    }
-
-    fn is_checked(&self) -> bool {
-        !self.data_type.is_counter() && self.data_type != DataType::NaiveSet
-    }
-
+impl RegisterOrSet {
     fn among<'a>(&'a self, seen: &'a [UpdateId]) -> impl Iterator<Item = (UpdateId, &'a Update)> {
         seen.iter()
             .filter_map(|id| Some((*id, self.updates.get(*id)?)))
@@ -102,6 +211,38 @@ impl RightValue {
             cancels: cancelled.iter().map(|it| it.0).collect(),
         }
     }
+}
+
+impl Specification for RegisterOrSet {
+    fn new(data_type: DataType) -> Self {
+        let updates = PersistentMap::default();
+        Self { data_type, updates }
+    }
+
+    fn objection(data_type: DataType) -> Option<&'static str> {
+        match data_type {
+            DataType::NaiveSet => Some(t!(
+                "A plain set does not specify the result of concurrent updates."
+            )),
+            other => other
+                .is_counter()
+                .then(|| t!("The data type is a counter.")),
+        }
+    }
+
+    fn record(&mut self, id: UpdateId, operation: Operation, seen: &[UpdateId]) {
+        let update = self.interpret(operation, seen);
+        self.updates.insert(id, update);
+    }
+
+    fn describe(node: &str, some: &str, last: &str) -> String {
+        t!(
+            "{node} has the value {some}, but the updates that it has seen give {last}",
+            node,
+            some,
+            last
+        )
+    }
 
     fn value_after(&self, seen: &[UpdateId]) -> Value {
         match self.data_type {
@@ -109,62 +250,6 @@ impl RightValue {
                 Value::Register(self.last_write(seen).and_then(|it| it.element))
             }
             _ => Value::set(self.survivors(seen).into_iter().map(|it| it.1)),
-        }
-    }
-}
-
-impl Checker for RightValue {
-    fn boxed(&self) -> Box<dyn Checker> {
-        Box::new(self.clone())
-    }
-
-    fn as_any(&self) -> Option<&dyn Any> {
-        Some(self)
-    }
-
-    fn informed(&mut self, _: Time, node: NodeId, fact: &dyn Any) {
-        let Some(Change { state, cause }) = fact.downcast_ref().filter(|_| self.is_checked())
-        else {
-            return;
-        };
-        if let Cause::Update(id, operation) = *cause {
-            let update = self.interpret(operation, &state.seen);
-            self.updates.insert(id, update);
-        }
-        let right = self.value_after(&state.seen);
-        self.errors[node.index()] = (right != state.value).then(|| [state.value.clone(), right]);
-    }
-
-    fn claim(&mut self, _: &Claim, context: &mut CheckContext<'_>) {
-        if let Some(values) = &self.errors[context.node.index()] {
-            let [some, last] = values.each_ref().map(Value::to_string);
-            let says = t!(
-                "{node} has the value {some}, but the updates that it has seen give {last}",
-                node = context.cast.name(context.node),
-                some = some.as_str(),
-                last = last.as_str()
-            );
-            context
-                .breaks
-                .push(witness(context.now, &[context.node], &[&some, &last], says));
-        }
-    }
-
-    fn settle(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
-        Some(Evaluation {
-            judged: self.is_checked(),
-            breaks: Vec::new(),
-        })
-    }
-
-    fn why_unchecked(&self) -> Option<String> {
-        match self.data_type {
-            DataType::NaiveSet => {
-                Some(t!("A plain set does not specify the result of concurrent updates.").into())
-            }
-            other => other
-                .is_counter()
-                .then(|| t!("The data type is a counter.").into()),
         }
     }
 }

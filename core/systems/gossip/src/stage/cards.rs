@@ -1,8 +1,7 @@
 //! A replica's card: its value, and the cells of the state behind it.
 
 use super::{MAX_CARDS, Run};
-use crate::spec::convergence::RightCount;
-use crate::spec::right_value::RightValue;
+use crate::spec::right_value::{RightCount, RightValue};
 use crate::spec::settings::DataType;
 use crate::state::{Assignment, Entries, Operation, Payload, Tagged, UpdateId};
 use quorumscope_engine::model::protocol::NodeId;
