@@ -28,7 +28,7 @@ async function accuse(page, ...names) {
 
 /** A student's personal link to the test lesson, and the answer to its first step. */
 function variant(...flags) {
-  const { status, stdout, stderr } = quorumscope(['lesson', 'variants', LESSON, '-', '--word', 'ds27', ...flags], 'ID,Name\ns101,A\ns102,B\ns103,C\ns104,D\n');
+  const { status, stdout, stderr } = quorumscope(['lesson', 'variants', LESSON, '-', '--keyword', 'ds27', ...flags], 'ID,Name\ns101,A\ns102,B\ns103,C\ns104,D\n');
   assert.equal(status, 0, stderr);
   // Not the lesson's own traitor.
   const [, , link, answer] = stdout.trim().split('\r\n').slice(1).map((row) => row.split(',')).find((row) => row[3] !== '2');
@@ -97,7 +97,7 @@ test('a withheld variant reveals nothing, and its code is marked natively and in
   assert.match(await accuse(page, `R${answer}`), /is saved/);
   assert.equal(await page.locator('.evidence .proof, .answer.right').count(), 0);
   const code = await page.locator('.code textarea[readonly]').inputValue();
-  const marks = quorumscope(['check', '-', '--csv', '--word', 'ds27', '--lesson', LESSON], code);
+  const marks = quorumscope(['check', '-', '--csv', '--keyword', 'ds27', '--lesson', LESSON], code);
   assert.match(marks.stdout, /audit\.votes,reproduced,,yes,/);
   const original = variant().path;
   const checker = await openPage({ path: `?checker${original.slice(original.indexOf('#'))}`, calm: true });

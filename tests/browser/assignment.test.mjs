@@ -50,7 +50,7 @@ async function download(page, name) {
 }
 
 function assertCounts(text, who) {
-  const { stdout, status } = quorumscope(['check', '-', '--csv', '--word', 'ds27'], text);
+  const { stdout, status } = quorumscope(['check', '-', '--csv', '--keyword', 'ds27'], text);
   assert.equal(status, 0, stdout);
   const [, name, id] = /^(.*) \[(.*)\]$/.exec(who);
   assert.match(stdout, new RegExp(`^${name},one-service.first-request,reproduced,,yes,\\d+,${id},,`, 'm'));
@@ -85,7 +85,7 @@ test('a goal that was reached before the assignment, or under a mistyped id, mus
   await page.locator('.identity .warning').getByText('A first request').waitFor();
   await button(page, 'Yes, it is mine').click();
   await step(page, 'to be reached again');
-  assert.doesNotMatch(quorumscope(['check', '-', '--csv', '--word', 'ds27'], await code(page)).stdout, /seed/);
+  assert.doesNotMatch(quorumscope(['check', '-', '--csv', '--keyword', 'ds27'], await code(page)).stdout, /seed/);
   await reach(page);
   await page.locator('.code > summary').click();
   await button(page, 'Change name or student').click();

@@ -111,7 +111,7 @@ test('dropped files are marked as by the command, and are not opened as a lesson
   await page.keyboard.press('Enter');
   await status(page, '4 rows have flags.');
   await page.getByLabel('Form of the gradebook').selectOption('canvas');
-  await equalsCommand(page, 'gradebook.csv', 'responses.csv', ['--gradebook', '--word', 'autumn', '--lms', 'canvas']);
+  await equalsCommand(page, 'gradebook.csv', 'responses.csv', ['--gradebook', '--keyword', 'autumn', '--lms', 'canvas']);
 });
 
 test('an ambiguous column of ids is reported, and chosen as by the command', async () => {
@@ -162,7 +162,7 @@ test('a folder is read without hidden files and lessons, and downloads stay Engl
   await page.locator('.checker-form input[type=text]').first().fill('autumn');
   await page.keyboard.press('Enter');
   await page.locator('.flags p').first().waitFor();
-  await equalsCommand(page, 'steps.csv', 'class', ['--csv', '--word', 'autumn']);
+  await equalsCommand(page, 'steps.csv', 'class', ['--csv', '--keyword', 'autumn']);
   await accessible(page, 'dialog[open]');
   await fitsSideways(page);
 });

@@ -132,7 +132,7 @@ test('an exercise and a page without a caption have no notes and do not pause', 
 });
 
 test('names stay as they were written, in every language', async () => {
-  const page = await openPage({ path: address('t=0.6&lang=es&view=story') });
+  const page = await openPage({ path: address('t=0.6&lang=es&view=log') });
   for (const [node, name] of LESSON.names.entries()) {
     const says = await page.locator(`.stage .actor[data-node="${node}"]`).getAttribute('aria-label');
     assert.ok(says.startsWith(name), says);
@@ -145,7 +145,7 @@ test('names stay as they were written, in every language', async () => {
 });
 
 test('the event log finds a node by its name and by its number', async () => {
-  const page = await openPage({ path: address('t=0.6&view=story') });
+  const page = await openPage({ path: address('t=0.6&view=log') });
   for (const words of ['alice crashes', 'R0 crashes']) {
     await page.getByRole('searchbox').fill('no such words');
     await becomes(() => page.locator('.log .entry').count(), 0);

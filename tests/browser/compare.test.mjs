@@ -44,7 +44,7 @@ test('the paired preset has each verdict under its own canvas, and a table that 
 });
 
 test('the paired preset opens side by side from the Scenarios tab, and the next one alone', async () => {
-  const page = await openPage({ path: '?protocol=raft&autoplay=0&view=gallery' });
+  const page = await openPage({ path: '?protocol=raft&autoplay=0&view=scenarios' });
   await page.getByRole('button', { name: /^Side by side: Raft and pBFT/ }).click();
   await first(page).getByRole('button', { name: /^State Machine Safety violated at/ }).waitFor({ timeout: 30_000 });
   await second(page).getByText('Agreement holds').waitFor();

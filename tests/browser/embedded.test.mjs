@@ -15,16 +15,16 @@ const LEAST = { [STAGE]: [300, 180], [DECK]: [300, 100], [SIDE]: [230, 100] };
 /** Parameters of a frame, and the places that they ask for. */
 const FRAMES = [
   ['', STAGE],
-  ['view=ring&controls=0', STAGE],
-  ['hide=phases,caption,speed,home,head', STAGE],
-  ['view=ring,setup&editable=0', STAGE],
-  ['view=ring,story,ledger&hide=side,deck', STAGE],
-  ['hide=ring', DECK],
-  ...['spacetime', 'ledger', 'charts', 'spacetime,ledger,charts'].flatMap((view) => [[`view=${view}`, DECK], [`view=ring,${view}`, STAGE, DECK]]),
-  ...['setup', 'break', 'story', 'inspect', 'gallery'].flatMap((view) => [[`view=${view}`, SIDE], [`view=ring,${view}`, STAGE, SIDE]]),
-  ['view=ring,story&controls=0', STAGE, SIDE],
-  ['view=spacetime,story', DECK, SIDE],
-  ['view=ring,charts,story,inspect', STAGE, DECK, SIDE],
+  ['view=stage&controls=0', STAGE],
+  ['hide=phases,caption,speed,home,header', STAGE],
+  ['view=stage,settings&editable=0', STAGE],
+  ['view=stage,log,table&hide=side,bottom', STAGE],
+  ['hide=stage', DECK],
+  ...['spacetime', 'table', 'charts', 'spacetime,table,charts'].flatMap((view) => [[`view=${view}`, DECK], [`view=stage,${view}`, STAGE, DECK]]),
+  ...['settings', 'faults', 'log', 'inspect', 'scenarios'].flatMap((view) => [[`view=${view}`, SIDE], [`view=stage,${view}`, STAGE, SIDE]]),
+  ['view=stage,log&controls=0', STAGE, SIDE],
+  ['view=spacetime,log', DECK, SIDE],
+  ['view=stage,charts,log,inspect', STAGE, DECK, SIDE],
 ];
 
 /** The edges of each visible part of the page, by its selector. */

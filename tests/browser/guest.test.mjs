@@ -112,7 +112,7 @@ test('a frame names itself by its `src`, even if it has rewritten its address', 
 });
 
 test('a frame preloads only its system and what it shows, each once', SPLIT_ONLY, async () => {
-  const host = await openForeign(iframe('preset=election-bully&view=ring,story'));
+  const host = await openForeign(iframe('preset=election-bully&view=stage,log'));
   const frame = host.frames()[1];
   await hasStarted(frame);
   const urls = await frame.locator('link[rel=preload]').evaluateAll((links) => links.map(({ href }) => href));
@@ -244,7 +244,7 @@ test('the wheel scrolls the page, and zooms the diagram only with Ctrl or after 
 });
 
 test('a finger scrolls the page from every part of a frame', async () => {
-  const host = await openForeign(`<div style="height: 200px"></div>${iframe('preset=crashed-primary&view=ring,spacetime&t=0.3')}${GAP}`, { touch: true });
+  const host = await openForeign(`<div style="height: 200px"></div>${iframe('preset=crashed-primary&view=stage,spacetime&t=0.3')}${GAP}`, { touch: true });
   const frame = host.frames()[1];
   await hasStarted(frame);
   const session = await host.context().newCDPSession(host);

@@ -114,10 +114,10 @@ test('a false claim is reported while typing, and the check finds one that fails
 });
 
 test('the current run and moment go into the step with undo, and an added step has its title selected', async () => {
-  const page = await edit(LESSON, { path: '?autoplay=0&nodes=7&t=0.12&view=ledger&lesson-editor' });
+  const page = await edit(LESSON, { path: '?autoplay=0&nodes=7&t=0.12&view=table&lesson-editor' });
   await button(page, 'Use the current run and moment').click();
   await holds(page, 'protocol: pbft\nnodes: 7\n');
-  await holds(page, 'claims: all_answered\nstop: 120\nview: ledger\n');
+  await holds(page, 'claims: all_answered\nstop: 120\nview: table\n');
   await shows(page, 'There are 7 servers.');
   await page.keyboard.press('Control+z');
   await becomes(() => source(page).inputValue(), LESSON);

@@ -125,7 +125,7 @@ test('a bad value is said and left out, a strange name is only noted', async () 
   await page.reload();
   await hasStarted(page);
   const [said] = await complaint(page);
-  for (const part of ['autoplay=perhaps is not 1 or 0', 't=soon is not a number', 'hide=everything is not one of: head', 'origin=me']) {
+  for (const part of ['autoplay=perhaps is not 1 or 0', 't=soon is not a number', 'hide=everything is not one of: header', 'origin=me']) {
     assert.ok(said.includes(part), said);
   }
   assert.ok(!said.includes('utm_source'));

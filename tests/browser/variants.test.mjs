@@ -15,7 +15,7 @@ const quorumscope = native('--bin', 'quorumscope');
  */
 function answerKey() {
   const list = Array.from({ length: 10 }, (_, index) => `Ada Brook s10${index}`).join('\n');
-  const { status, stdout, stderr } = quorumscope(['lesson', 'variants', 'cli/tests/variants.md', '-', '--word', 'ds27'], list);
+  const { status, stdout, stderr } = quorumscope(['lesson', 'variants', 'cli/tests/variants.md', '-', '--keyword', 'ds27'], list);
   assert.equal(status, 0, stderr);
   return stdout.trim().split('\r\n').slice(1).map((row) => {
     const [id, name, link, when, , , option] = row.split(',');
@@ -57,7 +57,7 @@ test('the page accepts the answers of the key, and not those of a friend', async
 });
 
 test('a personal link leads to a code that is marked right, and another id reopens the question', async () => {
-  const { stdout } = quorumscope(['lesson', 'variants', 'cli/tests/variants.md', '-', '--word', 'ds27'], 'ID,Name\ns101,Student One\n');
+  const { stdout } = quorumscope(['lesson', 'variants', 'cli/tests/variants.md', '-', '--keyword', 'ds27'], 'ID,Name\ns101,Student One\n');
   const [, , link, answer] = stdout.split('\r\n')[1].split(',');
   const page = await openPage({ path: link.slice(link.indexOf('?')).replace('?', '?step=1&'), calm: true });
   const press = (name) => page.getByRole('button', { name, exact: true }).click();

@@ -10,9 +10,12 @@ export const PROGRAM = { script: 'quorumscope-web.js', wasm: 'quorumscope-web_bg
 
 /** The split point of each value of `view`, for the bottom panel and for the side panel. */
 const PANELS = [
-  new Map([['spacetime', 'diagram'], ['ledger', 'logs'], ['charts', 'charts']]),
-  new Map([['setup', 'settings'], ['break', 'faults'], ['story', 'events'], ['inspect', 'inspector'], ['gallery', 'gallery']]),
+  new Map([['spacetime', 'diagram'], ['table', 'logs'], ['charts', 'charts']]),
+  new Map([['settings', 'settings'], ['faults', 'faults'], ['log', 'events'], ['inspect', 'inspector'], ['scenarios', 'gallery']]),
 ];
+
+/** The present name of each panel that had another. */
+const RENAMED = new Map([['ledger', 'table'], ['setup', 'settings'], ['break', 'faults'], ['story', 'log'], ['gallery', 'scenarios']]);
 
 /** @param {Promise<string[]>} systemParts the split points of the run's systems */
 export async function preload(systemParts) {
@@ -57,7 +60,8 @@ function shownParts() {
   if (isFramed) parts.push('host');
   if (isLesson) parts.push('lesson', 'diagram', ...chapter.features);
   if (!flag('embed')) return isLesson ? parts : [...parts, 'overview'];
-  const views = list('view').filter((view) => !list('hide').includes(view));
+  const [asked, hidden] = ['view', 'hide'].map((name) => list(name).map((part) => RENAMED.get(part) ?? part));
+  const views = asked.filter((view) => !hidden.includes(view));
   for (const panel of PANELS) {
     const tabs = views.flatMap((view) => panel.get(view) ?? []);
     // Among several tabs, the program chooses the one in front.

@@ -25,8 +25,8 @@ pub(crate) struct Args {
     #[arg(long, value_name = "NAMES")]
     only: Vec<String>,
     /// Your course keyword: flag codes with another or none, and check all seeds against it
-    #[arg(long, alias = "keyword", value_name = "WORD")]
-    word: Option<String>,
+    #[arg(long, alias = "word", value_name = "WORD")]
+    keyword: Option<String>,
     /// Print CSV with one row for each student and step
     #[arg(long)]
     csv: bool,
@@ -84,8 +84,8 @@ impl Args {
 
     /// An empty marking with the options applied, and the files of the instructor's lessons.
     fn marking(&self) -> Result<(Marking, Vec<Bundle>), String> {
-        if self.word.as_ref().is_some_and(|it| it.trim().is_empty()) {
-            return Err("--word is empty: give your course keyword, or leave it out".into());
+        if self.keyword.as_ref().is_some_and(|it| it.trim().is_empty()) {
+            return Err("--keyword is empty: give your course keyword, or leave it out".into());
         }
         if self
             .only
@@ -100,7 +100,7 @@ impl Args {
             lessons.push(lesson::files::parse(file, &bundle)?);
             bundles.push(bundle);
         }
-        let mut marking = Marking::new(&lessons, self.word.as_deref());
+        let mut marking = Marking::new(&lessons, self.keyword.as_deref());
         let selected = marking.select(&self.only.join(","));
         selected.map_err(|error| format!("--only: {error}"))?;
         Ok((marking, bundles))

@@ -57,8 +57,8 @@ pub(crate) struct Args {
     /// Fit the SVG to a slide or to an A4 column, on white
     #[arg(long, value_parser = sizes(), requires = "svg", conflicts_with = "link")]
     size: Option<Size>,
-    /// The same as `--size slide`
-    #[arg(long, requires = "svg", conflicts_with_all = ["link", "size"])]
+    /// The former name of `--size slide`
+    #[arg(long, hide = true, requires = "svg", conflicts_with_all = ["link", "size"])]
     slide: bool,
     #[command(flatten)]
     workers: Workers,

@@ -98,7 +98,7 @@ fn copied() -> String {
 
 #[test]
 fn old_codes_earn_their_points_and_an_honest_class_has_no_flag() {
-    let book = check_codes("honest", CLASS, &["--gradebook", "--word", "ds27"]);
+    let book = check_codes("honest", CLASS, &["--gradebook", "--keyword", "ds27"]);
     assert_eq!((book.status, book.errors.as_str()), (0, ""));
     assert_eq!(
         book.out,
@@ -192,7 +192,7 @@ fn a_copied_run_is_flagged_in_every_output() {
 #[test]
 fn seeds_are_held_to_the_instructors_keyword() {
     let codes = copied() + &solved("Bob", "other", 10) + &solved("Eve", "DS27 ", 10);
-    let book = check_codes("word", &codes, &["--gradebook", "--word", "ds27"]);
+    let book = check_codes("word", &codes, &["--gradebook", "--keyword", "ds27"]);
     assert_eq!(book.column("Total"), ["2", "0", "1"]);
     let seed = format!("{GOAL}: somebody else's seed");
     let none = format!("the code has no keyword | {seed}");
@@ -200,7 +200,7 @@ fn seeds_are_held_to_the_instructors_keyword() {
     assert_eq!(book.column("Flags"), [&none, &other, ""]);
     assert_eq!(book.status, 1);
     assert_eq!(check_codes("word", &codes, &[]).status, 0);
-    assert_eq!(check_codes("word", &codes, &["--word", " "]).status, 2);
+    assert_eq!(check_codes("word", &codes, &["--keyword", " "]).status, 2);
 }
 
 #[test]

@@ -13,8 +13,8 @@ use std::process::Command;
 const LESSON: &str = include_str!("../variants.md");
 const CLASS: &str = "First name,Last name,ID number,Email address\n\
     Ada,Brook,s101,a@uni.example\nJörg,Müßig & Co.,s102,j@uni.example\n=Chen,Wei,s103,\n";
-const VARIANTS: &str = "lesson variants week5.md list.csv --word ds27 --site https://q.example/";
-const CHECK: &str = "check list.csv --lesson week5.md --word ds27";
+const VARIANTS: &str = "lesson variants week5.md list.csv --keyword ds27 --page https://q.example/";
+const CHECK: &str = "check list.csv --lesson week5.md --keyword ds27";
 
 struct Printed {
     status: i32,

@@ -45,7 +45,7 @@ pub struct Term {
 }
 
 impl Term {
-    /// The view that shows it in its preset: `spacetime`, `ledger` or the name of a chart.
+    /// The view that shows it in its preset: `spacetime`, `table` or the name of a chart.
     /// `None` stands for the usual view of the system.
     #[must_use]
     pub fn view(&self) -> Option<&'static str> {

@@ -11,12 +11,12 @@ const WINDOW = { width: 1280, height: 800, calm: true };
 
 /** @type {Record<string, import('./run.mjs').Picture>} */
 export const PICTURES = {
-  'walk-crash': { ...WINDOW, path: '?autoplay=0&hide=deck', height: 600, crop: 'main', see: (page) => runToEnd(page, 'Crash the primary') },
+  'walk-crash': { ...WINDOW, path: '?autoplay=0&hide=bottom', height: 600, crop: 'main', see: (page) => runToEnd(page, 'Crash the primary') },
   'walk-traitors': { ...WINDOW, path: '?autoplay=0', height: 800, crop: 'main', see: showViolation },
   'walk-frame': { path: '?embed=1&preset=crashed-primary&t=2.16', width: 690, height: 400 },
   'walk-assignment': { ...WINDOW, see: startAssignment },
-  'walk-lab': { ...WINDOW, path: '?chapter=lab-broadcast&hide=deck', height: 720, see: failLab },
-  'walk-rule': { ...WINDOW, path: '?protocol=raft&autoplay=0&hide=deck', height: 660, crop: 'main', see: compareWithRule },
+  'walk-lab': { ...WINDOW, path: '?chapter=lab-broadcast&hide=bottom', height: 720, see: failLab },
+  'walk-rule': { ...WINDOW, path: '?protocol=raft&autoplay=0&hide=bottom', height: 660, crop: 'main', see: compareWithRule },
 };
 
 /** @type {(page: Page, name: string) => Promise<void>} */

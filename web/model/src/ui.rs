@@ -70,13 +70,13 @@ pub enum Panel {
 }
 
 impl Panel {
-    /// The panels that are always available, with their names in URLs.
+    /// The panels that are always available, with their names in `view=` and `hide=`.
     pub const ALL: [(&'static str, Self); 5] = [
-        ("setup", Self::Settings),
-        ("break", Self::Faults),
-        ("story", Self::Log),
+        ("settings", Self::Settings),
+        ("faults", Self::Faults),
+        ("log", Self::Log),
         ("inspect", Self::Inspect),
-        ("gallery", Self::Presets),
+        ("scenarios", Self::Presets),
     ];
 
     /// Its title, in English.
@@ -127,7 +127,7 @@ impl BottomPanel {
         match name {
             "stage" => Some(Self::Hidden),
             "spacetime" => Some(Self::SpaceTime),
-            "ledger" => Some(Self::Table),
+            "table" => Some(Self::Table),
             _ => (0..)
                 .zip(charts_of(system))
                 .find_map(|(index, chart)| (chart.name == name).then_some(Self::Chart(index))),
@@ -144,7 +144,7 @@ impl BottomPanel {
             chart @ Self::Chart(_) if charts => chart,
             _ if shown("spacetime") => Self::SpaceTime,
             _ if charts => Self::Chart(0),
-            _ if shown("ledger") => Self::Table,
+            _ if shown("table") => Self::Table,
             _ => Self::Hidden,
         }
     }

@@ -25,11 +25,11 @@ pub(crate) struct Args {
     /// An export of your learning management system, a list of names or ids, or - for standard input
     class_list: String,
     /// Your course keyword; give `check` the same one
-    #[arg(long, alias = "keyword", value_name = "WORD")]
-    word: String,
+    #[arg(long, alias = "word", value_name = "WORD")]
+    keyword: String,
     /// The URL of a Quorumscope page, used as the links' prefix
-    #[arg(long, alias = "page", value_name = "URL")]
-    site: Option<String>,
+    #[arg(long, alias = "site", value_name = "ADDRESS")]
+    page: Option<String>,
     /// The path of your file from that page: the links then name it, and do not contain it
     #[arg(long, value_name = "PATH")]
     hosted: Option<String>,
@@ -43,8 +43,8 @@ pub(crate) struct Args {
 
 impl Args {
     pub(super) fn perform(self) -> Outcome {
-        if !(1..=MAX_KEYWORD).contains(&self.word.trim().chars().count()) {
-            return Err(format!("--word must have 1 to {MAX_KEYWORD} characters"));
+        if !(1..=MAX_KEYWORD).contains(&self.keyword.trim().chars().count()) {
+            return Err(format!("--keyword must have 1 to {MAX_KEYWORD} characters"));
         }
         if self.lesson == "-" && self.class_list == "-" {
             return Err("standard input can be the lesson or the class list, but not both".into());
@@ -54,7 +54,7 @@ impl Args {
         class.skipped.iter().for_each(|it| style::warn(it));
         self.advise(&link, &lessons);
         let keyed = if self.links_only { &[] } else { &lessons[..] };
-        let mut variants = Variants::new(&link, &self.word, keyed);
+        let mut variants = Variants::new(&link, &self.keyword, keyed);
         let (mut progress, mut failures) = (Progress::new(true), Vec::new());
         let all = class.students.len();
         for (done, student) in class.students.into_iter().enumerate() {
@@ -77,22 +77,22 @@ impl Args {
 
     /// The link that opens the lessons, and the lessons.
     fn lessons(&self) -> Result<(String, Vec<Entry>), String> {
-        let (name, site) = (
+        let (name, page) = (
             self.lesson.as_str(),
-            self.site.as_deref().unwrap_or("").trim(),
+            self.page.as_deref().unwrap_or("").trim(),
         );
-        if site.contains('#') {
-            return Err("--site must be the address of the page, without a # part".into());
+        if page.contains('#') {
+            return Err("--page must be the address of the page, without a # part".into());
         }
         if name != "-" && !super::files::is_lesson_link(name) && !Path::new(name).is_file() {
-            return self.built_in(site);
+            return self.built_in(page);
         }
         let bundle = files::bundle(name)?;
         let course = files::parse(name, &bundle)?;
         warn_of_errors(&course);
         let link = match self.hosted.as_deref() {
-            None => format!("{site}{}", fragment(name, bundle, self.withhold)?),
-            Some(path) if is_hosted_file(path) => with_parameter(site, "lesson", path),
+            None => format!("{page}{}", fragment(name, bundle, self.withhold)?),
+            Some(path) if is_hosted_file(path) => with_parameter(page, "lesson", path),
             Some(_) => {
                 return Err(
                     "--hosted must be a path in the page's folder, such as week3.md".into(),
@@ -102,22 +102,22 @@ impl Args {
         Ok((link, course.lessons))
     }
 
-    fn built_in(&self, site: &str) -> Result<(String, Vec<Entry>), String> {
+    fn built_in(&self, page: &str) -> Result<(String, Vec<Entry>), String> {
         let mut course = library::course_with(&self.lesson);
         let found = match course.find(&self.lesson) {
             Some(index) => {
                 let entry = course.lessons.swap_remove(index);
                 (
-                    with_parameter(site, "chapter", &entry.lesson.id),
+                    with_parameter(page, "chapter", &entry.lesson.id),
                     vec![entry],
                 )
             }
             None if self.lesson == labs::ID => {
-                (with_parameter(site, "chapter", labs::ID), course.lessons)
+                (with_parameter(page, "chapter", labs::ID), course.lessons)
             }
             None if self.lesson == "course" => {
-                let joint = if site.contains('?') { '&' } else { '?' };
-                (format!("{site}{joint}course"), course.lessons)
+                let joint = if page.contains('?') { '&' } else { '?' };
+                (format!("{page}{joint}course"), course.lessons)
             }
             None => {
                 let name = style::plain(&self.lesson);
@@ -146,8 +146,8 @@ impl Args {
     }
 
     fn advise(&self, link: &str, lessons: &[Entry]) {
-        if self.site.is_none() {
-            style::warn("the links lack the address of your page: give it with --site URL");
+        if self.page.is_none() {
+            style::warn("the links lack the address of your page: give it with --page ADDRESS");
         }
         if link.len() > LONG_LINK {
             style::warn(

@@ -2,7 +2,7 @@
 
 use super::{Checked, GOAL, check, check_codes, solved};
 
-const FLAGS: [&str; 3] = ["--gradebook", "--word", "ds27"];
+const FLAGS: [&str; 3] = ["--gradebook", "--keyword", "ds27"];
 
 /// Marks a download in which each path holds a solved goal under a typed name and id.
 fn download(test: &str, entries: &[(&str, &str)]) -> Checked {

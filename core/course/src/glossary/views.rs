@@ -54,7 +54,7 @@ pub(super) const VIEWS: &[(&str, &[&str])] = &[
         ],
     ),
     (
-        "ledger",
+        "table",
         &[
             "state-machine-replication",
             "agreement",

@@ -22,7 +22,7 @@ pub const SEEDS: u32 = 20;
 /// The first of the extra seeds, chosen above those that authors typically use.
 const FIRST_SEED: u64 = 101;
 /// The views that every system has.
-pub const VIEWS: [&str; 3] = ["stage", "spacetime", "ledger"];
+pub const VIEWS: [&str; 3] = ["stage", "spacetime", "table"];
 
 /// An error or a warning about a lesson.
 #[derive(Clone, Debug, PartialEq, Eq)]

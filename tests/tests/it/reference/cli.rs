@@ -66,7 +66,9 @@ fn section(command: &Command) -> String {
             "## `{name}`\n\n{about}. See [Writing lessons](../guides/lessons.md).\n\n{inner}"
         );
     }
-    let arguments = command.get_arguments().filter(|arg| arg.get_id() != "help");
+    let arguments = command
+        .get_arguments()
+        .filter(|arg| arg.get_id() != "help" && !arg.is_hide_set());
     let table = table(["argument", "default", "meaning"], arguments.map(argument));
     format!("## `{name}`\n\n{about}.\n\n```text\n{usage}\n```\n\n{table}")
 }

@@ -14,7 +14,16 @@ const LEVELS: [(&str, Level); 3] = [
     ("course", Level::Steps),
     ("paper", Level::Paper),
 ];
-/// The panels below the stage, by their names in links.
+/// The side panels, by the names under which links and the browser store them. These never change,
+/// and differ from those of `view=`.
+pub(crate) const SIDE_PANELS: [(&str, Panel); Panel::ALL.len()] = [
+    ("setup", Panel::Settings),
+    ("break", Panel::Faults),
+    ("story", Panel::Log),
+    ("inspect", Panel::Inspect),
+    ("gallery", Panel::Presets),
+];
+/// The panels below the stage, by their stored names.
 pub(crate) const BOTTOM_PANELS: [(&str, BottomPanel); 12] = [
     ("spacetime", BottomPanel::SpaceTime),
     ("ledger", BottomPanel::Table),
@@ -37,7 +46,7 @@ pub fn encode_panels(ui: &Ui, scenario: &Scenario) -> Option<Value> {
     insert_name(
         &mut view,
         "panel",
-        &Panel::ALL,
+        &SIDE_PANELS,
         [ui.side.panel, Panel::Overview],
     );
     insert_name(
@@ -108,7 +117,7 @@ fn insert_name<T: PartialEq>(
 
 /// Restores a link's view state, in a run of `nodes` nodes.
 pub fn restore(view: &Value, nodes: u16, ui: &mut Ui) {
-    set_by_name(&mut ui.side.panel, &Panel::ALL, &view["panel"]);
+    set_by_name(&mut ui.side.panel, &SIDE_PANELS, &view["panel"]);
     set_by_name(&mut ui.preferences.level, &LEVELS, &view["level"]);
     set_by_name(&mut ui.bottom.panel, &BOTTOM_PANELS, &view["deck"]);
     ui.selection.viewpoint = node(&view["through"], nodes);

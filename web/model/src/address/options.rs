@@ -16,46 +16,58 @@ const MAX_SECONDS: f64 = 1e6;
 
 /// The valid values of `hide`.
 pub const PARTS: [&str; 17] = [
-    "head",
+    "header",
     "phases",
-    "ring",
+    "stage",
     "caption",
     "controls",
     "speed",
     "home",
     "side",
-    "setup",
-    "break",
-    "story",
+    "settings",
+    "faults",
+    "log",
     "inspect",
-    "gallery",
-    "deck",
+    "scenarios",
+    "bottom",
     "spacetime",
-    "ledger",
+    "table",
     "charts",
 ];
 
 /// The tabs of the bottom panel and of the side panel.
 const TAB_GROUPS: [&[&str]; 2] = [
-    &["spacetime", "ledger", "charts"],
-    &["setup", "break", "story", "inspect", "gallery"],
+    &["spacetime", "table", "charts"],
+    &["settings", "faults", "log", "inspect", "scenarios"],
 ];
 
 /// The valid values of `view`.
 pub const VIEWS: [&str; 9] = [
-    "ring",
+    "stage",
     "spacetime",
-    "ledger",
+    "table",
     "charts",
-    "setup",
-    "break",
-    "story",
+    "settings",
+    "faults",
+    "log",
     "inspect",
-    "gallery",
+    "scenarios",
+];
+
+/// The former values of `view` and `hide`, each with its present name. Existing links use them.
+const FORMER_NAMES: [(&str, &str); 8] = [
+    ("head", "header"),
+    ("ring", "stage"),
+    ("setup", "settings"),
+    ("break", "faults"),
+    ("story", "log"),
+    ("gallery", "scenarios"),
+    ("deck", "bottom"),
+    ("ledger", "table"),
 ];
 
 /// The panels hidden on a read-only page.
-const EDITORS: [&str; 3] = ["setup", "break", "gallery"];
+const EDITORS: [&str; 3] = ["settings", "faults", "scenarios"];
 /// The links hidden in an exercise, because they would reveal its answer.
 const EXITS: [&str; 1] = ["home"];
 
@@ -121,8 +133,8 @@ impl Options {
     /// tabs, or if nothing else is left.
     #[must_use]
     pub fn shows_bottom_panel(&self) -> bool {
-        let alone = self.hidden.contains(&"ring") && !self.shows_side();
-        self.shows("deck", TAB_GROUPS[0], !self.is_bare_frame() || alone)
+        let alone = self.hidden.contains(&"stage") && !self.shows_side();
+        self.shows("bottom", TAB_GROUPS[0], !self.is_bare_frame() || alone)
     }
 
     /// Whether the page is a frame without a lesson, which shows only the stage by default.
@@ -164,8 +176,8 @@ pub fn options(pairs: &[(String, String)]) -> Options {
     }
     let unnamed = displaced_tabs(&options.views);
     options.hidden.extend(unnamed);
-    if options.embed && !options.views.is_empty() && !options.views.contains(&"ring") {
-        options.hidden.push("ring");
+    if options.embed && !options.views.is_empty() && !options.views.contains(&"stage") {
+        options.hidden.push("stage");
     }
     options
 }
@@ -278,12 +290,14 @@ fn one_of(known: &[&'static str], value: &str) -> Result<&'static str, String> {
 /// Parses a comma-separated list of known names.
 fn names(known: &[&'static str], value: &str) -> Result<Vec<&'static str>, String> {
     let given = value.split(',').filter(|name| !name.is_empty());
-    let name = |name: &str| match name.trim() {
-        // `log` is an alias of `story`.
-        log if log.eq_ignore_ascii_case("log") => one_of(known, "story"),
-        name => one_of(known, name),
-    };
-    given.map(name).collect()
+    given.map(|it| one_of(known, present_name(it))).collect()
+}
+
+/// Replaces a former name of a part of the page with the present one.
+fn present_name(name: &str) -> &str {
+    let mut renamed = FORMER_NAMES.iter();
+    let found = renamed.find(|(former, _)| former.eq_ignore_ascii_case(name.trim()));
+    found.map_or(name, |(_, present)| present)
 }
 
 /// Parses an origin: scheme, host and optional port, without a path.
@@ -320,7 +334,7 @@ mod tests {
     #[test]
     fn invalid_value_is_reported_and_ignored() {
         let bad =
-            "?t=soon&speed=-1&embed=perhaps&pace=wild&hide=story,plot&view=x&theme=pink&origin=me";
+            "?t=soon&speed=-1&embed=perhaps&pace=wild&hide=log,plot&view=x&theme=pink&origin=me";
         let options = parse(bad);
         assert_eq!(options.errors.len(), 8);
         let nothing = Options {
@@ -336,47 +350,75 @@ mod tests {
 
     #[test]
     fn parts_are_hidden_and_a_run_is_locked() {
-        let options = parse("?hide=Log, phases&controls=0&editable=0&view=ledger,ring");
+        let options = parse("?hide=Log, phases&controls=0&editable=0&view=table,stage");
         let hidden = [
-            "story",
+            "log",
             "phases",
             "controls",
-            "setup",
-            "break",
-            "gallery",
+            "settings",
+            "faults",
+            "scenarios",
             "spacetime",
             "charts",
         ];
         assert_eq!(options.hidden, hidden);
         assert!(options.locked);
-        assert_eq!(options.views, ["ledger", "ring"]);
+        assert_eq!(options.views, ["table", "stage"]);
         assert!(parse("?controls=1&editable=1").hidden.is_empty());
+    }
+
+    #[test]
+    fn former_names_mean_the_same_as_present_ones() {
+        for (former, present) in FORMER_NAMES {
+            for (parameter, known) in [("hide", &PARTS[..]), ("view", &VIEWS)] {
+                if parameter == "view" && !known.contains(&present) {
+                    continue;
+                }
+                let given = |name: &str| parse(&format!("?embed&{parameter}=charts, {name}"));
+                assert!(given(present).errors.is_empty(), "{present}");
+                assert_eq!(given(&former.to_uppercase()), given(present));
+                let error = given("other").errors.concat();
+                let offers = |name| error.split([' ', ',', '.']).any(|word| word == name);
+                assert!(offers(present) && !offers(former), "{error}");
+            }
+        }
+    }
+
+    #[test]
+    fn loader_knows_every_panel_by_both_names() {
+        let loader = include_str!("../../../boot/preload.js");
+        for name in TAB_GROUPS.concat() {
+            assert!(loader.contains(&format!("['{name}', '")), "{name}");
+            for (former, _) in FORMER_NAMES.iter().filter(|it| it.1 == name) {
+                assert!(loader.contains(&format!("['{former}', '{name}']")));
+            }
+        }
     }
 
     #[test]
     fn view_hides_other_tabs_of_its_group() {
         let hidden = |query: &str| parse(query).hidden;
-        assert_eq!(hidden("?view=ring"), [""; 0]);
+        assert_eq!(hidden("?view=stage"), [""; 0]);
         assert_eq!(
-            hidden("?view=ring,story"),
-            ["setup", "break", "inspect", "gallery"]
+            hidden("?view=stage,log"),
+            ["settings", "faults", "inspect", "scenarios"]
         );
-        assert_eq!(hidden("?view=spacetime,ledger"), ["charts"]);
+        assert_eq!(hidden("?view=spacetime,table"), ["charts"]);
     }
 
     #[test]
     fn embed_shows_only_requested_regions() {
         let regions = |query: &str| {
             let options = parse(query);
-            let stage = !options.hidden.contains(&"ring");
+            let stage = !options.hidden.contains(&"stage");
             [stage, options.shows_bottom_panel(), options.shows_side()]
         };
         assert_eq!(regions("?n=4"), [true; 3]);
         assert_eq!(regions("?embed"), [true, false, false]);
-        assert_eq!(regions("?embed&view=story"), [false, false, true]);
-        assert_eq!(regions("?embed&view=ring,charts"), [true, true, false]);
-        assert_eq!(regions("?embed&hide=ring"), [false, true, false]);
-        let locked = regions("?embed&view=ring,setup&editable=0");
+        assert_eq!(regions("?embed&view=log"), [false, false, true]);
+        assert_eq!(regions("?embed&view=stage,charts"), [true, true, false]);
+        assert_eq!(regions("?embed&hide=stage"), [false, true, false]);
+        let locked = regions("?embed&view=stage,settings&editable=0");
         assert_eq!(locked, [true, false, false]);
     }
 
@@ -384,7 +426,7 @@ mod tests {
     fn exercise_is_read_only_without_home_link() {
         let options = parse("?reveal=0&editable=1");
         assert!(options.hides_faults && options.locked);
-        assert_eq!(options.hidden, ["home", "setup", "break", "gallery"]);
+        assert_eq!(options.hidden, ["home", "settings", "faults", "scenarios"]);
         assert!(!parse("?reveal").hides_faults);
     }
 
@@ -401,6 +443,7 @@ mod tests {
     #[test]
     fn out_of_range_error_states_range() {
         assert_eq!(parse("?t=1e3").t, Some(1000.0));
+        assert_eq!(parse("?t=0,5").t, Some(0.5));
         let errors = |query| parse(query).errors.concat();
         assert_eq!(errors("?t=1e9"), "t=1e9 is not a number from 0 to 1000000.");
         assert_eq!(

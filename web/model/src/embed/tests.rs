@@ -72,11 +72,11 @@ fn every_method_parses() {
             matches!(call("loadScenario", &params), Ok(Call::Load(scenario)) if scenario.servers() == 7)
         );
     }
-    let inject = call("inject", &json!({ "order": { "do": "crash", "node": 1 } }));
-    assert_eq!(
-        inject,
-        Ok(Call::Inject(json!({ "do": "crash", "node": 1 })))
-    );
+    for name in ["action", "order"] {
+        let crash = json!({ "do": "crash", "node": 1 });
+        let inject = call("inject", &json!({ name: crash }));
+        assert_eq!(inject, Ok(Call::Inject(crash)));
+    }
     assert!(matches!(
         call("getMetrics", &json!({ "to_ms": 100 })),
         Ok(Call::GetMetrics(_))
@@ -109,6 +109,12 @@ fn a_bad_call_is_refused_with_code_and_path() {
         ("step", json!([]), ("bad-params", "params")),
         ("seek", json!({}), ("bad-params", "params.ms")),
         ("seek", json!({ "ms": -1 }), ("bad-params", "params.ms")),
+        ("inject", json!({}), ("bad-params", "params.action")),
+        (
+            "inject",
+            json!({ "action": {}, "order": {} }),
+            ("bad-params", "params.order"),
+        ),
         (
             "inject",
             json!({ "order": 7 }),
@@ -249,12 +255,13 @@ fn height_is_reported_in_three_formats() {
 }
 
 #[test]
-fn docs_list_every_method_parameter_and_event() {
+fn docs_list_every_method_parameter_event_and_part() {
     let page = include_str!("../../../../docs/guides/embedding.md");
     let methods = calls::METHODS.iter().map(|(name, ..)| *name);
     let parameters = calls::METHODS.iter().flat_map(|(_, names, _)| *names);
     let events = Topic::ALL.iter().map(|(name, _)| *name);
     let names = methods.chain(parameters.copied()).chain(events);
+    let names = names.chain(crate::address::options::PARTS);
     for name in names.chain(player::METHODS).chain(player::EVENTS) {
         assert!(page.contains(&format!("`{name}`")), "{name}");
     }

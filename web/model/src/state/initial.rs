@@ -157,10 +157,10 @@ fn first_panel(options: &Options) -> Panel {
 /// The bottom panel that the URL selects, or else the system's default.
 fn first_bottom_panel(options: &Options, scenario: &Scenario) -> BottomPanel {
     let wants = |name| options.views.contains(&name);
-    match (wants("spacetime"), wants("ledger")) {
+    match (wants("spacetime"), wants("table")) {
         (true, _) => BottomPanel::SpaceTime,
         (_, true) => BottomPanel::Table,
-        _ if !options.shows_bottom_panel() || wants("ring") && !wants("charts") => {
+        _ if !options.shows_bottom_panel() || wants("stage") && !wants("charts") => {
             BottomPanel::Hidden
         }
         _ => BottomPanel::default_visible(scenario, &options.hidden, options.hides_faults),

@@ -2,7 +2,7 @@
 //! writes it.
 
 use super::{Effect, State};
-use crate::address::link_view::BOTTOM_PANELS;
+use crate::address::link_view::{BOTTOM_PANELS, SIDE_PANELS};
 use crate::ui::{BottomPanel, Panel};
 use crate::view::ReasonMode;
 
@@ -38,7 +38,7 @@ impl State {
 
     pub(super) fn open_panel(&mut self, panel: Panel) {
         self.ui.side.panel = panel;
-        self.save_panel(SIDE_KEY.into(), &Panel::ALL, panel);
+        self.save_panel(SIDE_KEY.into(), &SIDE_PANELS, panel);
     }
 
     pub(super) fn open_bottom_panel(&mut self, panel: BottomPanel) {
@@ -48,7 +48,7 @@ impl State {
     }
 
     pub(super) fn restore_side_panel(&mut self) {
-        if let Some(panel) = self.saved_panel(SIDE_KEY, &Panel::ALL) {
+        if let Some(panel) = self.saved_panel(SIDE_KEY, &SIDE_PANELS) {
             self.ui.side.panel = panel;
         }
     }
@@ -75,7 +75,7 @@ impl State {
     pub(crate) fn show_bottom_panel(&mut self, panel: BottomPanel) {
         let part = match panel {
             BottomPanel::Chart(_) => "charts",
-            BottomPanel::Table => "ledger",
+            BottomPanel::Table => "table",
             BottomPanel::SpaceTime | BottomPanel::Both => "spacetime",
             BottomPanel::Hidden => "",
         };

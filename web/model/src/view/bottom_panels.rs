@@ -19,7 +19,7 @@ impl View {
         let (chosen, shown) = (ui.bottom.panel, |part| !ui.mode.hidden.contains(&part));
         let available = [
             shown("spacetime"),
-            spec.words.slot.is_some() && shown("ledger"),
+            spec.words.slot.is_some() && shown("table"),
         ];
         let (panels, titles) = offered(chosen, ui.viewport.wide, available, self.charts());
         let mut all: Vec<_> = panels.into_iter().zip(titles).collect();
@@ -32,7 +32,7 @@ impl View {
         }
         // Omit "No diagram" in an embed, whose parts the host chooses, and if the stage is hidden
         // too.
-        if chosen != BottomPanel::Hidden && (ui.mode.embed || !shown("ring")) {
+        if chosen != BottomPanel::Hidden && (ui.mode.embed || !shown("stage")) {
             all.pop();
         }
         // The system's charts may still be loading.

@@ -60,7 +60,7 @@ impl Ui {
             .iter()
             .any(|(name, it)| *it == panel && hides(name));
         let fits = match panel {
-            Panel::Overview => !mode.embed && !hides("setup") && !in_course,
+            Panel::Overview => !mode.embed && !hides("settings") && !in_course,
             Panel::Lesson => in_course,
             // Preset descriptions would reveal answers, and the course has its own runs.
             Panel::Presets | Panel::Comparison => !in_course,

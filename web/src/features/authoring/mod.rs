@@ -288,7 +288,7 @@ impl Component for LessonEditor {
 fn capture(view: &View) -> Capture {
     let name = match view.ui.bottom.panel {
         BottomPanel::SpaceTime | BottomPanel::Both => "spacetime",
-        BottomPanel::Table => "ledger",
+        BottomPanel::Table => "table",
         BottomPanel::Chart(_) | BottomPanel::Hidden => {
             view.chart().map_or("stage", |chart| chart.name)
         }

@@ -113,7 +113,7 @@ const GROUPS: [Group; 5] = [
             (
                 "view: spacetime",
                 text!(
-                    "What is shown with the answer: spacetime, ledger, stage or the name of a chart."
+                    "What is shown with the answer: spacetime, table, stage or the name of a chart."
                 ),
             ),
             (

@@ -17,7 +17,7 @@ use yew::prelude::*;
 /// Whether the run cannot be changed, so that no next run is suggested.
 fn is_read_only(context: &PageContext) -> bool {
     let ui = &context.view.ui;
-    ui.mode.locked || ui.mode.hidden.contains(&"setup")
+    ui.mode.locked || ui.mode.hidden.contains(&"settings")
 }
 
 /// Whether there is a suggestion to show; a read-only page has one only for a preset.

@@ -70,7 +70,7 @@ impl Calling<'_> {
             }
             Call::Inject(_) if self.page.ui.mode.locked => {
                 let message = t!("is refused: this run is read-only");
-                return Err(refused(Problem::new("order", message)));
+                return Err(refused(Problem::new("action", message)));
             }
             Call::Inject(entry) => Action::Change(Change::Inject(entry)),
             Call::Step(unit, direction, count) => {

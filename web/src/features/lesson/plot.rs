@@ -25,7 +25,7 @@ pub(super) fn placed(context: &PageContext, place: Place) -> Option<Html> {
     let ui = &context.view.ui;
     let study = ui.study.as_ref()?;
     let step = study.step().filter(|step| step.plot.is_some())?;
-    let has_room = !ui.viewport.narrow && !ui.mode.embed && !ui.mode.hidden.contains(&"ring");
+    let has_room = !ui.viewport.narrow && !ui.mode.embed && !ui.mode.hidden.contains(&"stage");
     let is_answered = matches!(study.phase, Phase::Explained(_) | Phase::Reached(_));
     (is_answered && has_room == (place == Place::MainArea))
         .then(|| html! { <StepPlot step={Rc::clone(step)} act={context.act.clone()} /> })

@@ -8,7 +8,7 @@ use yew::prelude::*;
 /// One line above whatever is shown instead of the stage.
 pub(crate) fn headline(context: &PageContext) -> Html {
     let view = &context.view;
-    if !view.ui.mode.hidden.contains(&"ring") {
+    if !view.ui.mode.hidden.contains(&"stage") {
         return html! { <div hidden=true></div> };
     }
     let headline = view.reader.with_world(|world| world.visuals().headline());
