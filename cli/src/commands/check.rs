@@ -6,7 +6,7 @@ mod replays;
 mod table;
 
 use super::workers::Threads;
-use super::{Outcome, interrupt, lesson, print, style};
+use super::{Outcome, interrupt, lesson, limits, print, style};
 use quorumscope_core::course::code::Finding;
 use quorumscope_core::course::curriculum::Bundle;
 use quorumscope_core::course::gradebook::{Flag, Gradebook, Lms, Mark, Marking};
@@ -74,6 +74,10 @@ impl Args {
             style::warn(&format!(
                 "interrupted; students not marked: {unmarked} of {all}"
             ));
+            if interrupt::lacks_memory() {
+                eprintln!("{}", limits::NO_MEMORY);
+                return Ok(ExitCode::from(limits::STATUS));
+            }
             return Ok(ExitCode::from(interrupt::EXIT));
         }
         Ok(ExitCode::from(match found.has_errors || !is_written {
@@ -121,7 +125,8 @@ impl Args {
             (_, true) => out.write_all(book.steps_csv().as_bytes()),
             _ => table::write(book, out),
         })?;
-        if marks(book).any(|mark| mark.finding == Finding::Unknown) {
+        book.setup_warnings().iter().for_each(|it| style::warn(it));
+        if !book.lacks_key() && marks(book).any(|mark| mark.finding == Finding::Unknown) {
             style::warn(
                 "some steps are unknown: name the lesson that they belong to with --lesson FILE",
             );

@@ -1,7 +1,9 @@
 //! Ctrl-C in a long command: the first asks it to print its result so far, the second ends it.
+//! A lack of memory can make the same request.
 
 use signal_hook::consts::SIGINT;
 use signal_hook::flag;
+use std::cell::Cell;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, OnceLock};
 
@@ -9,6 +11,11 @@ use std::sync::{Arc, OnceLock};
 pub(super) const EXIT: u8 = 130;
 
 static REQUESTED: OnceLock<Arc<AtomicBool>> = OnceLock::new();
+static LACKS_MEMORY: AtomicBool = AtomicBool::new(false);
+
+thread_local! {
+    static IS_DISCARDABLE: Cell<bool> = const { Cell::new(false) };
+}
 
 /// Catches Ctrl-C from now on. Call it after reading the input, and then poll [`requested`].
 pub(super) fn watch() {
@@ -22,7 +29,24 @@ pub(super) fn watch() {
     });
 }
 
-/// Whether Ctrl-C was pressed since [`watch`].
+/// Declares that this thread's results are discarded after an interruption, so that a lack of
+/// memory on it need not end the process.
+pub(super) fn mark_thread_discardable() {
+    IS_DISCARDABLE.set(true);
+}
+
+/// Interrupts the command, if this thread [is discardable](mark_thread_discardable).
+pub(super) fn for_lack_of_memory() -> bool {
+    LACKS_MEMORY.fetch_or(IS_DISCARDABLE.get(), Ordering::Release);
+    IS_DISCARDABLE.get()
+}
+
+/// Whether a lack of memory has interrupted the command.
+pub(super) fn lacks_memory() -> bool {
+    LACKS_MEMORY.load(Ordering::Acquire)
+}
+
+/// Whether Ctrl-C was pressed since [`watch`], or memory has run out.
 pub(super) fn requested() -> bool {
-    REQUESTED.get().is_some_and(|it| it.load(Ordering::Relaxed))
+    lacks_memory() || REQUESTED.get().is_some_and(|it| it.load(Ordering::Relaxed))
 }

@@ -8,14 +8,18 @@ use std::process::ExitCode;
 /// The exit status of a run that was refused or stopped.
 pub(super) const STATUS: u8 = 3;
 
-/// Ends the process because the machine has no memory for a user's program. No command may go on,
-/// since its verdict would depend on the machine.
+/// What is printed when the machine has no memory for a user's program.
+pub(super) const NO_MEMORY: &str = "the machine is out of memory, which is not an error of the program; use fewer threads or servers, or a lower memory_mb";
+
+/// Ends the process because the machine has no memory for a user's program, or interrupts a command
+/// that prints its result so far. None may go on, since its verdict would depend on the machine.
 pub(super) fn exit_without_memory() {
+    if super::interrupt::for_lack_of_memory() {
+        return;
+    }
     // The first thread keeps the lock, so that the message is printed once.
     let _first = std::io::stderr().lock();
-    eprintln!(
-        "the machine is out of memory, which is not an error of the program; use fewer threads or servers, or a lower memory_mb"
-    );
+    eprintln!("{NO_MEMORY}");
     std::process::exit(STATUS.into());
 }
 

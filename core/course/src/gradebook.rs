@@ -46,6 +46,8 @@ pub struct Gradebook {
     pub shared_runs: Vec<SharedRun>,
     /// Whether a student with a step that was made by another version is imported.
     imports_other_versions: bool,
+    /// The title of a marked lesson that is the students' copy, without its key.
+    keyless: Option<String>,
 }
 
 /// A lesson as a column of a gradebook.
@@ -220,7 +222,9 @@ impl Marking {
         if lessons.is_empty() {
             lessons = selection::worked_on(&students);
         }
+        let is_keyless = |it: &&Rc<Lesson>| it.steps.iter().any(|step| step.withheld);
         Gradebook {
+            keyless: lessons.iter().find(is_keyless).map(|it| it.title.clone()),
             chapters: lessons.iter().map(|lesson| Chapter::of(lesson)).collect(),
             students,
             shared_runs,

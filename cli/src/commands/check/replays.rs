@@ -22,7 +22,7 @@ struct Queue {
     next: AtomicUsize,
 }
 
-/// Marks all submissions; after Ctrl-C, the remaining ones are listed as not marked.
+/// Marks all submissions; after an interruption, the remaining ones are listed as not marked.
 pub(super) fn mark(
     mut marking: Marking,
     lessons: Vec<Bundle>,
@@ -46,7 +46,9 @@ pub(super) fn mark(
     let mut is_done = vec![false; queue.replays.len()];
     let (mut begin, mut replayed) = (0, 0);
     for (marked, (submission, end)) in submissions.into_iter().zip(&ends).enumerate() {
-        while !interrupt::requested() {
+        // After a lack of memory, the results that came before it are still used.
+        let mut is_ready = false;
+        while !interrupt::requested() || interrupt::lacks_memory() {
             progress.show(|| {
                 let (all, runs) = (ends.len(), is_done.len());
                 let text = format!(
@@ -54,23 +56,25 @@ pub(super) fn mark(
                 );
                 ((marked + replayed) as f64 / (all + runs) as f64, text)
             });
-            if !is_done[begin..*end].contains(&false) {
+            is_ready = !is_done[begin..*end].contains(&false);
+            if is_ready {
+                begin = *end;
                 break;
             }
-            match results.recv_timeout(POLL) {
+            let is_last = interrupt::lacks_memory();
+            match results.recv_timeout(if is_last { Duration::ZERO } else { POLL }) {
                 Ok((index, finding)) => {
                     (is_done[index], replayed) = (true, replayed + 1);
                     if let Some(finding) = finding {
                         marking.record(&queue.replays[index], finding);
                     }
                 }
-                Err(RecvTimeoutError::Timeout) => {}
-                // No thread is left, so `Marking::add` replays the rest.
-                Err(RecvTimeoutError::Disconnected) => break,
+                Err(RecvTimeoutError::Timeout) if !is_last => {}
+                // No result will follow. Unless interrupted, `Marking::add` replays the rest.
+                Err(_) => break,
             }
         }
-        begin = *end;
-        match interrupt::requested() {
+        match interrupt::requested() && !is_ready {
             true => marking.skip(submission),
             false => marking.add(submission),
         }
@@ -85,6 +89,7 @@ fn start(queue: &Arc<Queue>, threads: usize) -> Receiver<(usize, Option<Finding>
     for _ in 0..threads.min(queue.replays.len()) {
         let (queue, sender) = (Arc::clone(queue), sender.clone());
         let work = move || {
+            interrupt::mark_thread_discardable();
             // Parsed lessons cannot be shared between threads.
             let lessons = queue.lessons.iter().filter_map(|it| it.open().ok());
             let mut marking = Marking::new(&lessons.collect::<Vec<_>>(), None);
@@ -94,7 +99,8 @@ fn start(queue: &Arc<Queue>, threads: usize) -> Receiver<(usize, Option<Finding>
                     return;
                 };
                 let finding = marking.replay(replay, &mut || !interrupt::requested());
-                if sender.send((index, finding)).is_err() {
+                // A result that an interruption may have affected is discarded.
+                if interrupt::requested() || sender.send((index, finding)).is_err() {
                     return;
                 }
             }

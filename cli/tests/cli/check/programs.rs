@@ -194,3 +194,30 @@ fn ctrl_c_ends_the_tests_and_leaves_no_zero() {
     assert!(!table.contains("0 of 1"), "{table}");
     assert!(folder.join("out/lab-echo.program/S299/main.js").exists());
 }
+
+/// The second program's servers need 1.4 GB, and the shell allows the process 1 GB of addresses.
+#[test]
+#[cfg(target_os = "linux")]
+fn without_memory_the_rows_so_far_are_printed_and_the_others_have_no_total() {
+    let greedy = format!("{ECHO}globalThis.kept = new Uint8Array(55e6);");
+    let lab = LAB.replace(
+        "until_ms",
+        "nodes: 25\nsettings: { memory_mb: 64 }\nuntil_ms",
+    );
+    let folder = folder("no-memory");
+    fs::create_dir_all(&folder).unwrap();
+    fs::write(folder.join("a.txt"), class(&[SILENT, &greedy, ECHO])).unwrap();
+    fs::write(folder.join("lab.md"), lab).unwrap();
+    let script = r#"ulimit -v 1000000 && "$0" check a.txt --lesson lab.md --threads 1"#;
+    let mut command = Command::new("sh");
+    command.args(["-c", script, env!("CARGO_BIN_EXE_quorumscope")]);
+    let output = command.current_dir(&folder).output().unwrap();
+    let [table, errors] = [output.stdout, output.stderr].map(|it| String::from_utf8(it).unwrap());
+    assert_eq!(output.status.code(), Some(3), "{errors}");
+    assert!(errors.contains("out of memory"), "{errors}");
+    assert!(errors.contains("not marked: 2 of 3"), "{errors}");
+    assert_eq!(table.matches("0 of 1").count(), 1, "{table}");
+    for student in ["S1", "S2"] {
+        assert!(table.contains(&format!("{student}: not marked")), "{table}");
+    }
+}

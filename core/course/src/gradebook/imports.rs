@@ -47,6 +47,31 @@ impl Gradebook {
         notes
     }
 
+    /// Whether a lesson was given as the students' copy, whose questions cannot be graded.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn lacks_key(&self) -> bool {
+        self.keyless.is_some()
+    }
+
+    /// The signs that the instructor has given the wrong file or keyword, which lowers all marks.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn setup_warnings(&self) -> Vec<String> {
+        let mut warnings = Vec::from_iter(self.keyless.as_ref().map(|some| {
+            t!(
+                "\"{some}\" is the students' copy, which has no answers, so its questions earn no points. Mark with your original file.",
+                some
+            )
+        }));
+        let is_other = |flag: &Flag| matches!(flag, Flag::NoKeyword | Flag::OtherKeyword(_));
+        let marked = || self.students.iter().filter(|it| it.is_marked());
+        if marked().count() > 1 && marked().all(|it| it.flags.iter().any(is_other)) {
+            warnings.push(t!("No code has your keyword. Check its spelling, because the points for goals and personal questions depend on it.").into());
+        }
+        warnings
+    }
+
     /// Whether some step was made by another version, and is not reproduced by this one.
     #[must_use]
     pub fn has_other_versions(&self) -> bool {

@@ -37,7 +37,8 @@ pub(super) fn results(checker: &Checker, link: &Scope<Checker>) -> Html {
             { super::ids::chooser(checker, link) }
             if let State::Done(report) = state {
                 { problems(&report.problems) }
-                { unknown_steps(report) }
+                { setup_warnings(report) }
+                { unknown_steps(report).filter(|_| !report.book.lacks_key()) }
                 { import_notes(checker, report, link) }
                 if !report.book.students.is_empty() { <Table report={report.clone()} /> }
             }
@@ -152,6 +153,11 @@ fn problems(problems: &[Problem]) -> Option<Html> {
             </ul>
         </details>
     })
+}
+
+fn setup_warnings(report: &Report) -> Html {
+    let warnings = report.book.setup_warnings().into_iter();
+    html! { <>{ for warnings.map(|text| html! { <p class="warning bad">{ text }</p> }) }</> }
 }
 
 fn unknown_steps(report: &Report) -> Option<Html> {
