@@ -73,6 +73,10 @@ fn warn_of_errors(course: &Curriculum) {
 fn fragment(file: &str, mut bundle: Bundle, withhold: bool) -> Result<String, String> {
     if withhold {
         bundle = bundle.without_key().map_err(|error| error.to_string())?;
+        for entry in files::parse(file, &bundle)?.lessons {
+            let warnings = entry.file.map(|_| entry.lesson.withholding_warnings());
+            warnings.iter().flatten().for_each(|it| style::warn(it));
+        }
     }
     let failures = files::add_images(file, &mut bundle);
     failures.into_iter().try_for_each(Err)?;

@@ -386,3 +386,34 @@ fn an_accusation_of_the_course_is_not_taken_on_trust() {
     let marks = run("trust", "", &line(&progress), "check list.csv --csv");
     assert_eq!(marks.column("right"), ["no", "no", "yes"]);
 }
+
+#[test]
+fn a_mistyped_keyword_and_the_students_copy_are_named_as_the_cause() {
+    let key = run("setup", LESSON, CLASS, VARIANTS);
+    let codes = [0, 1].map(|it| line(&answered(&key, it, it, true)));
+    let errors =
+        |lesson: &str, command: &str| run("setup", lesson, &codes.concat(), command).errors;
+    assert_eq!(errors(LESSON, CHECK), "");
+    assert!(errors(LESSON, &CHECK.replace("ds27", "ds72")).contains("No code has your keyword"));
+    let copy = Bundle::new("week5.md", LESSON).without_key().unwrap();
+    let told = errors(copy.text(), CHECK);
+    assert!(told.contains("is the students' copy"), "{told}");
+    assert!(!told.contains("--lesson"), "{told}");
+}
+
+#[test]
+fn withholding_warns_of_an_accusation_whose_script_names_the_traitor() {
+    let lesson = "# Audit\n## Votes\n```run\nworkload: { requests: 1 }\n\
+        script: [{ do: corrupt, node: 2, behaviour: double-vote }]\n```\n```task\nwitnesses: [1]\n";
+    let cases = "seeds: personal\ncases: [{ script: [] }]\n";
+    for (fields, flag, warns) in [
+        ("", " --withhold", true),
+        ("", "", false),
+        (cases, " --withhold", false),
+    ] {
+        let command = format!("lesson link week5.md{flag}");
+        let linked = run("script", &format!("{lesson}{fields}```\n"), "", &command);
+        let is_told = linked.errors.contains("traitors of \"Votes\"");
+        assert_eq!((linked.status, is_told), (0, warns), "{}", linked.errors);
+    }
+}

@@ -5,13 +5,15 @@
 use super::markdown::{self, Block, dollars};
 use super::parse::{Kind, Section, kind_of};
 use super::segments::OPTIONS;
-use super::{Lesson, Task};
+use super::{Lesson, Step, Task};
 use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd};
 use quorumscope_engine::base::json;
+use quorumscope_engine::t;
 use quorumscope_export::source::{Fragment, SourceError, with_line_feeds};
 use serde_json::Value;
 use std::collections::BTreeMap;
 use std::ops::Range;
+use std::rc::Rc;
 
 /// The fields of a task block that apply before the answer.
 const QUESTION_FIELDS: [&str; 6] = ["start", "terms", "start_view", "through", "seeds", "unit"];
@@ -102,11 +104,13 @@ impl<'a> Source<'a> {
         let (mut fields, mut in_explanation) = (Fragment::fields("", 1)?, false);
         for (at, block) in &section.blocks {
             match block {
+                Block::Fenced(info, text) if matches!(kind_of(info), Some(Kind::Run(_))) => {
+                    copy += &run_block(info, text);
+                }
                 _ if !is_asked => copy += &self.block(at.line),
                 Block::Fenced(info, text) if matches!(kind_of(info), Some(Kind::Task)) => {
                     fields = Fragment::fields(text, at.line + 1)?;
                 }
-                Block::Fenced(info, _) if kind_of(info).is_some() => copy += &self.block(at.line),
                 Block::Options(_) => copy += &self.options(at.line),
                 Block::Heading(heading) if heading.level > 2 => in_explanation = true,
                 _ if in_explanation => {}
@@ -178,6 +182,49 @@ impl<'a> Source<'a> {
             }
         }
         list + "\n"
+    }
+}
+
+/// A run block without its comments, in which an author may have noted the answer.
+fn run_block(info: &str, text: &str) -> String {
+    let read = |lines: &[&str]| Fragment::fields(&lines.join("\n"), 1).ok().map(document);
+    let mut lines: Vec<&str> = text.lines().collect();
+    let (original, is_json) = (read(&lines), text.trim_start().starts_with(['{', '/']));
+    for (index, line) in text.lines().enumerate() {
+        let slashes = line.match_indices("//").filter(|_| is_json);
+        // A sign begins a comment if the run is the same without the rest of its line.
+        let is_comment = |at: &usize| {
+            let mut without = lines.clone();
+            without[index] = &line[..*at];
+            read(&without) == original
+        };
+        let signs = line.match_indices('#').chain(slashes).map(|it| it.0);
+        if let Some(at) = signs.filter(is_comment).min() {
+            lines[index] = line[..at].trim_end();
+        }
+    }
+    let backticks = text.split(|it| it != '`').map(str::len).max();
+    let fence = "`".repeat(backticks.unwrap_or(0).max(2) + 1);
+    format!("{fence}{info}\n{}\n{fence}\n\n", lines.join("\n"))
+}
+
+impl Lesson {
+    /// Warnings about the answers that students can still read in the copy without the key.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn withholding_warnings(&self) -> Vec<String> {
+        let has_one_script = |step: &&Rc<Step>| {
+            let accusation = step.accusation();
+            accusation.is_some_and(|it| !step.varies || it.case_count() < 2)
+        };
+        let warning = |step: &Rc<Step>| {
+            t!(
+                "The students' copy keeps the script that names the traitors of \"{some}\". Add \"cases\" and \"seeds: personal\", so that it does not give the answer away.",
+                some = step.title
+            )
+        };
+        let steps = self.steps.iter();
+        steps.filter(has_one_script).map(warning).collect()
     }
 }
 

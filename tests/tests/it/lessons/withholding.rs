@@ -66,3 +66,17 @@ fn every_chapter_keeps_its_questions_and_loses_its_answers() {
         }
     }
 }
+
+#[test]
+fn a_run_loses_its_comments_and_nothing_else() {
+    for run in [
+        "# secret\nprotocol: own # secret\ntitle: \"No. #1\" # secret\ncode: |\n  class A {\n  #x; // ```\n  }",
+        "// secret\n{ \"title\": \"a // b #1\", // secret\n\"nodes\": 7 }",
+    ] {
+        let text = format!("# Quiz\n## Read\n````run\n{run}\n````\n## Ask\n- [x] a\n- [ ] b\n");
+        let copy = Bundle::new("a.md", &text).without_key().unwrap();
+        assert!(!copy.text().contains("secret"), "{}", copy.text());
+        let scenarios = |text| Lesson::parse(text).unwrap().steps[1].scenarios().unwrap();
+        assert_eq!(scenarios(copy.text()), scenarios(&text));
+    }
+}

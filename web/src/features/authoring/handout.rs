@@ -36,6 +36,8 @@ struct Prepared {
     missing: Vec<String>,
     /// The URL fragment that encodes the lessons; `None` if they are too large for a link.
     fragment: Option<String>,
+    /// Whether they are the students' copy, without the key.
+    is_withheld: bool,
 }
 
 impl PartialEq for Prepared {
@@ -54,9 +56,17 @@ impl Prepared {
         Ok(Self {
             missing: bundle.missing_images(),
             fragment: bundle.fragment().ok(),
+            is_withheld: withhold,
             bundle,
             course,
         })
+    }
+
+    /// What the students' copy still gives away.
+    fn giveaways(&self) -> impl Iterator<Item = String> {
+        let lessons = self.course.lessons.iter();
+        let copies = lessons.filter(|it| self.is_withheld && it.file.is_some());
+        copies.flat_map(|it| it.lesson.withholding_warnings())
     }
 }
 
@@ -94,7 +104,7 @@ pub(crate) fn HandOut(props: &HandOutProps) -> Html {
         <div class="handout">
             <section>
                 <label class="withhold"><input type="checkbox" {checked} {onchange} />{ t!("Withhold answers and explanations") }</label>
-                <p class="hint" hidden={!checked}>{ t!("Everything below now holds a copy without the key. Keep your own file: you need it for marking.") }</p>
+                <p class="hint" hidden={!checked}>{ t!("Everything in this tab now holds a copy without the key, but with the runs, which students can play. Keep your own file: you need it for marking.") }</p>
                 { assignment::keyword_field(&keyword) }
                 <p class="hint">{ t!("For marked work. With a keyword, the link, the address, the frame and the SCORM packages ask students for their name and ID.") }</p>
             </section>
@@ -124,6 +134,7 @@ fn ways(props: &HandOutProps, prepared: &Rc<Prepared>, keyword: &str) -> Html {
     };
     html! {
         <>
+            { for prepared.giveaways().map(|text| html! { <p class="warning">{ text }</p> }) }
             if !prepared.missing.is_empty() {
                 <p class="warning">{ t!("These images are missing, so students will not see them: {names}.", names = prepared.missing.join(", ")) }</p>
             }
@@ -135,6 +146,9 @@ fn ways(props: &HandOutProps, prepared: &Rc<Prepared>, keyword: &str) -> Html {
                 <h3>{ t!("As a file") }</h3>
                 <p class="hint">{ t!("Students drop it on the page. If you host the page, put the file beside it and give them \
                     the address below, which stays the same when you edit the file.") }</p>
+                if prepared.is_withheld {
+                    <p class="hint">{ t!("Host this copy in place of your own file, which has the same name and holds the answers.") }</p>
+                }
                 <Downloads prepared={Rc::clone(prepared)} kinds={&[Download::Files][..]} />
                 <Copyable label={t!("Address of the file beside the page")} text={beside} button={t!("Copy the address")} />
             </section>
