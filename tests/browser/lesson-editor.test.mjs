@@ -250,3 +250,24 @@ test('on a phone the source and the preview are tabs', async () => {
   await accessible(page, 'dialog[open]');
   await fitsSideways(page);
 });
+
+/** @type {(until: number, explanation: string) => string} */
+const lab = (until, explanation) => `# Lab\n## Echo\n\`\`\`run\nprotocol: own\nworkload: { type: echo }\nuntil_ms: ${until}
+code: "require('quorumscope');"\n\`\`\`\n\`\`\`task\ngoal: holds\nallow: code\nsearch: 0\nsolution:\n  code: |
+    const node = require('quorumscope');
+    node.on('echo', (msg) => node.reply(msg, { echo: msg.body.echo }));\n\`\`\`\n### Explanation\n${explanation}\n`;
+
+test('a worker tests the programs of a lab, and its findings have their lines', async () => {
+  const page = await edit();
+  await Promise.all([page.waitForEvent('worker'), source(page).fill(lab(8000, 'It is {{ first(fault).time_ms }}.'))]);
+  await dialogOf(page).getByRole('button', { name: /^Error on line 19 .*no such event/ }).waitFor({ timeout: 60_000 });
+  await source(page).fill(lab(1000, 'Done.'));
+  await dialogOf(page).getByRole('button', { name: /no program can pass this lab/ }).waitFor({ timeout: 60_000 });
+});
+
+test('withholding warns of an accusation whose script names the traitor', async () => {
+  const page = await edit('# Audit\n## Votes\n```run\nscript: [{ do: corrupt, node: 2, behaviour: double-vote }]\n```\n```task\nwitnesses: [1]\n```\n');
+  await tab(page, 'Hand out');
+  await dialogOf(page).getByLabel('Withhold answers and explanations').check();
+  await shows(page, 'names the traitors of "Votes"');
+});

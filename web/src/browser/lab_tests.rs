@@ -34,6 +34,23 @@ impl LabTests {
 
     /// Tests at least one program on all cores, with one report for each, in order.
     pub(crate) fn with_verdicts(programs: &[Program]) -> Result<Self, Problem> {
+        Self::start_verdicts(programs, &[])
+    }
+
+    /// Tests one program without shrinking; the report is in the page's language.
+    pub(crate) async fn verdict(program: Program) -> Option<Report> {
+        let mut tests = Self::start_verdicts(&[program], CATALOGUES).ok()?;
+        loop {
+            if let Some(report) = tests.reports().await?.pop() {
+                return Some(report);
+            }
+        }
+    }
+
+    fn start_verdicts(
+        programs: &[Program],
+        catalogues: &'static [&'static str],
+    ) -> Result<Self, Problem> {
         let document = lab_task::document(programs);
         let staffing = Staffing {
             instances: programs
@@ -44,7 +61,7 @@ impl LabTests {
             max_workers: programs.len(),
             // A job takes seconds, so none should wait behind another while a worker is idle.
             max_queued: 1,
-            catalogues: &[],
+            catalogues,
         };
         let (task, jobs) = (
             lab_task::read(VERDICTS, &document)?,

@@ -86,7 +86,7 @@ pub struct Outcome {
     /// Why a program fails a lab, for the learner. `stop` is then the time of the failure.
     pub failure: Option<String>,
     /// The properties that no run of a lab has checked, if that is why the program fails.
-    pub(super) unchecked: Vec<&'static str>,
+    pub(super) unchecked: Vec<String>,
     /// An error for each of the lesson's assertions (`claims`) that is false in these runs.
     pub refuted: Vec<SourceError>,
     /// The placeholders and moments that have no value in these runs.

@@ -4,6 +4,7 @@ use super::parsed::{Finding, Parsed};
 use super::source::findings;
 use super::{LessonEditor, Message};
 use crate::browser::icons::icon;
+use crate::browser::lab_tests::LabTests;
 use crate::browser::parts;
 use crate::browser::window::deadline;
 use quorumscope_core::course::lesson::check::{self, SEEDS};
@@ -65,12 +66,19 @@ impl Job {
     }
 }
 
-/// Checks a step with one seed, in time slices. A system that fails to load is reported as a
-/// finding.
+/// Checks a step with one seed, in time slices; a worker tests the programs of a lab. A system that
+/// fails to load is reported as a finding.
 async fn run(step: &Rc<Step>, file: &str, seed: Option<u64>) -> StepResult {
     parts::fetch_for(step).await;
     let mut outcomes = Vec::new();
     let advance = async |evaluation: &mut Evaluation| {
+        // An error in the lesson is found again below, because a report lacks its position.
+        if let Some(program) = evaluation.program()
+            && let Some(report) = LabTests::verdict(program).await
+            && matches!(report.result, Some(Ok(_)))
+        {
+            evaluation.adopt(&report);
+        }
         while evaluation.result().is_none() {
             sleep(Duration::ZERO).await;
             let stop = deadline(SLICE_MS);

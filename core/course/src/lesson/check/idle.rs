@@ -59,7 +59,7 @@ impl<R: AsyncFnMut(&mut Evaluation)> Checker<'_, R> {
                 self.fail(at.refuse(t(error)));
             }
             // Silence violates liveness wherever that can be checked.
-            if index == 0 && outcome.unchecked.contains(&"progress") {
+            if index == 0 && outcome.unchecked.iter().any(|it| it == "progress") {
                 self.fail(at.refuse(t!(
                     "no program can pass this lab, because no run lasts long enough after its faults to check liveness: raise until_ms"
                 )));

@@ -137,7 +137,7 @@ impl Tests {
             },
         };
         Some(Outcome {
-            unchecked: self.exercised.unchecked().map(|(name, _)| name).collect(),
+            unchecked: self.exercised.unchecked().map(|it| it.0.into()).collect(),
             ..failure.outcome()
         })
     }

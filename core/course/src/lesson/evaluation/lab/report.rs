@@ -5,7 +5,7 @@ use crate::lesson::{Exhibit, Figures, Outcome, Verdict};
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::scenario::Scenario;
-use quorumscope_export::source::SourceError;
+use quorumscope_export::source::{Position, SourceError};
 use serde_json::{Value, json};
 
 /// How far the tests of a program are. Its texts are in the language of the thread that made it.
@@ -70,8 +70,13 @@ fn write_outcome(outcome: &Outcome) -> Value {
         json!({ "label": it.label, "run": it.run, "value": it.value, "unit": it.unit,
             "number": it.number })
     });
+    let missing = outcome.missing.iter().map(|it| {
+        let at = it.position.unwrap_or(Position::START);
+        json!([at.line, at.column, it.problem.to_string()])
+    });
     let mut written = json!({ "failure": outcome.failure, "stop": outcome.stop.0,
-        "figures": figures.collect::<Value>(), "exhibits": exhibits.collect::<Value>() });
+        "figures": figures.collect::<Value>(), "exhibits": exhibits.collect::<Value>(),
+        "unchecked": outcome.unchecked, "missing": missing.collect::<Value>() });
     match &outcome.verdict {
         Some(Verdict::Reached(stars)) => written["stars"] = json!(stars),
         Some(Verdict::FailedTest(run)) => written["failed_run"] = run.canonical(),
@@ -100,8 +105,15 @@ fn read_outcome(written: &Value) -> Result<Outcome, Problem> {
         number: it["number"].as_f64(),
         ..Exhibit::default()
     });
+    let list = |name: &str| written[name].as_array().into_iter().flatten();
+    let missing = list("missing").map(|it| {
+        let [line, column] = [0, 1].map(|index| it[index].as_u64().unwrap_or(1) as usize);
+        Position::new(line, column).refuse(text(&it[2]).unwrap_or_default())
+    });
     Ok(Outcome {
         verdict,
+        unchecked: list("unchecked").filter_map(text).collect(),
+        missing: missing.collect(),
         failure: text(&written["failure"]),
         stop: Time(written["stop"].as_u64().unwrap_or(0)),
         figures: Figures(figures.collect()),
