@@ -1,6 +1,7 @@
 // Comparisons that teach: the same liar in two systems, and why a fault does no harm.
 
 import assert from 'node:assert/strict';
+import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { command } from './controls.mjs';
 import { accessible, closePage, fitsSideways, openPage } from './harness.mjs';
@@ -97,4 +98,18 @@ test('three systems are chosen by keyboard, suffer the same crash, and each has 
     await accessible(page);
     await closePage(page);
   }
+});
+
+test('beside other systems, the phases, the diagram and an image name the first, and a link keeps all', async () => {
+  const page = await openPage({ path: '?preset=crashed-primary&beside=tendermint,hotstuff&t=0.7', calm: true });
+  await page.getByRole('region', { name: 'The third run' }).waitFor();
+  await page.locator('.phase-bar').getByText('pBFT', { exact: true }).waitFor();
+  await page.locator('.deck').getByText('pBFT only').waitFor();
+  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  await page.getByLabel('Open tabs').uncheck();
+  const shared = await openPage({ url: await page.locator('#share-text').inputValue(), calm: true });
+  await shared.getByRole('region', { name: 'The third run' }).waitFor();
+  await command(shared, 'Files: save, open');
+  const [file] = await Promise.all([shared.waitForEvent('download'), shared.getByRole('button', { name: 'Stage (SVG)' }).click()]);
+  assert.match(await readFile(await file.path(), 'utf8'), /pBFT: The primary crashes.*Tendermint.*HotStuff/s);
 });

@@ -77,6 +77,12 @@ pub fn encode_panels(ui: &Ui, scenario: &Scenario) -> Option<Value> {
     (!view.is_empty()).then(|| view.into())
 }
 
+/// What remains of an encoded layout in a link without the open tabs: the runs that are compared.
+#[must_use]
+pub fn comparison_of(layout: &Value) -> Option<Value> {
+    layout.get("beside").map(|it| json!({ "beside": it }))
+}
+
 /// Encodes the selection for a link.
 #[must_use]
 pub fn encode_selection(ui: &Ui) -> Option<Value> {

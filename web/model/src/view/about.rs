@@ -3,6 +3,7 @@
 use super::View;
 use quorumscope_core::engine::fault::Family;
 use quorumscope_core::engine::scenario::OwnedNote;
+use quorumscope_core::systems::comparison::short_title;
 use quorumscope_core::t;
 
 impl View {
@@ -37,6 +38,14 @@ impl View {
             return t(preset.title).into();
         }
         format!("{} · {}", t(scenario.spec.title), self.membership_summary())
+    }
+
+    /// The name of the main run's system, while another system runs beside it outside a lesson.
+    #[must_use]
+    pub fn compared_system(&self) -> Option<&'static str> {
+        let spec = self.present.spec;
+        let differs = self.compared_runs().any(|it| it.present.spec != spec);
+        (differs && self.ui.study.is_none()).then(|| short_title(spec))
     }
 
     /// A summary of the cluster: `4 replicas, 1 Byzantine node`.

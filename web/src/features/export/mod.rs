@@ -170,7 +170,8 @@ fn saved(context: &PageContext, other: Option<usize>) -> PageContext {
 fn run_selector(context: &PageContext, other: &UseStateHandle<Option<usize>>) -> Option<Html> {
     const OTHERS: [&str; 2] = ["other", "third"];
     context.view.comparison.as_ref()?;
-    let mut options: Vec<(AttrValue, AttrValue)> = vec![("this".into(), t!("This run").into())];
+    let main = (context.view.compared_system()).unwrap_or_else(|| t!("This run"));
+    let mut options: Vec<(AttrValue, AttrValue)> = vec![("this".into(), main.into())];
     let others = OTHERS.into_iter().zip(context.view.compared_runs());
     options.extend(others.map(|(name, run)| (name.into(), run.title.clone().into())));
     let chosen = other.and_then(|index| options.get(index + 1));

@@ -228,11 +228,20 @@ fn reason(view: &View, size: Option<Size>) -> Result<String, String> {
     reason_figure::svg(&explanation.outcome, &view.scenario.cast, size)
 }
 
+/// The title of the main run. Beside other systems, it names its own, as their titles do.
+fn main_title(view: &View) -> String {
+    let title = view.title();
+    match view.compared_system().filter(|it| !title.contains(it)) {
+        Some(system) => format!("{system}: {title}"),
+        None => title,
+    }
+}
+
 /// The current stage as SVG, with those of the comparison runs.
 fn picture(view: &View, size: Option<Size>) -> Result<String, String> {
     let others = (0..).map_while(|index| view.comparison_view(index));
     let others: Vec<_> = others.zip(view.compared_runs()).collect();
-    let mut runs = vec![(view, view.title(), view.selection())];
+    let mut runs = vec![(view, main_title(view), view.selection())];
     runs.extend(
         others
             .iter()
@@ -406,7 +415,7 @@ fn stages(view: &View) -> Option<Vec<(HtmlCanvasElement, String)>> {
     };
     let title = match view.comparison {
         None => view.scenario.title(),
-        Some(_) => view.title(),
+        Some(_) => main_title(view),
     };
     let selectors = [".stage.beside canvas", ".stage.third canvas"];
     let others = view.compared_runs().zip(selectors);

@@ -91,7 +91,10 @@ fn use_link(
         let choice = LinkOptions {
             moment: moment.then_some(snapshot.0),
             view: link_view::merge(
-                snapshot.1.clone().filter(|_| shown),
+                match shown {
+                    true => snapshot.1.clone(),
+                    false => snapshot.1.as_ref().and_then(link_view::comparison_of),
+                },
                 snapshot.2.clone().filter(|_| selected),
             ),
             frame: chosen.frame().cloned(),

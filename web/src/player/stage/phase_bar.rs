@@ -17,6 +17,7 @@ pub(crate) fn phase_bar(context: &PageContext) -> Html {
     let view = &context.view;
     html! {
         <div class="phase-bar">
+            if let Some(name) = view.compared_system() { <b>{ name }</b> }
             if !view.phases.is_empty() {
                 <ol aria-label={t!("Phases")}>{ for view.phases.iter().map(|state| phase(context, state)) }</ol>
             }
