@@ -43,6 +43,12 @@ fn named() -> impl TypedValueParser<Value = &'static Preset> {
 }
 
 impl Input {
+    /// The parameters of the page's display in the argument, if that is a link.
+    pub(super) fn page_parameters(&self) -> Vec<String> {
+        let argument = self.source.scenario.as_deref();
+        argument.map(link::page_parameters).unwrap_or_default()
+    }
+
     /// The scenario that the arguments name.
     pub(super) fn read(&self) -> Result<Scenario, String> {
         let scenario = match (&self.source.scenario, self.source.preset) {
@@ -83,9 +89,14 @@ fn scenario(input: &str) -> Result<Scenario, String> {
         }
     };
     if let Some(text) = link_in(&text)? {
-        let (scenario, _) = link::open(&text).map_err(|problem| problem.to_string())?;
+        let (scenario, extras) = link::open(&text).map_err(|problem| problem.to_string())?;
         for warning in link::warnings(&text, scenario.spec) {
             style::warn(&warning);
+        }
+        if extras.view.is_some_and(|view| view.get("beside").is_some())
+            || link::page_parameters(&text).iter().any(|it| it == "beside")
+        {
+            style::warn("the link compares runs side by side, and only the first is used");
         }
         return Ok(scenario);
     }

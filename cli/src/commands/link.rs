@@ -9,7 +9,7 @@ use clap::builder::{StringValueParser, TypedValueParser};
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::engine::world::World;
-use quorumscope_core::export::link::{ENGINE, LinkExtras, fragment};
+use quorumscope_core::export::link::{ENGINE, LinkExtras, fragment, page_parameters};
 use std::process::ExitCode;
 
 #[derive(clap::Args)]
@@ -69,6 +69,15 @@ impl Page {
 impl Args {
     pub(super) fn perform(self, allocated: fn() -> usize) -> Outcome {
         let scenario = self.input.read()?;
+        let mut dropped = self.input.page_parameters();
+        let kept = page_parameters(&self.page.address);
+        dropped.retain(|name| !kept.contains(name));
+        if !dropped.is_empty() {
+            style::warn(&format!(
+                "the new link leaves out {}: add parameters of the page to the address of --page",
+                dropped.join(", ")
+            ));
+        }
         let run = Runner::new(self.limits, allocated).run(&scenario);
         let link = self.page.link(&scenario, run.as_deref().ok())?;
         match run {

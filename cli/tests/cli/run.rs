@@ -544,3 +544,13 @@ fn the_properties_of_other_workloads_are_not_required_of_a_program() {
     );
     assert!(text.contains("Of other workloads: Unique IDs"), "{text}");
 }
+
+#[test]
+fn what_a_command_leaves_out_of_a_link_is_reported() {
+    let told = |arguments: &[&str]| quorumscope(arguments, &Value::Null).error;
+    let framed = "?n=4&embed=1&t=2";
+    assert!(told(&["link", framed]).contains("leaves out embed, t:"));
+    assert_eq!(told(&["link", framed, "--page", "/?embed=1&t=2"]), "");
+    assert_eq!(told(&["run", framed]), "");
+    assert!(told(&["run", "?n=4&beside=raft"]).contains("only the first is used"));
+}

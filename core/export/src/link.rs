@@ -31,6 +31,8 @@ mod query;
 mod repair;
 
 pub use address::{find_in, is_link, query_of};
+#[doc(hidden)]
+pub use names::page_parameters;
 pub use names::warnings;
 pub use query::{is_parameter, read_query};
 pub use repair::repair;

@@ -58,6 +58,14 @@ fn is_of_page(name: &str) -> bool {
         .any(|known| known.eq_ignore_ascii_case(name))
 }
 
+/// The parameters of an address that control the page's display, and are no part of its scenario.
+#[must_use]
+pub fn page_parameters(address: &str) -> Vec<String> {
+    let names = query_of(address).into_iter().map(|it| it.0);
+    let names = names.filter(|name| is_of_page(name) && name != "s");
+    names.map(|name| name.to_ascii_lowercase()).collect()
+}
+
 /// The parameter that a name stands for in a system: an identifier, or the plural of a role.
 pub(super) fn parameter(name: &str, spec: &'static Spec) -> Option<&'static str> {
     let exact = identifiers(spec).find(|known| known.eq_ignore_ascii_case(name));
