@@ -1,7 +1,7 @@
 //! Detects repeated messages and timeouts, and when a run stops making progress.
 
 use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::model::protocol::{Label, NodeId};
+use quorumscope_core::engine::model::protocol::{Claim, Label, NodeId};
 use quorumscope_core::engine::trace::{Event, EventId, EventKind, Recipients};
 use std::collections::BTreeMap;
 
@@ -47,11 +47,19 @@ pub struct Repeats {
     repeated: Vec<(EventId, u32)>,
     /// The last non-repeated event, and the time by which the messages then in flight had arrived.
     last_progress: (EventId, Time),
+    /// Whether a scripted action has come since a node last set its clock; `None` if none ever has.
+    /// Clocks drift and slew without events, so until the next adjustment the run is not steady.
+    awaits_clock: Option<bool>,
 }
 
 impl Repeats {
     /// Indexes the next event.
     pub fn observe(&mut self, event: &Event) {
+        match event.what {
+            EventKind::Claimed(Claim::SetClock { .. }) => self.awaits_clock = Some(false),
+            EventKind::Ordered(_) => self.awaits_clock = self.awaits_clock.map(|_| true),
+            _ => {}
+        }
         let times = match &event.what {
             EventKind::Sent { label, .. } => self.sends.count(event, *label),
             EventKind::TimerFired { timer } => self.fire(event, timer),
@@ -110,7 +118,7 @@ impl Repeats {
     pub fn steady_from(&self) -> Option<Time> {
         let (last, _) = self.repeated.last()?;
         let (progress, since) = self.last_progress;
-        (*last > progress && since > Time::ZERO).then_some(since)
+        (*last > progress && since > Time::ZERO && self.awaits_clock != Some(true)).then_some(since)
     }
 }
 
@@ -135,6 +143,16 @@ mod tests {
     fn default_run_has_no_repeats() {
         let default = repeats(&Scenario::default());
         assert_eq!((default.repeated().len(), default.steady_from()), (0, None));
+    }
+
+    #[test]
+    fn a_clock_that_is_still_slewing_is_not_steady() {
+        let steady_from = |name| {
+            let preset = presets::find(name).expect("a preset");
+            repeats(&preset.scenario()).steady_from()
+        };
+        assert_eq!(steady_from("slowed-down"), None);
+        assert!(steady_from("cristian-fair").is_some());
     }
 
     #[test]
