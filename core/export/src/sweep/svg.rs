@@ -348,7 +348,8 @@ impl Canvas {
         for (label, x) in labels.iter().zip(xs) {
             if *x >= free {
                 self.stroke(&format!("M{x:.1} {bottom:.1}v4"), EDGE, "");
-                let inside = x.min(self.width - width_of(label) / 2.0);
+                // In some fonts, digits are wider than the average character.
+                let inside = x.min(self.width - width_of(label) * 0.6);
                 self.text((inside, bottom + 17.0), MIDDLE, MUTED, label);
                 free = x + widest + 10.0;
             }
