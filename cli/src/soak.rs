@@ -11,6 +11,7 @@ mod faults;
 mod generator;
 mod shrink;
 
+use quorumscope_core::analysis::comparable::family;
 use quorumscope_core::engine::base::time::Span;
 use quorumscope_core::engine::check::assumptions::FaultAssumptions;
 use quorumscope_core::engine::check::property::Property;
@@ -18,6 +19,7 @@ use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::model::spec::Spec;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::engine::world::{World, open};
+use quorumscope_core::systems;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::thread::ScopedJoinHandle;
 
@@ -26,7 +28,7 @@ pub use shrink::shrink;
 /// Which kind of scenario is generated, and which properties must hold in it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, clap::ValueEnum)]
 pub enum Plan {
-    /// Any faults, with at most f nodes that are Byzantine or lose state: no property may be violated.
+    /// Any faults in Byzantine consensus, with at most f nodes that are Byzantine or lose state: no property may be violated.
     Safety,
     /// The same, but faults end and at most f nodes stay faulty: every request must get a response.
     Liveness,
@@ -36,15 +38,31 @@ pub enum Plan {
     Beyond,
 }
 
-/// Generates the scenario for a plan and seed. Only [`Plan::Given`] uses the list of systems.
+impl Plan {
+    /// Whether the plan can generate scenarios of a system.
+    pub(crate) fn supports(self, spec: &Spec) -> bool {
+        let default = systems::first().name;
+        match self {
+            Self::Given => true,
+            Self::Safety | Self::Liveness => family(default).contains(&spec.name),
+            Self::Beyond => spec.name == default,
+        }
+    }
+}
+
+/// Generates the scenario for a plan and seed. The listed systems that the plan supports take
+/// turns; without any, the system is the default one.
 ///
 /// # Panics
 /// If the parser rejects the generated scenario, which is a bug in one of the two.
 #[must_use]
 pub fn scenario(plan: Plan, specs: &[&'static Spec], seed: u64) -> Scenario {
+    let supported: Vec<_> = specs.iter().filter(|it| plan.supports(it)).collect();
+    let turn = seed.checked_rem(supported.len() as u64);
+    let spec = turn.map_or_else(systems::first, |it| supported[it as usize]);
     match plan {
-        Plan::Given => any_system::scenario(specs[(seed % specs.len() as u64) as usize], seed),
-        _ => generator::scenario(plan, seed),
+        Plan::Given => any_system::scenario(spec, seed),
+        _ => generator::scenario(plan, spec, seed),
     }
 }
 

@@ -14,7 +14,7 @@ pub(crate) struct Args {
     /// Which scenarios to generate, and which properties to check
     #[arg(value_enum, default_value = "safety")]
     plan: Plan,
-    /// The system to test with `given`; omit it to test each in turn
+    /// The system to test; omit it to test each that the plan supports in turn
     #[arg(long, value_name = "SYSTEM", value_parser = system())]
     system: Option<&'static Spec>,
     /// With `given`: draw all settings together, inject no fault, and require liveness
@@ -46,10 +46,12 @@ impl Args {
             seeds,
             from,
         } = self;
-        if plan != Plan::Given && system.is_some_and(|spec| spec.name != systems::first().name) {
+        if system.is_some_and(|spec| !plan.supports(spec)) {
+            let supported = systems::known().into_iter().filter(|it| plan.supports(it));
+            let names: Vec<_> = supported.map(|it| it.name).collect();
             return Err(format!(
-                "only `soak given` supports systems other than {}",
-                systems::first().name
+                "this plan supports only {}; `soak given` supports every system",
+                names.join(", ")
             ));
         }
         if no_faults && plan != Plan::Given {

@@ -1,17 +1,18 @@
-//! Generates pBFT fault scripts for each soak plan.
+//! Generates the fault scripts of the soak plans for Byzantine replication.
 
 use crate::{SeededRng, pick, some};
 use quorumscope_core::engine::base::quorum::Quorums;
 use quorumscope_core::engine::fault::Behaviour;
 use quorumscope_core::engine::model::knob::{NodeFilter, ParameterType};
 use quorumscope_core::engine::model::protocol::Op;
-use quorumscope_core::systems;
+use quorumscope_core::engine::model::spec::Spec;
 use rand::RngExt;
 use serde_json::{Value, json};
 
-/// The cluster's size and the period in which faults occur.
-#[derive(Clone, Copy, Debug)]
+/// The cluster's system and size, and the period in which faults occur.
+#[derive(Clone, Copy)]
 pub(super) struct Cluster {
+    pub(super) spec: &'static Spec,
     pub(super) nodes: u64,
     pub(super) clients: u64,
     /// The fault threshold.
@@ -37,7 +38,7 @@ pub(super) fn any(rng: &mut SeededRng, cluster: &Cluster) -> Value {
             4 => json!({ "do": "tamper", "message": rng.random_range(0..300), "to": node,
                 "how": pick(rng, &["drop", "duplicate"]) }),
             5 => json!({ "do": "dictate", "message": rng.random_range(0..300), "to": node,
-                "choice": pick(rng, systems::first().choices).name }),
+                "choice": pick(rng, cluster.spec.choices).name }),
             0 => json!({ "do": "crash", "node": node }),
             1 => json!({ "do": "restart", "node": node, "keeps": "everything" }),
             2 => json!({ "do": "heal" }),
@@ -164,7 +165,7 @@ fn faulty(rng: &mut SeededRng, cluster: &Cluster, faulty_count: u64, may_stop: b
         match rng.random_range(0..6) {
             0 => {
                 for _ in 0..rng.random_range(1..=3) {
-                    let fault = lossy_restart(rng, node);
+                    let fault = lossy_restart(rng, cluster, node);
                     script.push(at_random_time(rng, cluster, fault));
                 }
             }
@@ -186,10 +187,10 @@ fn faulty(rng: &mut SeededRng, cluster: &Cluster, faulty_count: u64, may_stop: b
     script
 }
 
-fn lossy_restart(rng: &mut SeededRng, node: u64) -> Value {
-    match rng.random_range(0..3) {
-        0 => json!({ "do": "restart", "node": node, "keeps": "nothing" }),
-        1 => json!({ "do": "restart", "node": node, "keeps": "checkpoint" }),
+fn lossy_restart(rng: &mut SeededRng, cluster: &Cluster, node: u64) -> Value {
+    match (rng.random_range(0..3), cluster.spec.disks.first()) {
+        (0, _) => json!({ "do": "restart", "node": node, "keeps": "nothing" }),
+        (1, Some(image)) => json!({ "do": "restart", "node": node, "keeps": image.name }),
         _ => json!({ "do": "restart", "node": node, "keeps": "stale",
             "lost_writes": rng.random_range(1..=12) }),
     }
@@ -198,10 +199,14 @@ fn lossy_restart(rng: &mut SeededRng, node: u64) -> Value {
 /// Sometimes makes a client Byzantine, which must not keep correct clients from being served.
 fn byzantine_client(rng: &mut SeededRng, cluster: &Cluster) -> Option<Value> {
     let client = cluster.nodes + rng.random_range(0..cluster.clients);
-    let applicable = systems::first().behaviours.iter().copied();
+    let applicable = cluster.spec.behaviours.iter().copied();
     let applicable: Vec<_> = applicable
         .filter(|one| one.by != NodeFilter::Serving)
         .collect();
+    // Only a system with behaviours for clients lets them be Byzantine.
+    if !applicable.iter().any(|one| one.by == NodeFilter::Asking) {
+        return None;
+    }
     let behaviour = pick(rng, &applicable);
     let is_byzantine = rng.random_ratio(1, 5);
     is_byzantine.then(|| corruption(rng, cluster, (client, behaviour), &Value::Null))
@@ -209,10 +214,11 @@ fn byzantine_client(rng: &mut SeededRng, cluster: &Cluster) -> Option<Value> {
 
 /// Gives a replica a random Byzantine behaviour; all equivocating replicas use the same groups.
 fn byzantine_replica(rng: &mut SeededRng, cluster: &Cluster, node: u64, camps: &Value) -> Value {
-    let equivocation = systems::first()
+    let equivocation = cluster
+        .spec
         .behaviour("two-faced")
         .filter(|_| rng.random_ratio(1, 3));
-    let applicable = systems::first().behaviours.iter().copied();
+    let applicable = cluster.spec.behaviours.iter().copied();
     let applicable: Vec<_> = applicable
         .filter(|one| one.by != NodeFilter::Asking)
         .collect();
@@ -237,7 +243,7 @@ fn corruption(
             ParameterType::Groups => camps.clone(),
             ParameterType::Flag => true.into(),
             ParameterType::Nodes => some(rng, count, cluster.total().min(Op::MARKED.into())).into(),
-            ParameterType::Kinds => vec![kind(rng)].into(),
+            ParameterType::Kinds => vec![kind(rng, cluster)].into(),
             ParameterType::Number { .. } => rng.random_range(1..=1000).into(),
             ParameterType::Node(_) => (cluster.nodes + rng.random_range(0..cluster.clients)).into(),
             ParameterType::Choice(names) => (*pick(rng, names)).into(),
@@ -259,8 +265,8 @@ fn camps(rng: &mut SeededRng, cluster: &Cluster) -> Value {
     groups.into()
 }
 
-fn kind(rng: &mut SeededRng) -> &'static str {
-    pick(rng, systems::first().kinds).name
+fn kind(rng: &mut SeededRng, cluster: &Cluster) -> &'static str {
+    pick(rng, cluster.spec.kinds).name
 }
 
 fn at_random_time(rng: &mut SeededRng, cluster: &Cluster, mut fault: Value) -> Value {
@@ -280,7 +286,7 @@ fn lasting_fault(rng: &mut SeededRng, cluster: &Cluster) -> Value {
         9 => json!({ "do": "surge", "per_mille": rng.random_range(100..=5000) }),
         10 => json!({ "do": "wear", "node": one, "mttf_ms": rng.random_range(200..=4000),
             "mttr_ms": rng.random_range(1..=800) }),
-        1 => omission(rng, one),
+        1 => omission(rng, cluster, one),
         2 => json!({ "do": "omit", "per_mille": rng.random_range(1..=400) }),
         3 => {
             json!({ "do": "duplicate", "per_mille": per_mille, "within_ms": rng.random_range(0..500) })
@@ -299,7 +305,7 @@ fn lasting_fault(rng: &mut SeededRng, cluster: &Cluster) -> Value {
     }
 }
 
-fn omission(rng: &mut SeededRng, node: u64) -> Value {
+fn omission(rng: &mut SeededRng, cluster: &Cluster, node: u64) -> Value {
     let direction = pick(rng, &["send", "receive"]);
     match rng.random_range(0..3) {
         0 => json!({ "do": "omit", "node": node, "direction": direction,
@@ -307,7 +313,7 @@ fn omission(rng: &mut SeededRng, node: u64) -> Value {
         1 => json!({ "do": "omit", "node": node, "direction": direction, "cause": "corruption",
             "per_mille": rng.random_range(1..=1000) }),
         _ => json!({ "do": "omit", "node": node, "direction": direction,
-            "kinds": [kind(rng)] }),
+            "kinds": [kind(rng, cluster)] }),
     }
 }
 

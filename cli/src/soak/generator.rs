@@ -1,24 +1,28 @@
-//! Generates a pBFT scenario: cluster, settings, workload and faults.
+//! Generates a scenario of pBFT or a system of its family: cluster, settings, workload and faults.
 
 use super::Plan;
+use super::any_system::parameters;
 use super::faults::{self, Cluster};
 use crate::{SeededRng, pick};
 use quorumscope_core::engine::base::quorum::Quorums;
+use quorumscope_core::engine::model::knob::ParameterType;
+use quorumscope_core::engine::model::spec::Spec;
 use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::systems;
 use rand::{RngExt, SeedableRng};
 use serde_json::{Value, json};
 
 /// The time by which the faults of [`Plan::Liveness`] end, in milliseconds.
 const FAULTS_END: u64 = 4_000;
 
-/// Generates the scenario for a plan and seed.
+/// Generates the scenario for a plan, a system and a seed.
 ///
 /// # Panics
 /// If the parser rejects the generated scenario, which is a bug in one of the two.
 #[must_use]
-pub(super) fn scenario(plan: Plan, seed: u64) -> Scenario {
+pub(super) fn scenario(plan: Plan, spec: &'static Spec, seed: u64) -> Scenario {
     let mut rng = SeededRng::seed_from_u64(seed);
-    let (mut document, cluster) = without_faults(plan, seed, &mut rng);
+    let (mut document, cluster) = without_faults(plan, spec, seed, &mut rng);
     document["script"] = match plan {
         Plan::Safety => faults::any(&mut rng, &cluster),
         Plan::Liveness => {
@@ -33,7 +37,7 @@ pub(super) fn scenario(plan: Plan, seed: u64) -> Scenario {
 /// Generates a scenario whose traitors are often enough to cause a fork, in one view or across views.
 pub(super) fn fork(seed: u64) -> Scenario {
     let mut rng = SeededRng::seed_from_u64(seed);
-    let (mut document, cluster) = without_faults(Plan::Beyond, seed, &mut rng);
+    let (mut document, cluster) = without_faults(Plan::Beyond, systems::first(), seed, &mut rng);
     document["script"] = faults::coalition(&mut rng, &cluster);
     parsed(&document)
 }
@@ -42,20 +46,26 @@ fn parsed(document: &Value) -> Scenario {
     Scenario::from_value(document).unwrap_or_else(|problem| panic!("{problem}\n{document}"))
 }
 
-fn without_faults(plan: Plan, seed: u64, rng: &mut SeededRng) -> (Value, Cluster) {
+fn without_faults(
+    plan: Plan,
+    spec: &'static Spec,
+    seed: u64,
+    rng: &mut SeededRng,
+) -> (Value, Cluster) {
     let nodes = nodes(plan, rng);
     let clients = rng.random_range(1..=3);
     let cluster = Cluster {
+        spec,
         nodes,
         clients,
         f: Quorums::byzantine(nodes as u32).f.into(),
         end: FAULTS_END,
     };
     let mut document = json!({
-        "nodes": nodes, "clients": clients, "seed": seed % (1 << 53),
+        "protocol": spec.name, "nodes": nodes, "clients": clients, "seed": seed % (1 << 53),
         "latency": latency(rng),
         "workload": { "requests": rng.random_range(1..=6), "gap_ms": rng.random_range(0..400) },
-        "settings": settings(rng),
+        "settings": settings(rng, spec),
         "until_ms": 8_000,
     });
     if rng.random_ratio(1, 4) {
@@ -91,7 +101,24 @@ pub(super) fn latency(rng: &mut SeededRng) -> Value {
     }
 }
 
-fn settings(rng: &mut SeededRng) -> Value {
+fn settings(rng: &mut SeededRng, spec: &'static Spec) -> Value {
+    if spec.name == systems::first().name {
+        return pbft_settings(rng);
+    }
+    // The other settings keep their defaults, since some of their values give up liveness.
+    let mut settings = json!({});
+    for (_, setting) in parameters(spec).filter(|(object, _)| *object == "settings") {
+        settings[setting.name] = match (setting.name, setting.takes) {
+            ("batch", _) => rng.random_range(1..=3).into(),
+            (name, _) if name.ends_with("timeout_ms") => rng.random_range(50..=700).into(),
+            (_, ParameterType::Choice(names)) => pick(rng, names).into(),
+            _ => continue,
+        };
+    }
+    settings
+}
+
+fn pbft_settings(rng: &mut SeededRng) -> Value {
     let interval = rng.random_range(1..=5);
     json!({
         "view_timeout_ms": rng.random_range(50..=700),

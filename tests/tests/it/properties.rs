@@ -4,6 +4,7 @@
 //! `quorumscope soak` runs more of the same scenarios, with the same seeds.
 
 use quorumscope::soak::{Plan, flaw, scenario, search, shrink};
+use quorumscope_core::analysis::comparable::family;
 use quorumscope_core::engine::check::assumptions::FaultAssumptions;
 use quorumscope_core::engine::fault::actions;
 use quorumscope_core::engine::fault::{Fault, FaultInjection};
@@ -35,6 +36,17 @@ fn safety_holds_with_at_most_f_byzantine_or_amnesic_replicas() {
 #[test]
 fn once_faults_end_every_request_is_answered() {
     assert_no_failure(Plan::Liveness, 2_000);
+}
+
+#[test]
+fn safety_and_liveness_draw_each_system_of_the_family() {
+    let (all, relatives) = (systems::known(), family(systems::first().name));
+    for plan in [Plan::Safety, Plan::Liveness] {
+        let drawn = (0..relatives.len() as u64).map(|seed| scenario(plan, &all, seed).spec.name);
+        assert_eq!(Vec::from_iter(drawn), relatives);
+        let failure = search(plan, &all, 0, 300, THREADS);
+        assert!(failure.is_none(), "{plan:?}: {failure:?}");
+    }
 }
 
 #[test]
