@@ -6,6 +6,7 @@ mod generic;
 mod items;
 mod layers;
 mod manual;
+mod names;
 mod workflows;
 
 /// The names of all systems.
