@@ -5,12 +5,15 @@ mod fork;
 
 use crate::replica::Replica;
 use crate::stage::VALUES;
-use crate::{Node, overview};
-use quorumscope_engine::analysis::outcome::explainer::{Explainer, Slots, fields, is_working};
+use crate::{Node, overview, rules};
+use quorumscope_engine::analysis::outcome::explainer::{
+    Explainer, Leadership, Slots, claimed_leadership, fields, is_working,
+};
 use quorumscope_engine::analysis::outcome::timeouts::Timeout;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::duration;
 use quorumscope_engine::text::template::say;
+use quorumscope_engine::trace::{Event, EventKind};
 use quorumscope_engine::world::World;
 
 pub(crate) const EXPLAINER: Explainer = Explainer {
@@ -25,6 +28,7 @@ pub(crate) const EXPLAINER: Explainer = Explainer {
             correct.map(|it| it.pacemaker.asked).max()
         },
     }),
+    leadership,
     violated: fork::explain,
     held: defences::explain,
     awaited,
@@ -45,6 +49,17 @@ fn replicas(world: &dyn World) -> impl Iterator<Item = &Replica> {
 
 fn replica(world: &dyn World, node: NodeId) -> Option<&Replica> {
     world.node_states::<Node>()?.get(node.index())?.replica()
+}
+
+/// Leaders take turns without a claim, so a timeout first tells whose turn it is.
+fn leadership(past: &dyn World, event: &Event) -> Option<Leadership> {
+    match event.what {
+        EventKind::Because(rule, label) if rule.name == rules::TIME_OUT.name => {
+            let leader = replica(past, event.node)?.leader_of(label.view);
+            Some(Leadership::Rotated(label.view, leader))
+        }
+        _ => claimed_leadership(event),
+    }
 }
 
 /// The rank among conflicting batches and the name that the stage gives to a digest. The run must

@@ -79,6 +79,8 @@ pub enum Leadership {
     TimedOut(u32),
     /// The node has entered this round, which has this leader.
     Entered(u32, NodeId),
+    /// The node is in this round, whose leader may have taken its turn without any failure.
+    Rotated(u32, NodeId),
 }
 
 /// Two sentences and a picture.
@@ -227,7 +229,9 @@ fn answered(world: &dyn World) -> String {
     }
 }
 
-const fn claimed_leadership(event: &Event) -> Option<Leadership> {
+/// What a node's claim means for leadership.
+#[must_use]
+pub const fn claimed_leadership(event: &Event) -> Option<Leadership> {
     match event.what {
         EventKind::Claimed(Claim::GaveUp { round, alone: true }) => {
             Some(Leadership::TimedOut(round))

@@ -155,6 +155,7 @@ impl Reader<'_> {
             _ if slot != self.slot => {}
             Leadership::TimedOut(round) => self.time_out(past, event, round),
             Leadership::Entered(round, leader) => self.enter(past, round, leader),
+            Leadership::Rotated(round, leader) => self.rotate(round, leader),
         }
     }
 
@@ -196,6 +197,14 @@ impl Reader<'_> {
             late,
         };
         self.suspicions.push((round, suspicion));
+    }
+
+    /// Follows a regular change of leader, which no earlier timeout has caused.
+    fn rotate(&mut self, round: u32, leader: NodeId) {
+        if self.current.is_none_or(|(current, _)| current < round) {
+            self.current = Some((round, leader));
+            self.suspicions.retain(|it| it.0 > round);
+        }
     }
 
     fn enter(&mut self, past: &dyn World, round: u32, new: NodeId) {

@@ -170,3 +170,19 @@ fn a_timeout_that_ties_with_a_repeated_request_is_told_at_its_full_length() {
         "after 1 s",
     );
 }
+
+#[test]
+fn a_timeout_is_blamed_on_the_leader_whose_turn_it_is() {
+    for at in [900, 1500] {
+        let after = |mut action: serde_json::Value| {
+            action["at_ms"] = at.into();
+            recorded(&json!({ "protocol": "hotstuff", "script": [action] }))
+        };
+        let slow = after(json!({ "do": "slow", "extra_ms": 1500, "until_ms": 5000 }));
+        assert_outcome(&*slow, "timeout-too-short", "after 1 s");
+        for node in 0..4 {
+            let crash = after(json!({ "do": "crash", "node": node }));
+            assert_outcome(&*crash, "tolerated", "");
+        }
+    }
+}
