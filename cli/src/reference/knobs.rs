@@ -47,6 +47,12 @@ pub fn type_of(spec: &Spec, parameter: &Parameter) -> String {
         ParameterType::Numbers { min, max } => format!("{unit}, {min} to {max}, or a list of them"),
         ParameterType::Votes => "integer, 1 to the number of server nodes".into(),
         ParameterType::TEXT if parameter.name == "body" => "JSON object".into(),
+        ParameterType::TEXT if matches!(parameter.name, "name" | "message_name") => {
+            "text, up to 16 characters".into()
+        }
+        ParameterType::TEXT if parameter.name == "received_as" => {
+            "text, up to 16 characters for each name".into()
+        }
         ParameterType::TEXT => format!("text, up to {MAX_CHARACTERS} characters"),
         ParameterType::Choice(_) | ParameterType::Answer | ParameterType::Disk => {
             let all = choices(spec, parameter).into_iter();
