@@ -13,11 +13,11 @@ pub(crate) use values::VALUES;
 use crate::Node;
 use crate::block::Block;
 use crate::message::Msg;
-use quorumscope_bft::stage::batch_name;
+use quorumscope_bft::stage::{batch_hue, batch_name};
 use quorumscope_engine::analysis::opening::Opening;
 use quorumscope_engine::base::json::object::object;
-use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{MessageLabel, Observer, Staging, Text};
+use quorumscope_engine::model::protocol::{NodeId, Op};
+use quorumscope_engine::model::stage::{Hue, MessageLabel, Observer, Staging, Text};
 use quorumscope_engine::shared::stage::ring;
 use quorumscope_engine::trace::Transit;
 use quorumscope_engine::world::World;
@@ -62,14 +62,16 @@ fn block_name(world: &dyn World, block: &Block) -> String {
 }
 
 /// The message's type, what it is about, and the QC that it carries: `PROPOSAL m3 + QC m2`.
+/// It has the colour of its block; a message about a view has one that no block has.
 fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel {
     let world = run.world;
-    let about = match msg {
-        Msg::Request(op) | Msg::Reply(op, _) => batch_name(world, &[*op], EMPTY),
-        Msg::Vote(_, block, digest) if *digest != block.digest => "?".into(),
-        Msg::Propose(_, block) | Msg::Vote(_, block, _) => contents(world, block),
-        Msg::Advance(_, qc) | Msg::Decide(qc) => contents(world, &qc.block),
-        Msg::NewView(view, _) | Msg::Timeout(view, _) => format!("v{view}"),
+    let named = |batch: &[Op]| (batch_name(world, batch, EMPTY), batch_hue(world, batch));
+    let (about, hue) = match msg {
+        Msg::Request(op) | Msg::Reply(op, _) => named(&[*op]),
+        Msg::Vote(_, block, digest) if *digest != block.digest => ("?".into(), Hue::SLATE),
+        Msg::Propose(_, block) | Msg::Vote(_, block, _) => named(&block.batch),
+        Msg::Advance(_, qc) | Msg::Decide(qc) => named(&qc.block.batch),
+        Msg::NewView(view, _) | Msg::Timeout(view, _) => (format!("v{view}"), Hue::RED),
     };
     let kind = world.default_label(transit).text.full;
     let carried = msg.qc().filter(|qc| qc.view() > 0);
@@ -78,7 +80,10 @@ fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel {
         (_, Some(certified)) => format!("{kind} {about} + QC {certified}"),
         (_, None) => format!("{kind} {about}"),
     };
-    MessageLabel::new(Text::from(full).or(about))
+    MessageLabel {
+        hue: Some(hue),
+        ..MessageLabel::new(Text::from(full).or(about))
+    }
 }
 
 /// The state of a node in reports.

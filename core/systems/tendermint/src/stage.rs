@@ -14,6 +14,7 @@ use crate::Node;
 use crate::log::{Polka, Round, WhyNil};
 use crate::message::{Msg, NIL, VoteKind, reported};
 use quorumscope_bft::request::hex;
+use quorumscope_bft::stage::batch_hue;
 use quorumscope_engine::analysis::opening::Opening;
 use quorumscope_engine::base::json::object::object;
 use quorumscope_engine::model::protocol::{Label, NodeId, Op};
@@ -80,13 +81,14 @@ fn state(run: &Run<'_>, node: NodeId) -> Json {
     })
 }
 
-/// The message's type and what it is about: `PREVOTE m3`.
+/// The message's type and what it is about: `PREVOTE m3`. It has the colour of that value, and is
+/// grey if it names none.
 fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel {
-    let about = match msg {
-        Msg::Request(op) | Msg::Reply(op, _) => batch_name(run.world, &[*op]),
-        Msg::Proposal(proposal) => batch_name(run.world, &proposal.body().value.batch),
+    let (about, hue) = match msg {
+        Msg::Request(op) | Msg::Reply(op, _) => name_and_hue(run.world, &[*op]),
+        Msg::Proposal(proposal) => name_and_hue(run.world, &proposal.body().value.batch),
         Msg::Vote(_, vote) => voted_for(run, transit.from, *vote),
-        Msg::Gossip(height, _) | Msg::Decision(height, _) => format!("h{height}"),
+        Msg::Gossip(height, _) | Msg::Decision(height, _) => (format!("h{height}"), Hue::SLATE),
     };
     let mut text = format!("{} {about}", run.world.default_label(transit).text.full);
     if let Msg::Vote(VoteKind::Prevote, vote @ Label { digest: NIL, .. }) = msg
@@ -95,7 +97,7 @@ fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel {
         text = format!("{text} · {}", why_nil(run.world, why).short);
     }
     MessageLabel {
-        hue: [EMPTY, "nil"].contains(&&*about).then_some(Hue::SLATE),
+        hue: Some(hue),
         text: Text::from(text).or(about),
         faint: matches!(msg, Msg::Gossip(..)),
     }
@@ -113,12 +115,24 @@ fn round_at<'a>(run: &Run<'a>, node: NodeId, vote: Label) -> Option<&'a Round> {
 
 /// The name of the value of a vote. The sender's log is tried first, because it is available even
 /// when events are not recorded.
-fn voted_for(run: &Run<'_>, sender: NodeId, vote: Label) -> String {
+fn voted_for(run: &Run<'_>, sender: NodeId, vote: Label) -> (String, Hue) {
     let mut proposals = round_at(run, sender, vote)
         .into_iter()
         .flat_map(Round::proposals);
     match proposals.find(|it| it.value.digest == vote.digest) {
-        Some(proposal) => batch_name(run.world, &proposal.value.batch),
-        None => (VALUES.name)(run.world, vote.digest).1.full,
+        Some(proposal) => name_and_hue(run.world, &proposal.value.batch),
+        None => digest_name_and_hue(run.world, vote.digest),
     }
+}
+
+/// The name and the colour of a value.
+fn name_and_hue(world: &dyn World, batch: &[Op]) -> (String, Hue) {
+    (batch_name(world, batch), batch_hue(world, batch))
+}
+
+/// The name and the colour of the value with this digest, if its proposal is not at hand.
+fn digest_name_and_hue(world: &dyn World, digest: u64) -> (String, Hue) {
+    let batch = world.event_log().value(digest);
+    let hue = batch.map_or(Hue::SLATE, |it| batch_hue(world, it));
+    ((VALUES.name)(world, digest).1.full, hue)
 }

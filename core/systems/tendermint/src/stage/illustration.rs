@@ -1,6 +1,6 @@
 //! The vote table: the proposals, prevotes and precommits that one validator holds, and its lock.
 
-use super::{VALUES, batch_name};
+use super::{batch_name, digest_name_and_hue};
 use crate::Node;
 use crate::log::{Polka, Round, Rounds, WhyNil};
 use crate::message::{NIL, Value, VoteKind};
@@ -8,7 +8,7 @@ use crate::validator::{Step, Validator, proposer};
 use quorumscope_bft::stage::batch_hue;
 use quorumscope_engine::model::illustration::{NamedValue, Tally, VoteRound, VoteTable};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{Hue, Text, Tone};
+use quorumscope_engine::model::stage::{Text, Tone};
 use quorumscope_engine::t;
 use quorumscope_engine::text::template::names;
 use quorumscope_engine::world::World;
@@ -203,9 +203,8 @@ impl Reader<'_> {
         if let Some(proposal) = proposals.find(|it| it.value.digest == digest) {
             return named(self.world, &proposal.value);
         }
-        let batch = self.world.event_log().value(digest);
-        let hue = batch.map_or(Hue::SLATE, |it| batch_hue(self.world, it));
-        NamedValue::new((VALUES.name)(self.world, digest).1.full, hue)
+        let (name, hue) = digest_name_and_hue(self.world, digest);
+        NamedValue::new(name, hue)
     }
 
     /// What the validator did last, and why.

@@ -5,14 +5,17 @@ use crate::narration::stage::describe;
 use crate::run::board::ActiveNodes;
 use crate::run::session::Session;
 use crate::scene::lane::Lane;
+use crate::scene::shapes::style;
 use crate::scene::stage::draw_stage;
 use crate::scene::stage::legibility::{STAGES, covered, problems, render, seek, texts};
 use crate::scene::{Ink, Mark};
 use crate::ui::Target;
 use quorumscope_core::engine::base::time::{Span, Time};
 use quorumscope_core::engine::model::spec::Spec;
+use quorumscope_core::engine::model::stage::Row;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::systems::{self, presets};
+use std::collections::BTreeMap;
 
 /// A half and a third of the stage, for runs side by side.
 const HALF: (f32, f32) = (468.0, 421.0);
@@ -213,6 +216,32 @@ fn conflicting_values_have_their_colours_in_the_panel() {
             let own = Ink::OnKind(fact.look.hue().0);
             let is_own = |it: &Mark| matches!(it, Mark::Text { text, ink, .. } if *text == fact.text.short && *ink == own);
             assert!(scene.marks.iter().any(is_own), "{}: {fact:?}", spec.name);
+        }
+    }
+}
+
+#[test]
+fn a_message_has_the_colour_of_a_block_only_if_it_names_that_block() {
+    for spec in systems() {
+        let mut session = open(spec, r#""nodes": 4"#);
+        let (mut labels, mut blocks) = (Vec::new(), BTreeMap::new());
+        for ms in (5..2_500).step_by(20) {
+            let present = seek(&mut session, Time(ms * 1_000));
+            for (label, flight) in present.board.labels.iter().zip(&present.flights) {
+                let of_kind = style(spec, flight.transit.kind).0;
+                labels.push((label.text.clone(), label.hue.map_or(of_kind, |it| it.0)));
+            }
+            for row in present.board.cards.iter().flat_map(|it| &it.rows) {
+                let Row::Cells(row) = row else { continue };
+                let requests = row.cells.iter().filter(|it| it.text.full.starts_with('m'));
+                blocks.extend(requests.map(|it| (it.text.full.clone(), it.hue.0)));
+            }
+        }
+        assert!(blocks.len() >= 3 && labels.len() > 20, "{}", spec.name);
+        for (text, hue) in labels {
+            for (name, own) in &blocks {
+                assert_eq!(text.short == *name, hue == *own, "{}, {name}", text.full);
+            }
         }
     }
 }
