@@ -166,6 +166,9 @@ impl Server {
             let text = format!("[twin {}] {line}", traitor.twin + 1).into();
             self.log.push(LogLine { at, node, text });
         }
+        if let Some(first) = &mut self.traitor {
+            first.note_shown(traitor.twin, &twin.shown);
+        }
         twin.has_failed |= step.failure.is_some();
     }
 

@@ -5,6 +5,7 @@ use crate::history::{Event, Operation};
 use crate::message::{Msg, address, parsed};
 use crate::node::Context;
 use crate::rates::Rates;
+use crate::server::Fields;
 use crate::spec::behaviours::with_file;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::protocol::NodeId;
@@ -29,6 +30,8 @@ pub(crate) struct Traitor {
     pub(crate) has_deviated: bool,
     /// Its index among the twins of a two-faced server.
     pub(crate) twin: u8,
+    /// What the other twins show after their last step, by index. Only the first twin has this.
+    pub(crate) shown_by_twins: Vec<Option<Rc<Fields>>>,
     /// How many requests it has altered.
     altered: usize,
     /// What the checkers have yet to learn.
@@ -60,9 +63,17 @@ impl Traitor {
 
     /// Forgets what a crash loses.
     pub(crate) fn reboot(&mut self, context: &Context) {
+        self.shown_by_twins.clear();
         if let Some(correct) = &mut self.correct {
             *correct = Process::new(&context.settings.program);
         }
+    }
+
+    /// Notes what another twin shows after its step.
+    pub(crate) fn note_shown(&mut self, twin: u8, shown: &Rc<Fields>) {
+        let (all, index) = (&mut self.shown_by_twins, usize::from(twin));
+        all.resize(all.len().max(index + 1), None);
+        all[index] = Some(Rc::clone(shown));
     }
 
     /// The body of a message as this twin receives it. A request that it alters is one more

@@ -67,7 +67,7 @@ fn outcome(operation: &Operation) -> Text {
 }
 
 /// The shown fields fill the left column, then the right one. Rows without a field have the last
-/// messages.
+/// messages. Where the twins of a two-faced server differ, the right column has the others' values.
 fn server_card(run: &Run<'_>, server: &Server) -> Card {
     const ROWS: usize = CARD_FIELDS / 2;
     let field = |index: usize| {
@@ -75,7 +75,10 @@ fn server_card(run: &Run<'_>, server: &Server) -> Card {
         let value = clipped(unquoted(server.shown.get(name)?));
         Some(Text::from(format!("{}: {value}", clipped(name))).or(value))
     };
-    let right = |index| field(index + ROWS).unwrap_or_default();
+    let right = |index| {
+        let text = other_twins(server, index).or_else(|| field(index + ROWS));
+        text.unwrap_or_default()
+    };
     let count = server.received;
     let received = || Text::from(t!("{count} received", count)).or(count.to_string());
     let mut rows = vec![Row::Value(field(0).unwrap_or_else(received), right(0))];
@@ -92,6 +95,22 @@ fn server_card(run: &Run<'_>, server: &Server) -> Card {
         card.tag = Text::from(t!("error")).toned(Tone::Bad);
     }
     card
+}
+
+/// What the other twins show in a field of the card, if that is not what the first one shows.
+fn other_twins(server: &Server, field: usize) -> Option<Text> {
+    let name = server.card_fields.get(field)?;
+    let (mut full, mut short) = (Vec::new(), Vec::new());
+    for (number, shown) in (1u32..).zip(&server.traitor.as_ref()?.shown_by_twins) {
+        let Some(shown) = shown else { continue };
+        if shown.get(name) != server.shown.get(name) {
+            let value = (shown.get(name)).map_or_else(|| "–".into(), |it| clipped(unquoted(it)));
+            full.push(format!("{}: {value}", t!("twin {number}", number)));
+            short.push(value);
+        }
+    }
+    let text = Text::from(full.join(", ")).or(format!("≠ {}", short.join(", ")));
+    (!short.is_empty()).then(|| text.observed())
 }
 
 /// The last message that a server has received, and the last that it has sent.

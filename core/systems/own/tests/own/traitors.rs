@@ -8,6 +8,7 @@ use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::World;
 use quorumscope_own::{SPEC, errors, full_console};
 use quorumscope_testkit::channels::preset;
+use quorumscope_testkit::inspect::card;
 use quorumscope_testkit::{broken, read, report_on, run};
 use serde_json::{Value, json};
 
@@ -115,6 +116,21 @@ fn each_twin_gets_another_value_and_logs_under_its_number() {
     document["until_ms"] = 100.into();
     let world = run(&read(&document));
     assert_eq!(lines(&*world), ["4", "[twin 2] 1004", "[twin 3] 2004"]);
+}
+
+#[test]
+fn the_card_has_the_values_in_which_twins_differ_for_the_observer_only() {
+    let shows = "const node = require('quorumscope');
+        node.on('propose', (msg) => node.show({ value: msg.body.value, same: 1 }));";
+    let mut document = document("consensus", shows, 3, "two-faced");
+    document["script"][0]["camps"] = json!([[0], [1], [2]]);
+    document["until_ms"] = 100.into();
+    let mut card = card(&*run(&read(&document)), 3);
+    let spoken = card.spoken();
+    assert!(spoken.contains("twin 2: 1004, twin 3: 2004"), "{spoken}");
+    assert_eq!(spoken.matches("twin").count(), 2, "{spoken}");
+    card.conceal();
+    assert!(!card.spoken().contains("twin") && card.spoken().contains("value: 4"));
 }
 
 #[test]
