@@ -150,6 +150,7 @@ impl State {
             true => self.set_menu(None),
             false => self.ui.selection.select(target),
         }
+        self.leave_empty_inspector();
     }
 
     /// Opens a dialog if the page offers it, or closes the open one.

@@ -125,6 +125,7 @@ fn ui(options: &Options, scenario: &Scenario, reduced_motion: bool, theme: Theme
             expanded: Vec::new(),
             latencies: Vec::new(),
             scenario_chosen: false,
+            returns_to_overview: false,
         },
         bottom: BottomState::new(
             first_bottom_panel(options, scenario),

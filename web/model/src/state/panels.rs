@@ -36,8 +36,30 @@ impl State {
         Some(names.iter().find(|(name, _)| *name == saved)?.1)
     }
 
+    /// Shows a side panel without saving the choice.
+    pub(super) fn show_panel(&mut self, panel: Panel) {
+        let ui = &mut self.ui;
+        if ui.side.panel != panel {
+            ui.side.returns_to_overview = panel == Panel::Inspect
+                && ui.selection.current.is_some()
+                && ui.shown_panel() == Some(Panel::Overview);
+            if ui.side.returns_to_overview {
+                ui.selection.history.clear();
+            }
+        }
+        ui.side.panel = panel;
+    }
+
+    /// Returns to the overview if the inspector has replaced it for a selection that is now gone.
+    pub(super) fn leave_empty_inspector(&mut self) {
+        let (side, selected) = (&self.ui.side, self.ui.selection.current);
+        if side.returns_to_overview && side.panel == Panel::Inspect && selected.is_none() {
+            self.open_panel(Panel::Overview);
+        }
+    }
+
     pub(super) fn open_panel(&mut self, panel: Panel) {
-        self.ui.side.panel = panel;
+        self.show_panel(panel);
         self.save_panel(SIDE_KEY.into(), &SIDE_PANELS, panel);
     }
 

@@ -273,8 +273,9 @@ impl State {
         let keep_panel = matches!(panel, Panel::Lesson | Panel::Audit)
             || panel == Panel::Overview && self.ui.viewport.narrow;
         if self.ui.selection.current.is_some() && !keep_panel && self.ui.offers(Panel::Inspect) {
-            self.ui.side.panel = Panel::Inspect;
+            self.show_panel(Panel::Inspect);
         }
+        self.leave_empty_inspector();
     }
 
     /// If a fault's form is open, applies that fault to the clicked target and returns true.

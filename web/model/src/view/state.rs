@@ -293,6 +293,8 @@ pub struct SideState {
     pub latencies: Vec<Latency>,
     /// Whether the user has chosen a scenario, even the default one, since choosing the system.
     pub scenario_chosen: bool,
+    /// Whether the inspector has replaced the overview, which returns when nothing is selected.
+    pub returns_to_overview: bool,
 }
 
 /// The panel below the stage.

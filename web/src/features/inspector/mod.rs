@@ -14,6 +14,7 @@ use crate::widgets::PageContext;
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::t;
 use quorumscope_model::action::UiAction;
+use quorumscope_model::action::commands::Command;
 use quorumscope_model::state::Controller;
 use quorumscope_model::state::selection::Inspector;
 use quorumscope_model::ui::{Panel, Target};
@@ -37,16 +38,26 @@ impl Feature for Entry {
 
 /// The inspector.
 fn inspector(context: &PageContext) -> Html {
-    let back = context.view.ui.selection.history.last();
-    let title = back.map(|target| {
-        t!(
-            "Back to {target}",
-            target = context.view.target_label(*target)
-        )
-    });
+    let (view, ui) = (&context.view, &context.view.ui);
+    let back = match ui.selection.history.last() {
+        Some(target) => Some((
+            t!("Back to {target}", target = view.target_label(*target)),
+            context.on(UiAction::Back),
+        )),
+        None if ui.side.returns_to_overview => {
+            let mut close = Command::panel(view, Panel::Overview);
+            close.actions.push(UiAction::Select(None).into());
+            Some((
+                t!("Back to the overview").into(),
+                context.on_all(close.actions),
+            ))
+        }
+        None => None,
+    };
+    let (title, onclick) = back.unzip();
     html! {
         <>
-            <button key="back" type="button" class="button bare back" hidden={back.is_none()} onclick={context.on(UiAction::Back)}>{ icon("left") }{ title.unwrap_or_default() }</button>
+            <button key="back" type="button" class="button bare back" hidden={title.is_none()} {onclick}>{ icon("left") }{ title.unwrap_or_default() }</button>
             <div key="selected">{ selected(context) }</div>
         </>
     }

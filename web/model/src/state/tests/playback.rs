@@ -1,8 +1,9 @@
 //! Playing, pausing, the tour and the saved panels.
 
 use super::*;
-use crate::action::{Navigation, UiAction};
+use crate::action::{Navigation, Pointer, UiAction};
 use crate::ui::{BottomPanel, Dialog, LoopMark, Panel, StepDirection, StepUnit};
+use quorumscope_core::engine::model::protocol::NodeId;
 
 #[test]
 fn a_run_plays_to_its_end_and_then_from_its_start() {
@@ -187,4 +188,24 @@ fn a_read_only_page_plays_on_where_a_traitor_would_ask() {
         assert!(page.state.view.pending_choices().is_empty());
     }
     assert!(page.state.view.present.events > 40);
+}
+
+#[test]
+fn the_overview_returns_when_the_selection_that_replaced_it_is_cleared() {
+    let press = |node| Action::Pointer(Pointer::Press(NodeId(node)));
+    let mut page = Page::open("?autoplay=0");
+    for _ in 0..2 {
+        page.act(press(1));
+        assert_eq!(page.state.ui.shown_panel(), Some(Panel::Inspect));
+        assert_eq!(page.state.ui.selection.history, []);
+        page.act(press(2));
+        page.act(UiAction::Select(None));
+        assert_eq!(page.state.ui.shown_panel(), Some(Panel::Overview));
+    }
+    // An inspector that was chosen by its tab stays.
+    page.act(press(1));
+    page.act(UiAction::OpenPanel(Panel::Log));
+    page.act(UiAction::OpenPanel(Panel::Inspect));
+    page.act(UiAction::Select(None));
+    assert_eq!(page.state.ui.shown_panel(), Some(Panel::Inspect));
 }
