@@ -234,6 +234,22 @@ test("German tabs stay in one row, and a phone shows a system's whole name", asy
   await whole(page, '.head .system');
 });
 
+for (const language of ['en', 'de', 'es']) {
+  test(`the tabs are one row whichever is open, and a phone shows five phases by their whole names: ${language}`, async () => {
+    const page = await openPage({ path: `?protocol=tendermint&autoplay=0&t=0.1&lang=${language}` });
+    await page.locator('.panel-list button').first().click();
+    for (const tab of await page.locator('.side .tab').all()) {
+      await tab.click();
+      assert.ok((await page.locator('.side .tabs').boundingBox()).height < 40, await tab.innerText());
+    }
+    await page.setViewportSize({ width: 360, height: 800 });
+    const names = page.locator('.phase-bar ol span');
+    assert.equal(await names.count(), 5);
+    const cut = await names.evaluateAll((all) => all.filter((it) => it.scrollWidth > it.clientWidth).map((it) => it.textContent));
+    assert.deepEqual(cut, []);
+  });
+}
+
 test('a long caption wraps and stays in its place', async () => {
   const page = await openPage({ path: `${still}&clients=8`, width: 320, height: 640 });
   const fits = await page.locator('.caption .says').evaluate((says) => {

@@ -30,7 +30,13 @@ for (const [device, options] of [['desktop', {}], ['phone', PHONE]]) {
     await page.locator('.system').click();
     const cards = await page.locator('.systems .card').all();
     assert.equal(cards.length, SYSTEMS.length);
-    for (const card of cards) await inView(card);
+    // The list may scroll, but its title covers no system that has the focus, and it can always be closed.
+    for (const card of [...cards, ...cards.slice().reverse()]) {
+      await card.focus();
+      await inView(card);
+    }
+    await cards.at(-1).focus();
+    await inView(page.locator('.systems').getByRole('button', { name: 'Close', exact: true }));
     await page.keyboard.press('Escape');
     for (const card of cards) {
       await page.locator('.system').click();
@@ -95,6 +101,28 @@ test('an experiment waits for a leader to crash, and then offers its restart', a
   assert.equal(await crashed.count(), 1);
   await button(page, 'Restart the crashed node').click();
   assert.equal(await crashed.count(), 0);
+});
+
+test('the inspector leads back to the experiments that it has replaced', async () => {
+  const page = await open('?autoplay=0');
+  for (const leave of [() => button(page, 'Back to the overview').click(), () => button(page, 'Clear selection').click()]) {
+    await page.locator('.actor').first().press('Enter');
+    await page.getByRole('heading', { name: 'Replica 0' }).waitFor();
+    await leave();
+    await inView(button(page, 'Crash the primary'));
+  }
+});
+
+test("a scenario's card gives its description the whole width, and no button offers the open list", async () => {
+  const page = await open('?n=5&latency=33&autoplay=0');
+  await button(page, 'Crash the primary').click();
+  await page.keyboard.press('End');
+  await openPanel(page, 'Scenarios');
+  const card = page.locator('.card.run').first();
+  const [whole, story] = [await card.boundingBox(), await card.locator('span').boundingBox()];
+  assert.ok(story.width > 0.8 * whole.width, JSON.stringify([whole, story]));
+  await page.locator('.next').getByText('This is your own scenario.').waitFor();
+  assert.equal(await button(page, 'Browse scenarios').count(), 0);
 });
 
 test('a violation is named, and its verdict leads to it', async () => {

@@ -65,7 +65,9 @@ pub(crate) fn next(context: &PageContext) -> Html {
         false => (story, None),
     };
     let about = about.map(|story| collapsible(context, "about", t!("About this scenario"), story));
-    let leads_nowhere = then.is_none() && systems::presets_of(view.scenario.spec.name).is_empty();
+    let is_browsing = now.is_none() && view.ui.shown_panel() == Some(Panel::Presets);
+    let leads_nowhere =
+        then.is_none() && (is_browsing || systems::presets_of(view.scenario.spec.name).is_empty());
     let onclick = match (now, then) {
         (Some(entry), _) => change(context, Change::Inject(entry)),
         (None, Some(scenario)) => change(context, Change::Watch(Rc::new(scenario))),
