@@ -159,9 +159,9 @@ impl Stream {
 #[allow(non_upper_case_globals)]
 impl ParameterType {
     /// A replica.
-    #[deprecated(since = "0.5.0", note = "use `KnobType::Node`")]
+    #[deprecated(since = "0.5.0", note = "use `ParameterType::Node`")]
     pub const Replica: Self = Self::Node(NodeFilter::Serving);
     /// A client.
-    #[deprecated(since = "0.5.0", note = "use `KnobType::Node`")]
+    #[deprecated(since = "0.5.0", note = "use `ParameterType::Node`")]
     pub const Client: Self = Self::Node(NodeFilter::Asking);
 }

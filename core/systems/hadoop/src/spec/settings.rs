@@ -243,7 +243,7 @@ pub(super) const PARAMETERS: &[Parameter] = &[
     Parameter::setting(
         "store_ms",
         "Block write time",
-        "The time to write one block to disk.",
+        "The time to write one block to disk at normal speed.",
         ParameterType::Span,
         DefaultValue::Ms(10),
     ),

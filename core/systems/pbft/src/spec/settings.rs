@@ -91,7 +91,7 @@ pub(super) const PARAMETERS: &[Parameter] = &[
         "window",
         "Watermark window (L)",
         "The distance from the low watermark (the last stable checkpoint) to the high watermark: at \
-            least K. Default: 2K.",
+            least K. Default: 2K, but at most 1000000.",
         COUNT,
         DefaultValue::Of(twice_the_interval),
     ),
