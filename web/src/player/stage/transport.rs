@@ -73,6 +73,8 @@ fn clock_note(view: &View) -> Html {
     } else if clock.fast_forwarding {
         let why = t!("No message is in flight, so time passes quickly");
         (t!("skipping ahead").into(), Some(why))
+    } else if !clock.complete && clock.horizon.0 == 0 {
+        (String::new(), None)
     } else {
         let unknown = if clock.complete { "" } else { "…" };
         (t!("of {end}", end = instant(clock.horizon)) + unknown, None)
