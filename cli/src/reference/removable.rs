@@ -25,12 +25,17 @@ pub(crate) fn title(spec: &Spec, name: &str) -> &'static str {
 /// The non-empty fields of a rule, except its title, as pairs of label and text.
 #[must_use]
 pub fn fields(spec: &Spec, rule: &RemovableRule) -> Vec<(&'static str, String)> {
-    let property = spec.property_title(rule.property);
+    let (title, name) = (
+        spec.property_title(rule.property),
+        format!(" ({})", rule.property),
+    );
+    // Some titles already end in the identifier.
+    let property = format!("{}{name}", title.trim_end_matches(&name));
     let mut fields = vec![
         ("term", format!("{} ({})", t(rule.term), rule.alias())),
         ("rule", t(rule.rule).into()),
         ("source", rule.source.into()),
-        ("property", format!("{property} ({})", rule.property)),
+        ("property", property),
         ("setup", rule.setup.into()),
         ("hint", t(rule.hint).into()),
         ("bug", rule.bug.into()),
