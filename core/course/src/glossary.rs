@@ -45,7 +45,7 @@ pub struct Term {
 }
 
 impl Term {
-    /// The view that shows it in its preset: `spacetime`, `table` or the name of a chart.
+    /// The view that shows it in its preset: `spacetime`, `ledger` (the table) or a chart's name.
     /// `None` stands for the usual view of the system.
     #[must_use]
     pub fn view(&self) -> Option<&'static str> {

@@ -139,7 +139,7 @@ pub struct Step {
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct View {
-    /// `stage`, `spacetime`, `table` or the name of a chart.
+    /// `stage`, `spacetime`, `table` (or its former name, `ledger`) or the name of a chart.
     pub name: String,
     /// The position in the lesson file.
     pub at: Position,

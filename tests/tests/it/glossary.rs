@@ -59,7 +59,7 @@ fn an_example_has_the_view_that_its_term_names() {
         let spec = term.preset.and_then(presets::find).unwrap().scenario().spec;
         let exists = match view {
             "spacetime" => true,
-            "table" => spec.words.slot.is_some(),
+            "ledger" => spec.words.slot.is_some(),
             _ => charts_of(spec.name).iter().any(|chart| chart.name == view),
         };
         assert!(exists, "{}: {} has no {view}", term.id, spec.name);

@@ -119,7 +119,7 @@ fn what_learners_could_not_see_or_answer_is_an_error() {
 fn the_table_opens_by_its_former_name() {
     for name in ["table", "ledger"] {
         let step = task("nodes: 4", &format!("view: {name}"));
-        assert_eq!(step.view.as_ref().unwrap().name, "table");
+        assert_eq!(step.view.as_ref().unwrap().name, name);
         assert_eq!(checked(&step), [""; 0]);
     }
 }

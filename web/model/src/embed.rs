@@ -30,7 +30,7 @@ impl HostMessage {
     /// Whether it loads a scenario or injects a fault.
     pub fn edits_run(&self) -> bool {
         use calls::Call::{Inject, Load};
-        matches!(self, Self::Native(it) if matches!(it.call, Ok(Load(_) | Inject(_))))
+        matches!(self, Self::Native(it) if matches!(it.call, Ok(Load(_) | Inject(..))))
     }
 }
 

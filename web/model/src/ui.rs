@@ -127,7 +127,7 @@ impl BottomPanel {
         match name {
             "stage" => Some(Self::Hidden),
             "spacetime" => Some(Self::SpaceTime),
-            "table" => Some(Self::Table),
+            "table" | "ledger" => Some(Self::Table),
             _ => (0..)
                 .zip(charts_of(system))
                 .find_map(|(index, chart)| (chart.name == name).then_some(Self::Chart(index))),

@@ -54,7 +54,7 @@ pub(super) const VIEWS: &[(&str, &[&str])] = &[
         ],
     ),
     (
-        "table",
+        "ledger",
         &[
             "state-machine-replication",
             "agreement",

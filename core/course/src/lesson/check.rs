@@ -21,8 +21,8 @@ use std::task::{Context, Poll, Waker};
 pub const SEEDS: u32 = 20;
 /// The first of the extra seeds, chosen above those that authors typically use.
 const FIRST_SEED: u64 = 101;
-/// The views that every system has.
-pub const VIEWS: [&str; 3] = ["stage", "spacetime", "table"];
+/// The views that every system has. `ledger` is the former name of `table`.
+pub const VIEWS: [&str; 3] = ["stage", "spacetime", "ledger"];
 
 /// An error or a warning about a lesson.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -269,9 +269,10 @@ impl<R: AsyncFnMut(&mut Evaluation)> Checker<'_, R> {
         let charts = systems::charts_of(scenario.spec.name)
             .iter()
             .map(|chart| chart.name);
-        let known: Vec<&str> = VIEWS.into_iter().chain(charts).collect();
+        let shared = ["stage", "spacetime", "table"];
+        let known: Vec<&str> = shared.into_iter().chain(charts).collect();
         for view in step.start_view.iter().chain(&step.view) {
-            if !known.contains(&view.name.as_str()) {
+            if !known.iter().chain(&VIEWS).any(|name| *name == view.name) {
                 self.fail(view.at.refuse(unknown(text!("view"), &view.name, &known)));
             }
         }

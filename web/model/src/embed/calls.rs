@@ -47,8 +47,8 @@ pub enum Call {
     GetScenario,
     /// Returns the run's state.
     GetState,
-    /// Injects a script action at the current time.
-    Inject(Value),
+    /// Injects a script action at the current time; the text is the name of its parameter.
+    Inject(&'static str, Value),
     /// Steps forward or backward by a number of units.
     Step(StepUnit, StepDirection, u32),
     /// Rewinds to the start.
@@ -219,13 +219,13 @@ fn parse_load(params: &Object<'_>) -> Result<Call, Problem> {
     Ok(Call::Load(Box::new(scenario)))
 }
 
-fn parse_inject(params: &Object<'_>, name: &str) -> Result<Call, Problem> {
+fn parse_inject(params: &Object<'_>, name: &'static str) -> Result<Call, Problem> {
     let action = params.need(
         name,
         text!("an action of the script, such as {\"do\": \"crash\", \"node\": 0}"),
     )?;
     action.clone().object()?;
-    Ok(Call::Inject(action.value.clone()))
+    Ok(Call::Inject(name, action.value.clone()))
 }
 
 fn parse_step(params: &Object<'_>) -> Result<Call, Problem> {

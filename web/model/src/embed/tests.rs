@@ -75,7 +75,7 @@ fn every_method_parses() {
     for name in ["action", "order"] {
         let crash = json!({ "do": "crash", "node": 1 });
         let inject = call("inject", &json!({ name: crash }));
-        assert_eq!(inject, Ok(Call::Inject(crash)));
+        assert_eq!(inject, Ok(Call::Inject(name, crash)));
     }
     assert!(matches!(
         call("getMetrics", &json!({ "to_ms": 100 })),

@@ -478,11 +478,7 @@ fn query(field: &Fragment) -> Result<Query, SourceError> {
 
 fn view(field: Option<Fragment>) -> Result<Option<View>, SourceError> {
     let view = |field: Fragment| {
-        let (mut name, at) = (field.text()?.to_ascii_lowercase(), field.at());
-        // Lessons written for earlier versions have the table's former name.
-        if name == "ledger" {
-            name = "table".into();
-        }
+        let (name, at) = (field.text()?.to_ascii_lowercase(), field.at());
         Ok(View { name, at })
     };
     field.map(view).transpose()
