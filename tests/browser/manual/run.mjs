@@ -12,6 +12,7 @@ import { closeAll, newPage } from '../chromium.mjs';
  * @property {string} [path] What follows the page's address.
  * @property {(page: Page) => Promise<unknown>} [see] Brings the page into the state to show.
  * @property {string} [crop] A selector of the element to show; by default the whole window.
+ * @property {number} [quality] A lower WebP quality, for a picture that is full of text.
  * @property {(page: Page) => Promise<Buffer>} [gif] Makes an animation in place of the screenshot.
  */
 
@@ -43,11 +44,11 @@ await closeAll();
  * @param {string} name
  * @param {Picture} picture
  */
-async function make(name, { see, crop, gif, ...options }) {
+async function make(name, { see, crop, gif, quality = QUALITY, ...options }) {
   const page = await newPage(options);
   try {
     await see?.(page);
-    const bytes = await (gif ? gif(page) : screenshot(page, crop));
+    const bytes = await (gif ? gif(page) : screenshot(page, quality, crop));
     if (page.problems.length) throw new Error(page.problems.join('\n'));
     const file = `${name}.${gif ? 'gif' : 'webp'}`;
     await writeFile(new URL(file, FOLDER), bytes);
@@ -60,9 +61,10 @@ async function make(name, { see, crop, gif, ...options }) {
 /**
  * Takes a screenshot as WebP. Playwright does not write that format, so a canvas converts it.
  * @param {Page} page
+ * @param {number} percent The quality.
  * @param {string} [crop]
  */
-async function screenshot(page, crop) {
+async function screenshot(page, percent, crop) {
   await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
   const png = await (crop ? page.locator(crop) : page).screenshot({ animations: 'disabled' });
   const address = await page.evaluate(async ([base64, quality]) => {
@@ -70,6 +72,6 @@ async function screenshot(page, crop) {
     const canvas = Object.assign(document.createElement('canvas'), { width: image.width, height: image.height });
     canvas.getContext('2d').drawImage(image, 0, 0);
     return canvas.toDataURL('image/webp', quality / 100);
-  }, [png.toString('base64'), QUALITY]);
+  }, [png.toString('base64'), percent]);
   return Buffer.from(address.split(',')[1], 'base64');
 }

@@ -15,7 +15,7 @@ export const PICTURES = {
   'walk-traitors': { ...WINDOW, path: '?autoplay=0', height: 800, crop: 'main', see: showViolation },
   'walk-frame': { path: '?embed=1&preset=crashed-primary&t=2.16', width: 690, height: 400 },
   'walk-assignment': { ...WINDOW, see: startAssignment },
-  'walk-lab': { ...WINDOW, path: '?chapter=lab-broadcast&hide=bottom', height: 720, see: failLab },
+  'walk-lab': { ...WINDOW, path: '?chapter=lab-broadcast&hide=bottom', height: 720, quality: 55, see: failLab },
   'walk-rule': { ...WINDOW, path: '?protocol=raft&autoplay=0&hide=bottom', height: 660, crop: 'main', see: compareWithRule },
 };
 
