@@ -67,9 +67,6 @@ const quorumscope = native('--bin', 'quorumscope');
 
 const HOW = {
   html: inPage,
-  markdown: (body) => (body.includes('<iframe') ? inPage(body) : addresses(body)),
-  python: addresses,
-  latex: addresses,
   sh: onTheCommandLine,
 };
 

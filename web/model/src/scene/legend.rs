@@ -263,7 +263,7 @@ type MessageSetup = fn(&mut Present, InFlight);
 
 const MESSAGE_STATES: [(&str, MessageSetup); 7] = [
     (
-        text!("a message in flight; its shape, colour and letter show its type"),
+        text!("a message in flight; its shape and letter show its type"),
         |present, flight| {
             present.flights.push(flight);
         },
