@@ -121,6 +121,41 @@ fn the_csv_begins_with_the_columns_of_earlier_versions() {
     assert!(now.contains(",tries,id,flags,typed,file\r\n"), "{now}");
 }
 
+/// The students are dealt all four cases of the step `votes`. Only Ada's code claims to be right.
+#[test]
+fn stored_accusations_keep_their_cases_and_marks() {
+    let lesson = include_str!("../../../tests/compat/accusations-0.12.0.md");
+    let codes = include_str!("../../../tests/compat/accusations-0.12.0.txt");
+    let mark = |format| {
+        let args = ["a.txt", "--lesson", "a.md", "--keyword", "ds27", format];
+        let marks = check("accusations", &[("a.md", lesson), ("a.txt", codes)], &args);
+        assert_eq!((marks.status, marks.errors.as_str()), (0, ""));
+        marks.out
+    };
+    assert_eq!(
+        mark("--csv"),
+        "who,step,result,stars,right,tries,id,flags,typed,file\r\n\
+         Ada Brook,audit.alone,claimed,,yes,1,s100,,cannot tell,a.txt\r\n\
+         Ada Brook,audit.fork,claimed,,yes,1,s100,,0 1,a.txt\r\n\
+         Ada Brook,audit.votes,reproduced,,yes,1,s100,,3,a.txt\r\n\
+         Ben Cole,audit.alone,claimed,,no,1,s101,,0,a.txt\r\n\
+         Ben Cole,audit.fork,claimed,,no,1,s101,,0,a.txt\r\n\
+         Ben Cole,audit.votes,reproduced,,yes,1,s101,,2,a.txt\r\n\
+         Chen Wei,audit.votes,reproduced,,yes,1,s103,,1,a.txt\r\n\
+         Dana Eze,audit.votes,reproduced,,yes,1,s107,,cannot tell,a.txt\r\n\
+         Emil Falk,audit.votes,claimed,,no,1,s108,,3,a.txt\r\n"
+    );
+    assert_eq!(
+        mark("--gradebook"),
+        "id,name,Who is the traitor? (out of 3),Total,Flags\r\n\
+         s100,Ada Brook,3,3,\r\n\
+         s101,Ben Cole,1,1,\r\n\
+         s103,Chen Wei,1,1,\r\n\
+         s107,Dana Eze,1,1,\r\n\
+         s108,Emil Falk,0,0,\r\n"
+    );
+}
+
 #[test]
 fn bad_entries_are_named_and_stop_nobody() {
     let codes: Vec<&str> = CLASS.lines().collect();
