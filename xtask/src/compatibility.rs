@@ -6,13 +6,15 @@ use std::path::Path;
 use xshell::{Shell, cmd};
 
 /// The commits whose programs must compile unchanged against the present core, oldest first.
-const BASELINES: [&str; 3] = ["5255772", "31932ce7", "61c40a94"];
+const BASELINES: [&str; 4] = ["5255772", "31932ce7", "61c40a94", "8d90683e"];
 /// Those programs: the command line, and a system that is defined outside the core.
 const PROGRAMS: [&str; 2] = ["cli", "tests/echo"];
 /// The lists of public items, and data that the programs' tests include.
 const DATA: &str = "tests/compat";
+/// The other files that the programs' tests and benchmarks include, at the commits that have them.
+const INCLUDED: [&str; 2] = ["docs/guides/programs.md", "tests/tests/it/labs/register.js"];
 /// The commits whose public items are listed in `tests/compat/COMMIT.txt`.
-const LISTED: [&str; 4] = ["4112e29", "5255772", "31932ce7", "61c40a94"];
+const LISTED: [&str; 5] = ["4112e29", "5255772", "31932ce7", "61c40a94", "8d90683e"];
 /// The generated package that names every listed item.
 const ITEMS: &str = "items";
 const ITEMS_MANIFEST: &str = r#"[package]
@@ -80,6 +82,7 @@ fn extract(shell: &Shell, commit: &str, folder: &Path) -> Result<()> {
     let files = cmd!(shell, "git ls-tree -r --name-only {commit}")
         .args(PROGRAMS)
         .arg(DATA)
+        .args(INCLUDED)
         .read()
         .with_context(|| format!("commit {commit} is missing: run `git fetch --unshallow`"))?;
     for file in files.lines() {
@@ -185,8 +188,13 @@ fn workspace(old: &str, members: &[String], root: &str) -> Result<String> {
         .split_once("[workspace.package]")
         .context("the manifest has no package table")?;
     let lines = tables.lines().map(|line| match line.split_once(" = ") {
+        // Profiles name packages too.
+        Some((_, value)) if !value.contains("path = ") => format!("{line}\n"),
         Some((name @ "quorumscope-core", _)) => dependency(name, "core"),
         Some((name @ "quorumscope", _)) => dependency(name, "cli"),
+        // Old copies of these two would freeze every internal item that they use.
+        Some((name @ "quorumscope-model", _)) => dependency(name, "web/model"),
+        Some((name @ "quorumscope-testkit", _)) => dependency(name, "core/testkit"),
         None if line == "[workspace.lints.rust]" => format!("{line}\ndeprecated = \"allow\"\n"),
         _ => format!("{line}\n"),
     });

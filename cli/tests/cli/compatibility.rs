@@ -6,6 +6,7 @@ use std::collections::BTreeSet;
 const RELEASED: &str = concat!(
     include_str!("../../../tests/compat/31932ce7-cli.txt"),
     include_str!("../../../tests/compat/61c40a94-cli.txt"),
+    include_str!("../../../tests/compat/8d90683e-cli.txt"),
 );
 
 /// Every spelling of an argument: its position or its flags, with `=` if it takes a value.
