@@ -221,15 +221,26 @@ pub mod engine {
     pub use quorumscope_engine::audit;
     #[doc(inline)]
     pub use quorumscope_engine::{
-        base, check, fault, model, network, scenario, simulation, text, trace, world,
+        base, fault, model, network, scenario, simulation, text, trace, world,
     };
+
+    /// Property checking: what must hold in a run, when theory guarantees it, and the verdict.
+    pub mod check {
+        #[doc(inline)]
+        pub use quorumscope_engine::analysis::{no_effect, verdict};
+        #[doc(inline)]
+        pub use quorumscope_engine::check::*;
+        #[doc(hidden)]
+        pub use quorumscope_engine::declarations::{ignored, needs};
+    }
 }
 
+pub mod analysis;
 mod compat;
 
 pub use compat::*;
 #[doc(inline)]
-pub use quorumscope_engine::{analysis, mark_text as text, t};
+pub use quorumscope_engine::{mark_text as text, t};
 #[doc(inline)]
 pub use quorumscope_systems::for_each_system;
 #[doc(inline)]

@@ -1,9 +1,9 @@
 //! The experiment that crashes the leader, and the scenario edits behind those with traitors.
 
-use quorumscope_engine::analysis::attack::Attacks;
-use quorumscope_engine::analysis::experiment::{Experiment, has_leader, has_requests_left};
-use quorumscope_engine::analysis::overview::byzantine_count;
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::attack::Attacks;
+use quorumscope_engine::declarations::experiment::{Experiment, has_leader, has_requests_left};
+use quorumscope_engine::declarations::overview::byzantine_count;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::Scenario;
 use serde_json::json;

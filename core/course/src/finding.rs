@@ -1,7 +1,7 @@
 //! Queries over runs for course chapters: events, counts and times.
 
-use quorumscope_engine::analysis::metric;
 use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::declarations::metric;
 use quorumscope_engine::fault::Family;
 use quorumscope_engine::model::protocol::{Claim, NodeId};
 use quorumscope_engine::model::workload::REQUESTS;

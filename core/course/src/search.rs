@@ -9,7 +9,7 @@ pub(crate) mod words;
 
 use crate::chapters;
 use crate::glossary::{self, Term};
-use quorumscope_engine::analysis::preset::Preset;
+use quorumscope_engine::declarations::preset::Preset;
 use quorumscope_engine::model::knob::Parameter;
 use quorumscope_engine::text::language::t;
 use quorumscope_systems::{self as systems, Listed};

@@ -2,6 +2,8 @@
 
 #[doc(hidden)]
 pub mod copy_on_write;
+#[doc(hidden)]
+pub mod distributions;
 pub mod json;
 #[doc(hidden)]
 pub mod persistent_list;
@@ -13,4 +15,5 @@ pub mod rng;
 pub(crate) mod setters;
 #[doc(hidden)]
 pub mod sorted;
+pub(crate) mod table;
 pub mod time;

@@ -198,7 +198,8 @@ impl FaultInjection {
     }
 
     /// Whether it corrupts any messages without a checksum.
-    pub(crate) fn corrupts_messages(&self) -> bool {
+    #[doc(hidden)]
+    pub fn corrupts_messages(&self) -> bool {
         self.args.0.contains_key("checksum") && !self.args.flag("checksum")
     }
 

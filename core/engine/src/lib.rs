@@ -1,4 +1,4 @@
-//! The engine: everything that is needed to run and analyse a scenario, for any system.
+//! The engine: everything that is needed to run and analyse one scenario, for any system.
 //!
 //! A [`scenario::Scenario`] goes in, and a [`world::World`] comes out. The engine names no system;
 //! it looks them up in the [`registry`].
@@ -19,11 +19,15 @@ pub mod check;
 #[forbid(unsafe_code)]
 mod compat;
 #[forbid(unsafe_code)]
+pub mod declarations;
+#[forbid(unsafe_code)]
 pub mod fault;
 #[forbid(unsafe_code)]
 pub mod model;
 #[forbid(unsafe_code)]
 pub mod network;
+#[forbid(unsafe_code)]
+pub mod outcome;
 pub mod registry;
 #[forbid(unsafe_code)]
 pub mod report;

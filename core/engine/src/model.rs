@@ -1,5 +1,6 @@
 //! The contract that a system implements: its state machine, its description and its parameters.
 
+pub(crate) mod annotation;
 pub mod decision;
 pub mod extensions;
 pub mod illustration;

@@ -7,11 +7,12 @@
 
 use crate::base::time::{Span, Time};
 use crate::model::protocol::NodeId;
-use crate::trace::DropReason;
+use crate::network::drop_reason::DropReason;
 use std::ops::Range;
 
 mod byzantine;
 mod compat;
+pub(crate) mod drop_reason;
 pub mod latency;
 mod links;
 mod node_action;

@@ -10,16 +10,15 @@ pub mod presets;
 #[forbid(unsafe_code)]
 mod system;
 
-use crate::analysis::chart::Chart;
-use crate::analysis::lesson::{Lesson, Reason};
-use crate::analysis::metric::{self, Metric};
-use crate::analysis::outcome::{self, Outcome};
-use crate::analysis::preset::Preset;
 use crate::audit::{self, Accountability};
 use crate::base::problem::Absent;
+use crate::base::table;
+use crate::declarations::chart::Chart;
+use crate::declarations::lesson::{Lesson, Reason};
+use crate::declarations::metric::{self, Metric};
+use crate::declarations::preset::Preset;
 use crate::model::spec::Spec;
 use crate::scenario::Scenario;
-use crate::world::World;
 use linked::registry;
 use std::sync::{PoisonError, RwLock};
 pub use system::{Extras, System};
@@ -64,7 +63,7 @@ pub(crate) fn accountability_of(scenario: &Scenario) -> Option<&'static Accounta
     let name = scenario.spec.name;
     let audited = AUDITED.read().unwrap_or_else(PoisonError::into_inner);
     let added = audited.iter().find(|(system, _)| *system == name);
-    let built_in = || linked::lookup(registry().accountability, name).flatten();
+    let built_in = || table::lookup(registry().accountability, name).flatten();
     added.map(|(_, declared)| *declared).or_else(built_in)
 }
 
@@ -146,11 +145,6 @@ pub fn lessons_of(name: &str) -> &'static [Lesson] {
 #[must_use]
 pub fn metrics_of(name: &str) -> &'static [&'static Metric] {
     latest(name).map_or(metric::DEFAULTS, |system| system.metrics)
-}
-
-/// The outcome of a run, if its system explains one.
-pub(crate) fn outcome_of(world: &dyn World) -> Option<Outcome> {
-    outcome::of(world)
 }
 
 /// The charts of a system, in tab order.

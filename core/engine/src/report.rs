@@ -1,11 +1,12 @@
 //! The JSON report of a run: a stable format that other programs rely on.
 
+use crate::analysis::verdict::{Stall, Verdict, stall, verdicts};
 use crate::base::time::Time;
-use crate::check::ignored;
 use crate::check::property::{Property, PropertyStatus, Witness};
-use crate::check::verdict::{Stall, Verdict, stall, verdicts};
+use crate::declarations::ignored;
 use crate::model::membership::Role;
 use crate::model::protocol::{NodeId, value_name};
+use crate::outcome;
 use crate::registry;
 use crate::trace::DropReason;
 use crate::trace::event_log::{Executed, RequestRecord};
@@ -25,7 +26,7 @@ pub fn report(world: &dyn World) -> Value {
 #[must_use]
 pub fn streamed(world: &dyn World) -> impl Serialize {
     let mut report = measurements(world);
-    let outcome = registry::outcome_of(world).map(|it| it.to_value());
+    let outcome = outcome::of(world).map(|it| it.to_value());
     report.insert("outcome".into(), Part::Ready(outcome.into()));
     let ignored = ignored::inputs(world.scenario()).into_iter();
     let ignored = ignored.map(|it| json!({ "field": it.path, "reason": it.reason }));
@@ -203,7 +204,7 @@ fn property((status, verdict): (&PropertyStatus, Verdict)) -> Value {
 
 /// The actions of the script that did nothing, and why.
 fn no_effect(world: &dyn World) -> Value {
-    let warnings = crate::check::no_effect::warnings(world).into_iter();
+    let warnings = crate::analysis::no_effect::warnings(world).into_iter();
     let entries = warnings.map(|(action, reason)| json!({ "action": action, "reason": reason }));
     entries.collect()
 }

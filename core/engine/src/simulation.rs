@@ -66,7 +66,8 @@ impl Start {
     }
 
     /// Opens a run whose nodes notify `probe` when they skip a disabled protocol rule.
-    pub(crate) fn probed(self, scenario: &Scenario, probe: &Rc<dyn Probe>) -> Box<dyn World> {
+    #[doc(hidden)]
+    pub fn probed(self, scenario: &Scenario, probe: &Rc<dyn Probe>) -> Box<dyn World> {
         let scenario = &scenario.clone().with_node_names();
         Box::new(Simulation {
             run: Run::new(scenario),

@@ -10,9 +10,9 @@ pub use lines::{MAX_LINES, MOST_LINES};
 pub use svg::{Drawing, Figure, shown};
 
 use crate::link::{ENGINE, LinkExtras, fragment};
-use quorumscope_engine::analysis::metric::Metric;
-use quorumscope_engine::analysis::sweep::{Row, Sweep, VIOLATIONS, written};
 use quorumscope_engine::base::problem::Problem;
+use quorumscope_engine::declarations::metric::Metric;
+use quorumscope_exploration::sweep::{Row, Sweep, VIOLATIONS, written};
 use quorumscope_systems::declared;
 use serde_json::json;
 

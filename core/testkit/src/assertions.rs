@@ -3,12 +3,12 @@
 use crate::{broken, read, run};
 use proptest::prelude::*;
 use proptest::test_runner::{Config, RngAlgorithm, TestRng, TestRunner};
-use quorumscope_engine::analysis::metric::ANSWERED;
-use quorumscope_engine::analysis::preset::Preset;
+use quorumscope_engine::analysis::verdict::{Status, verdicts};
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::check::assumptions::FaultAssumptions;
 use quorumscope_engine::check::property::Guarantee;
-use quorumscope_engine::check::verdict::{Status, verdicts};
+use quorumscope_engine::declarations::metric::ANSWERED;
+use quorumscope_engine::declarations::preset::Preset;
 use quorumscope_engine::model::removable::{self, RemovableRule};
 use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::registry::lessons_of;

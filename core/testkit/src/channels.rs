@@ -1,8 +1,8 @@
 //! Helpers for the tests of FIFO channels and of the systems that use them.
 
 use crate::finish;
+use quorumscope_engine::analysis::verdict::{Status, verdicts};
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::check::verdict::{Status, verdicts};
 use quorumscope_engine::registry::presets::find;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::{World, open};

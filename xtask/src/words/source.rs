@@ -15,11 +15,12 @@ use std::path::Path;
 use syn::LitStr;
 
 /// The folders to scan, in output order.
-const FOLDERS: [&str; 8] = [
+const FOLDERS: [&str; 9] = [
     "web/model/src",
     "web/src",
     "core/course/src",
     "core/engine",
+    "core/exploration",
     "core/export",
     "core/bft",
     "core/systems",

@@ -1,9 +1,9 @@
 //! A slot in which two values got votes, and why at most one of them could be decided.
 
 use super::Side;
-use quorumscope_engine::analysis::outcome::explainer::{Reason, fields};
-use quorumscope_engine::analysis::outcome::figure::{Figure, VoteRow, VoteTable};
 use quorumscope_engine::model::protocol::{Label, NodeId};
+use quorumscope_engine::outcome::explainer::{Reason, fields};
+use quorumscope_engine::outcome::figure::{Figure, VoteRow, VoteTable};
 use quorumscope_engine::t;
 use quorumscope_engine::text::template::say;
 use quorumscope_engine::world::World;

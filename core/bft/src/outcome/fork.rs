@@ -1,8 +1,8 @@
 //! The two quorums behind conflicting decisions of two correct servers.
 
 use super::Side;
-use quorumscope_engine::analysis::outcome::figure::{VoteRow, VoteTable};
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::outcome::figure::{VoteRow, VoteTable};
 use quorumscope_engine::t;
 use quorumscope_engine::world::World;
 

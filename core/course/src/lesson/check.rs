@@ -5,9 +5,10 @@ mod idle;
 
 use super::goal::Allowed;
 use super::{Accusation, Evaluation, Goal, Lesson, Outcome, Step, Task, Tolerance, Verdict};
+use quorumscope_engine::analysis::no_effect;
 use quorumscope_engine::base::json::{clipped, quoted, unknown};
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::check::{ignored, no_effect};
+use quorumscope_engine::declarations::ignored;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::{t, text};
 use quorumscope_export::source::{Position, SourceError};

@@ -1,8 +1,8 @@
 //! A parameter sweep that a step plots with its answer.
 
 use super::Run;
-use quorumscope_engine::analysis::sweep::{MAX_SEEDS, Results, Sweep};
 use quorumscope_engine::t;
+use quorumscope_exploration::sweep::{MAX_SEEDS, Results, Sweep};
 use quorumscope_export::source::{Fragment, Position, SourceError};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};

@@ -7,11 +7,12 @@ use crate::check::consistency::{has_siblings, value_of};
 use crate::check::property::Witness;
 use crate::model::key_value::WrittenValue;
 use crate::model::membership::Membership;
-use crate::model::protocol::{NodeId, Op};
+use crate::model::omission::Fact;
+use crate::model::protocol::{NodeId, Op, value_name};
 use crate::model::spec::Spec;
 use crate::scenario::Scenario;
 use crate::t;
-use crate::text::template::capital;
+use crate::text::template::{Arg, capital};
 use crate::trace::event_log::EventLog;
 use crate::world::World;
 
@@ -226,7 +227,7 @@ impl<'a> Operations<'a> {
     }
 
     /// The identifier at the start of a text, and the text after it.
-    pub(super) fn parse<'t>(&self, text: &'t str) -> Option<(Op, &'t str)> {
+    pub(crate) fn parse<'t>(&self, text: &'t str) -> Option<(Op, &'t str)> {
         let (client, rest) = digits(text.strip_prefix(['c', 'C'])?)?;
         let (number, rest) = digits(rest.strip_prefix('#')?)?;
         let client = u16::try_from(client).ok();
@@ -247,4 +248,25 @@ fn digits(text: &str) -> Option<(u32, &str)> {
     let length = text.bytes().take_while(u8::is_ascii_digit).count();
     let (number, rest) = text.split_at(length);
     Some((number.parse().ok()?, rest))
+}
+
+/// A fact of an omission as a value in a sentence, with the names that it has in this run.
+#[doc(hidden)]
+#[must_use]
+pub fn fact_value(world: &dyn World, fact: Fact<'_>) -> Arg {
+    let names = Operations::of(world);
+    match fact {
+        Fact::Number(number) => Arg::Number(number),
+        Fact::Span(span) => Arg::Text(span.to_string()),
+        Fact::Node(node) => Arg::Nodes(vec![node]),
+        Fact::Nodes(nodes) => Arg::Nodes(nodes.to_vec()),
+        Fact::Op(op) => Arg::Text(names.name(*op)),
+        Fact::Key(key) => Arg::Text(key_name(key)),
+        Fact::Text(text) => Arg::Text(text.into()),
+        Fact::Digest(digest) => Arg::Text(match world.event_log().value(digest) {
+            _ if digest == 0 => t(world.scenario().spec.sentences.null).into(),
+            Some(ops) => names.resolve(&value_name(ops)),
+            None => t!("an unknown digest").into(),
+        }),
+    }
 }

@@ -2,7 +2,7 @@
 
 use crate::base::problem::Problem;
 use crate::base::time::Span;
-use crate::{t, text};
+use crate::{mark_text as text, t};
 use serde_json::{Map, Value};
 
 mod closest;

@@ -52,15 +52,15 @@ pub struct Programmable {
     pub(crate) without_kinds: fn(&Spec) -> &'static Spec,
     pub(crate) add_kind: fn(&mut &'static Spec, &str) -> u8,
     pub(crate) add_service: fn(&mut &'static str, &str) -> u16,
-    pub(crate) tolerates_crashes: fn(&Args) -> bool,
-    pub(crate) tolerates_traitors: fn(&Args) -> bool,
+    pub tolerates_crashes: fn(&Args) -> bool,
+    pub tolerates_traitors: fn(&Args) -> bool,
     pub(crate) with_default_files: fn(&Scenario, Code) -> Code,
-    pub(crate) settling_time: fn(&Args) -> Span,
-    pub(crate) reliable_links: fn(&Scenario) -> Option<Span>,
+    pub settling_time: fn(&Args) -> Span,
+    pub reliable_links: fn(&Scenario) -> Option<Span>,
     applies: fn(&Scenario, &Property) -> bool,
     first_unanswered: fn(&dyn World) -> Option<(Time, String)>,
     account: fn(&dyn World) -> Option<(Time, String)>,
-    pub(crate) story: Story,
+    pub story: Story,
 }
 
 impl Programmable {

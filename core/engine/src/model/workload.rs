@@ -4,12 +4,12 @@
 //! the same operation. A system that needs a random choice for an operation mixes the ticket with a
 //! value that identifies the choice.
 
+use crate::base::distributions::exponential;
 use crate::base::rng::{Rng, Stream, below};
 use crate::base::time::Span;
 use crate::model::knob::{Args, DefaultValue, Parameter, ParameterType, ValidationError};
 use crate::model::protocol::{NodeId, Op};
 use crate::model::spec::Verb;
-use crate::network::latency::exponential;
 use crate::t;
 use std::rc::Rc;
 

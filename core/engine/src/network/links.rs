@@ -1,11 +1,11 @@
 //! Link faults: loss, delay, duplication, corruption and link failure.
 
 use super::{Packet, PacketFate};
+use crate::base::distributions::{exponential, pareto};
 use crate::base::rng::{Rng, below, happens, mix};
 use crate::base::time::Span;
 use crate::model::protocol::NodeId;
-use crate::network::latency::{exponential, pareto};
-use crate::trace::DropReason;
+use crate::network::drop_reason::DropReason;
 
 /// The effect of one script action on a set of links.
 #[derive(Clone, Debug, PartialEq)]

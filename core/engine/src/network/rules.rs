@@ -156,7 +156,7 @@ mod tests {
     use super::*;
     use crate::model::protocol::NodeId;
     use crate::network::Tail;
-    use crate::trace::DropReason;
+    use crate::network::drop_reason::DropReason;
 
     fn random_rule(action: u32) -> LinkRule {
         let draw = |what, bound| rng(1, action).draw(what, 0, 0) % bound;

@@ -4,16 +4,17 @@
 //! default system, and any other registers its declarations with [`add`].
 
 use super::Extras;
-use super::linked::{self, Table};
-use crate::analysis::attack::Attacks;
-use crate::analysis::experiment::Experiment;
-use crate::analysis::facts::{Facts, Violation};
-use crate::analysis::opening::Opening;
-use crate::analysis::outcome::explainer::Explainer;
-use crate::analysis::outcome::timeouts::Timeout;
-use crate::analysis::overview::Overview;
-use crate::check::needs::Need;
+use super::linked::Table;
+use crate::base::table;
+use crate::declarations::attack::Attacks;
+use crate::declarations::experiment::Experiment;
+use crate::declarations::facts::{Facts, Violation};
+use crate::declarations::needs::Need;
+use crate::declarations::opening::Opening;
+use crate::declarations::overview::Overview;
 use crate::model::removable::RemovableRule;
+use crate::outcome::explainer::Explainer;
+use crate::outcome::timeouts::Timeout;
 use crate::scenario::Scenario;
 use std::sync::{PoisonError, RwLock};
 
@@ -70,7 +71,7 @@ pub fn add(system: &'static str, declared: &'static Deferred) {
 /// Panics if the system is listed and its declarations have not arrived: a default would be wrong.
 #[must_use]
 pub fn lookup<T: Copy>(table: Table<T>, system: &str, field: fn(&Deferred) -> T) -> Option<T> {
-    linked::lookup(table, system).or_else(|| registered(system).map(field))
+    table::lookup(table, system).or_else(|| registered(system).map(field))
 }
 
 /// `xtask/release/src/isolation.rs` looks for this function in the parts that must not call it.

@@ -5,13 +5,13 @@
 //! [`define_registry!`](crate::define_registry). With none, the program does not link.
 
 use super::System;
-use crate::analysis::comparable::Comparable;
-use crate::analysis::opening::Opening;
-use crate::analysis::outcome::explainer::Explainer;
 use crate::audit::Accountability;
-use crate::check::needs::Need;
+use crate::declarations::comparable::Comparable;
+use crate::declarations::needs::Need;
+use crate::declarations::opening::Opening;
 use crate::model::removable::RemovableRule;
 use crate::model::spec::Spec;
+use crate::outcome::explainer::Explainer;
 use crate::text::display_names::DisplayNames;
 
 /// A value for each listed system, loaded or not, by its name and in menu order. The tables of
@@ -37,12 +37,6 @@ pub struct Registry {
     pub rule_terms: Table<Table<&'static str>>,
     pub needs: Table<&'static [Need]>,
     pub behaviour_needs: Table<Table<&'static str>>,
-}
-
-/// The value of the system with this name.
-pub(crate) fn lookup<T: Copy>(table: Table<T>, system: &str) -> Option<T> {
-    let row = table.iter().find(|(name, _)| *name == system);
-    row.map(|(_, value)| *value)
 }
 
 /// Whether a program is the page, which starts without the presets of its only system.

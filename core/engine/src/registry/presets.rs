@@ -1,6 +1,6 @@
 //! Lookup of the presets of all loaded systems.
 
-use crate::analysis::preset::Preset;
+use crate::declarations::preset::Preset;
 
 /// The loaded presets, by system and in gallery order.
 #[must_use]

@@ -1,24 +1,24 @@
 //! The constants `SYSTEM` and `EXTRAS`, with which the crate of a system describes it.
 
-use crate::analysis::attack::Attacks;
-use crate::analysis::case::Cases;
-use crate::analysis::chart::Chart;
-use crate::analysis::comparable::{Comparable, Counterpart};
-use crate::analysis::experiment::Experiment;
-use crate::analysis::facts::{Facts, Violation};
-use crate::analysis::failover::Failover;
-use crate::analysis::lesson::{Lesson, Reason};
-use crate::analysis::log_format::LogFormat;
-use crate::analysis::metric::{self, Metric};
-use crate::analysis::opening::Opening;
-use crate::analysis::outcome::explainer::Explainer;
-use crate::analysis::outcome::timeouts::Timeout;
-use crate::analysis::overview::{Overview, Topic};
-use crate::analysis::preset::Preset;
-use crate::analysis::sweep::ClosedForm;
 use crate::audit::Accountability;
-use crate::check::needs::Need;
+use crate::declarations::attack::Attacks;
+use crate::declarations::case::Cases;
+use crate::declarations::chart::Chart;
+use crate::declarations::closed_form::ClosedForm;
+use crate::declarations::comparable::{Comparable, Counterpart};
+use crate::declarations::experiment::Experiment;
+use crate::declarations::facts::{Facts, Violation};
+use crate::declarations::failover::Failover;
+use crate::declarations::lesson::{Lesson, Reason};
+use crate::declarations::log_format::LogFormat;
+use crate::declarations::metric::{self, Metric};
+use crate::declarations::needs::Need;
+use crate::declarations::opening::Opening;
+use crate::declarations::overview::{Overview, Topic};
+use crate::declarations::preset::Preset;
 use crate::model::spec::Spec;
+use crate::outcome::explainer::Explainer;
+use crate::outcome::timeouts::Timeout;
 use crate::scenario::Scenario;
 use crate::text::display_names::DisplayNames;
 

@@ -2,10 +2,11 @@
 
 use crate::base::json::{Field, closest, unknown};
 use crate::base::problem::Problem;
+use crate::base::table::lookup;
 use crate::model::knob::{Parameter, Value};
 use crate::model::removable::{NONE, alias};
 use crate::model::spec::Spec;
-use crate::registry::linked::{lookup, registry};
+use crate::registry::linked::registry;
 use crate::text;
 
 /// Reads which protocol rule to disable. The error for an unknown rule lists the textbook terms.

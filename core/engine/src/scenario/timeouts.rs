@@ -31,7 +31,8 @@ impl Scenario {
     }
 
     /// Resets the derived timeouts whose names pass the test.
-    pub(crate) fn derive_timeouts(&mut self, is_default: impl Fn(&str) -> bool) {
+    #[doc(hidden)]
+    pub fn derive_timeouts(&mut self, is_default: impl Fn(&str) -> bool) {
         for parameter in self
             .spec
             .knobs

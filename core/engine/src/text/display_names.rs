@@ -4,10 +4,11 @@
 //! here. Each system has a [`DisplayNames`] table; anything it omits is shown by its identifier.
 //! All names are English, and are translated where they are shown.
 
+use crate::base::table::lookup;
 use crate::model::membership::Role;
 use crate::model::spec::Spec;
 use crate::registry::deferred;
-use crate::registry::linked::{lookup, registry};
+use crate::registry::linked::registry;
 use crate::text;
 use crate::text::language::t;
 use crate::text::template::capital;

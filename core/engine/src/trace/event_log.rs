@@ -174,7 +174,7 @@ pub struct EventLog {
     /// Script actions that had no effect, by their index in the script.
     #[doc(alias = "no_effect")]
     pub idle: NoEffectActions,
-    /// Like `idle`, for `ActionWarning` reasons; [`warnings`](crate::check::no_effect::warnings)
+    /// Like `idle`, for `ActionWarning` reasons; [`warnings`](crate::analysis::no_effect::warnings)
     /// merges both.
     pub warnings: LiteMap<u32, ActionWarning>,
     /// The values that the script gave to writes, by client and request number.

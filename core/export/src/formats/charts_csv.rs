@@ -2,8 +2,8 @@
 
 use super::csv::text_cell;
 use crate::{Format, Stretch, Way};
-use quorumscope_engine::analysis::chart::{Pick, Plot, Shape, Source};
 use quorumscope_engine::base::problem::Problem;
+use quorumscope_engine::declarations::chart::{Pick, Plot, Shape, Source};
 use quorumscope_engine::world::World;
 use quorumscope_systems::charts_of;
 

@@ -2,9 +2,9 @@
 
 use super::scale::labels;
 use super::svg::{ACCENT, Canvas, Figure, INK, MUTED, Mark, shown, width_of};
-use quorumscope_engine::analysis::sweep::{Point, VIOLATIONS, Varied};
 use quorumscope_engine::t;
 use quorumscope_engine::text::language::decimal;
+use quorumscope_exploration::sweep::{Point, VIOLATIONS, Varied};
 
 /// The opacity of the least and the greatest value; text stays legible on both, in either theme.
 const OPACITY: (f64, f64) = (0.05, 0.5);

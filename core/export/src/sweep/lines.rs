@@ -3,8 +3,8 @@
 
 use super::scale::{labels, positions, ticks};
 use super::svg::{ACCENT, Canvas, EDGE, Figure, Ink, LINE, MUTED, Mark, width_of};
-use quorumscope_engine::analysis::sweep::{Point, VIOLATIONS};
 use quorumscope_engine::t;
+use quorumscope_exploration::sweep::{Point, VIOLATIONS};
 use std::collections::BTreeSet;
 
 /// The most lines of a chart; a second field with more values gives a heat map.

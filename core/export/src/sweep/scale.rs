@@ -1,7 +1,7 @@
 //! The scales of a sweep's chart: where values lie on an axis, and which of them are labelled.
 
-use quorumscope_engine::analysis::sweep::{Varied, written};
 use quorumscope_engine::text::language::numeral;
+use quorumscope_exploration::sweep::{Varied, written};
 
 /// Positive values that span this factor, and are not evenly spaced, get a logarithmic axis.
 const WIDE: f64 = 50.0;

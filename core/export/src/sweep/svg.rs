@@ -2,10 +2,10 @@
 
 use super::{MAX_LINES, heat_map, lines};
 use crate::{Size, escape};
-use quorumscope_engine::analysis::metric::{Metric, Unit};
-use quorumscope_engine::analysis::sweep::{Point, Sweep, Varied};
+use quorumscope_engine::declarations::metric::{Metric, Unit};
 use quorumscope_engine::t;
 use quorumscope_engine::text::language::numeral;
+use quorumscope_exploration::sweep::{Point, Sweep, Varied};
 
 /// A colour: the page's CSS variable, and its value in the light theme.
 pub(super) type Ink = (&'static str, &'static str);

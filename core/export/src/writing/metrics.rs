@@ -3,8 +3,8 @@
 use super::{arrows, names};
 use crate::Stretch;
 use crate::report::number;
-use quorumscope_engine::analysis::metric::rank;
 use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::declarations::metric::rank;
 use quorumscope_engine::model::protocol::Claim;
 use quorumscope_engine::trace::event_log::RequestRecord;
 use quorumscope_engine::trace::{DropReason, EventKind};

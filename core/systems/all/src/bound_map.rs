@@ -7,14 +7,14 @@
 use crate::attack::{leading, with_servers, with_traitors};
 use crate::declared::tolerance_setting;
 use crate::overview;
-use quorumscope_engine::analysis::outcome::{OutcomeKind, kind_of};
-use quorumscope_engine::analysis::overview::Bound;
-use quorumscope_engine::analysis::sweep::Execution;
-use quorumscope_engine::analysis::task::Task;
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::check::property::Property;
+use quorumscope_engine::declarations::overview::Bound;
 use quorumscope_engine::model::knob;
+use quorumscope_engine::outcome::{OutcomeKind, kind_of};
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_exploration::sweep::Execution;
+use quorumscope_exploration::task::Task;
 use serde_json::{Value, json};
 use std::cmp::Reverse;
 use std::ops::{Range, RangeInclusive};

@@ -1,9 +1,9 @@
 //! The game "Find the traitor": deals a system's cases by number, and judges an answer.
 
 use crate::declared;
-use quorumscope_engine::analysis::case::Dice;
 use quorumscope_engine::audit::{self, Audit, Servers};
 use quorumscope_engine::base::problem::Problem;
+use quorumscope_engine::declarations::case::Dice;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;

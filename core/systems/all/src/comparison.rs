@@ -1,8 +1,8 @@
 //! Side-by-side comparison: maps the fault script of one system's run onto another system.
 
 use super::extras::{COMPARABLE, COUNTERPARTS};
-use quorumscope_engine::analysis::comparable::{Comparable, Counterpart};
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::comparable::{Comparable, Counterpart};
 use quorumscope_engine::fault::{FaultInjection, NodeArgument, NodeReference};
 use quorumscope_engine::model::knob::{ParameterType, Value};
 use quorumscope_engine::model::membership::Membership;

@@ -5,11 +5,11 @@
 //! [`deferred`](crate::deferred) need the system.
 
 pub use crate::deferred::{after_edit, attacks, facts, timeouts};
-use quorumscope_engine::analysis::case::Cases;
-use quorumscope_engine::analysis::failover::Failover;
-use quorumscope_engine::analysis::log_format::LogFormat;
-use quorumscope_engine::analysis::overview::Topic;
-use quorumscope_engine::analysis::sweep::ClosedForm;
+use quorumscope_engine::declarations::case::Cases;
+use quorumscope_engine::declarations::closed_form::ClosedForm;
+use quorumscope_engine::declarations::failover::Failover;
+use quorumscope_engine::declarations::log_format::LogFormat;
+use quorumscope_engine::declarations::overview::Topic;
 use quorumscope_engine::registry::Extras;
 
 macro_rules! accessor {

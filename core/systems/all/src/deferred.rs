@@ -3,13 +3,13 @@
 //! There, these functions panic for a system that is not loaded. So call them with the system of a
 //! scenario, never in a loop over all systems. Every other program has all declarations.
 
-use quorumscope_engine::analysis::attack::Attacks;
-use quorumscope_engine::analysis::experiment::Experiment;
-use quorumscope_engine::analysis::facts::{Facts, Violation};
-use quorumscope_engine::analysis::opening::Opening;
-use quorumscope_engine::analysis::outcome::timeouts::Timeout;
-use quorumscope_engine::analysis::overview::Overview;
+use quorumscope_engine::declarations::attack::Attacks;
+use quorumscope_engine::declarations::experiment::Experiment;
+use quorumscope_engine::declarations::facts::{Facts, Violation};
+use quorumscope_engine::declarations::opening::Opening;
+use quorumscope_engine::declarations::overview::Overview;
 use quorumscope_engine::model::removable::RemovableRule;
+use quorumscope_engine::outcome::timeouts::Timeout;
 use quorumscope_engine::registry::Extras;
 use quorumscope_engine::registry::deferred::lookup;
 pub use quorumscope_engine::registry::deferred::{Deferred, add};

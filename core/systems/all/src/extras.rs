@@ -1,6 +1,6 @@
 //! Per-system metadata for comparisons, available before a system is loaded.
 
-use quorumscope_engine::analysis::comparable::{Comparable, Counterpart};
+use quorumscope_engine::declarations::comparable::{Comparable, Counterpart};
 
 macro_rules! tables {
     ($($system:ident,)*) => {

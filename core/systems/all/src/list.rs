@@ -3,8 +3,8 @@
 //! The first system is always loaded. The feature `every-system` compiles in the others. Without
 //! it, a program loads a system with [`add`](crate::add), and until then knows only what [`LISTED`] says.
 
-use quorumscope_engine::analysis::preset::Preset;
 use quorumscope_engine::base::problem::Absent;
+use quorumscope_engine::declarations::preset::Preset;
 use quorumscope_engine::model::membership::{Place, Role};
 use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::registry::{System, absent, known, presets_of};

@@ -2,7 +2,7 @@
 
 use crate::message::Id;
 use crate::spec::{BROADCAST, DELIVERED};
-use quorumscope_engine::analysis::facts::{Facts, Violation, fact};
+use quorumscope_engine::declarations::facts::{Facts, Violation, fact};
 use quorumscope_engine::t;
 
 /// The facts of a violation of any property.

@@ -1,6 +1,6 @@
 //! The presets of broadcast.
 
-use quorumscope_engine::analysis::preset::{Chapter, Expect, Preset};
+use quorumscope_engine::declarations::preset::{Chapter, Expect, Preset};
 
 /// In the order of the gallery.
 pub(super) const ALL: &[&Preset] = &[

@@ -1,6 +1,6 @@
 //! The named rules of broadcast, as traces and narration cite them, and why nodes hold messages back.
 
-use quorumscope_engine::analysis::lesson::Reason;
+use quorumscope_engine::declarations::lesson::Reason;
 use quorumscope_engine::model::protocol::About::Number;
 use quorumscope_engine::shared::rules::rules;
 use quorumscope_engine::{t, text};

@@ -8,8 +8,8 @@ use super::spec::properties::Integrity;
 use super::spec::settings::Algorithm;
 use super::{Broadcast, Msg, Node, SPEC};
 use quorumscope_engine::analysis::logical_time;
-use quorumscope_engine::analysis::opening::{Opening, Panel};
 use quorumscope_engine::base::json::object::object;
+use quorumscope_engine::declarations::opening::{Opening, Panel};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::{
     Arrangement, Card, Cell, Cells, Figure, Fill, Flow, Group, Headline, Hue, MessageLabel,

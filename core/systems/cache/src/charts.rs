@@ -6,8 +6,8 @@ mod map;
 mod placement;
 mod theory;
 
-use quorumscope_engine::analysis::chart::{Chart, Key, Look};
-use quorumscope_engine::analysis::common_charts::{HISTORY, LATENCIES, RATES};
+use quorumscope_engine::declarations::chart::{Chart, Key, Look};
+use quorumscope_engine::declarations::common_charts::{HISTORY, LATENCIES, RATES};
 pub(crate) use theory::CLOSED_FORMS;
 
 /// In the order of tabs.

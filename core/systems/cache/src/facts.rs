@@ -1,9 +1,9 @@
 //! The facts of a violation, which the stage shows at their nodes.
 
 use crate::labels::{key_in, write_in};
-use quorumscope_engine::analysis::facts::{Facts, Violation, common, fact};
 use quorumscope_engine::analysis::operations::key_name;
 use quorumscope_engine::check::common_properties::write_of;
+use quorumscope_engine::declarations::facts::{Facts, Violation, common, fact};
 use quorumscope_engine::model::protocol::{Claim, Op};
 use quorumscope_engine::t;
 

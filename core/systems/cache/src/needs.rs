@@ -1,7 +1,7 @@
 //! What the settings, arguments and removable rules need in order to have an effect.
 
-use quorumscope_engine::check::needs::Condition::{Is, On};
-use quorumscope_engine::check::needs::{Need, need};
+use quorumscope_engine::declarations::needs::Condition::{Is, On};
+use quorumscope_engine::declarations::needs::{Need, need};
 
 pub(crate) const ALL: &[Need] = &[
     need(

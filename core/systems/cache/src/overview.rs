@@ -1,9 +1,9 @@
 //! What the page's first screen says about this system, and the experiments that it offers.
 
-use quorumscope_engine::analysis::experiment::{
+use quorumscope_engine::declarations::experiment::{
     Experiment, has_requests_left, is_scripted, on_spare,
 };
-use quorumscope_engine::analysis::overview::{Overview, Topic};
+use quorumscope_engine::declarations::overview::{Overview, Topic};
 use quorumscope_engine::text;
 use serde_json::json;
 

@@ -1,6 +1,6 @@
 //! The presets of the caching system, in one file per topic.
 
-use quorumscope_engine::analysis::preset::Preset;
+use quorumscope_engine::declarations::preset::Preset;
 
 mod cdn;
 mod coherence;

@@ -1,6 +1,6 @@
 //! Introductory explanations of why the caching system sends each kind of message.
 
-use quorumscope_engine::analysis::lesson::Reason;
+use quorumscope_engine::declarations::lesson::Reason;
 use quorumscope_engine::t;
 
 /// The explanations, in the order in which a request causes the messages.

@@ -7,8 +7,8 @@ mod state;
 
 use super::route::Routing;
 use super::{Cache, EDGES, How, Msg, ORIGIN, Object, Settings};
-use quorumscope_engine::analysis::opening::{Opening, Panel};
 use quorumscope_engine::analysis::operations::{Operations, key_name};
+use quorumscope_engine::declarations::opening::{Opening, Panel};
 use quorumscope_engine::model::key_value::WrittenValue;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::{

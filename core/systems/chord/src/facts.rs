@@ -4,7 +4,7 @@ use crate::circle::Peers;
 use crate::message::key_in;
 use crate::spec::connected::Connected;
 use crate::spec::names;
-use quorumscope_engine::analysis::facts::{Facts, Violation, fact};
+use quorumscope_engine::declarations::facts::{Facts, Violation, fact};
 use quorumscope_engine::t;
 
 /// The facts of a violation of any property.

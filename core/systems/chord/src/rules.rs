@@ -1,6 +1,6 @@
 //! The named rules of Chord, as traces and narration cite them, and the purpose of its messages.
 
-use quorumscope_engine::analysis::lesson::Reason;
+use quorumscope_engine::declarations::lesson::Reason;
 use quorumscope_engine::model::protocol::About::{Number, State};
 use quorumscope_engine::shared::rules::rules;
 use quorumscope_engine::{t, text};

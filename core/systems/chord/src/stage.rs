@@ -10,8 +10,8 @@ use crate::node::Node;
 use crate::spec::connected::Connected;
 use crate::spec::lookups::Lookups;
 use crate::spec::names;
-use quorumscope_engine::analysis::opening::{Opening, Panel};
 use quorumscope_engine::base::json::object::object;
+use quorumscope_engine::declarations::opening::{Opening, Panel};
 use quorumscope_engine::model::protocol::{NodeId, Protocol};
 use quorumscope_engine::model::stage::{
     Arrangement, Card, Figure, Flow, Group, Headline, MessageLabel, Observer, Row, Staging, Text,

@@ -5,8 +5,8 @@ mod offsets;
 pub(crate) use offsets::Offsets;
 
 use super::spec::{ERROR_BOUND, error, skew_and_offset};
-use quorumscope_engine::analysis::chart::{Chart, Dial, Head, Plot, Shape, Source};
 use quorumscope_engine::base::time::Span;
+use quorumscope_engine::declarations::chart::{Chart, Dial, Head, Plot, Shape, Source};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::duration;
 use quorumscope_engine::t;

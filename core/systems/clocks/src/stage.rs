@@ -7,8 +7,8 @@ mod state;
 use super::polling::SyncFailure;
 use super::spec::{Mode, SERVERS, SPEC, skew_and_offset};
 use super::{ClockNode, Config, Msg};
-use quorumscope_engine::analysis::opening::{Opening, Panel};
 use quorumscope_engine::base::time::Span;
+use quorumscope_engine::declarations::opening::{Opening, Panel};
 use quorumscope_engine::model::extensions::Extensions;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::{

@@ -1,7 +1,7 @@
 //! How atomic commit compares with other systems.
 
 use super::spec::settings;
-use quorumscope_engine::analysis::comparable::{Comparable, Counterpart};
+use quorumscope_engine::declarations::comparable::{Comparable, Counterpart};
 use quorumscope_engine::text;
 use serde_json::json;
 

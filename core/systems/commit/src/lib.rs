@@ -21,7 +21,7 @@ mod stage;
 
 pub use message::{Msg, Phase};
 pub use node::{Node, Timer};
-use quorumscope_engine::analysis::common_charts::COST;
+use quorumscope_engine::declarations::common_charts::COST;
 use quorumscope_engine::registry::{Extras, System};
 pub use spec::SPEC;
 pub use spec::settings::Settings;

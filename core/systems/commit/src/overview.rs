@@ -1,7 +1,7 @@
 //! What the page's first screen says about this system, and the experiments that it offers.
 
-use quorumscope_engine::analysis::experiment::{Experiment, on_spare};
-use quorumscope_engine::analysis::overview::{Occurs, Overview, Phase, Topic};
+use quorumscope_engine::declarations::experiment::{Experiment, on_spare};
+use quorumscope_engine::declarations::overview::{Occurs, Overview, Phase, Topic};
 use quorumscope_engine::text;
 use quorumscope_engine::world::World;
 use serde_json::json;

@@ -1,6 +1,6 @@
 //! The named rules of atomic commit, as traces and narration cite them, and why it has its phases.
 
-use quorumscope_engine::analysis::lesson::Reason;
+use quorumscope_engine::declarations::lesson::Reason;
 use quorumscope_engine::model::protocol::About::State;
 use quorumscope_engine::shared::rules::rules;
 use quorumscope_engine::{t, text};

@@ -6,8 +6,8 @@ use super::message::KINDS;
 use super::node::{COORDINATOR, Record};
 use super::spec::properties::Termination;
 use super::{Msg, Node, Phase};
-use quorumscope_engine::analysis::opening::{Opening, Panel};
 use quorumscope_engine::base::json::object::object;
+use quorumscope_engine::declarations::opening::{Opening, Panel};
 use quorumscope_engine::model::protocol::{Message, NodeId, Protocol};
 use quorumscope_engine::model::stage::{
     Arrangement, Card, Cell, Cells, Figure, Fill, Flow, Group, Headline, Hue, MessageLabel,

@@ -5,7 +5,7 @@ mod gauge;
 
 use super::spec::suspicions;
 pub(crate) use curve::CLOSED_FORMS;
-use quorumscope_engine::analysis::chart::{
+use quorumscope_engine::declarations::chart::{
     Chart, Head, Key, Lanes, Look, Matrix, Piece, Plot, Shape, Source,
 };
 use quorumscope_engine::model::protocol::NodeId;

@@ -1,6 +1,6 @@
 //! The facts of a violation, which the stage shows at their nodes.
 
-use quorumscope_engine::analysis::facts::{Facts, Violation, fact};
+use quorumscope_engine::declarations::facts::{Facts, Violation, fact};
 use quorumscope_engine::t;
 
 /// The facts of a violation of any property.

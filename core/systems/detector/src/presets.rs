@@ -1,6 +1,6 @@
 //! The presets of the failure detectors.
 
-use quorumscope_engine::analysis::preset::{Chapter, DropReason, Expect, Preset};
+use quorumscope_engine::declarations::preset::{Chapter, DropReason, Expect, Preset};
 
 /// All presets, in the order in which the preset gallery lists them.
 pub(super) const ALL: &[&Preset] = &[

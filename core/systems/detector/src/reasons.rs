@@ -1,7 +1,7 @@
 //! Introductory explanations of why the failure detectors send their messages.
 
 use super::spec::{self, Mode};
-use quorumscope_engine::analysis::lesson::Reason;
+use quorumscope_engine::declarations::lesson::Reason;
 use quorumscope_engine::t;
 
 /// The explanations, in the order in which the protocol sends the messages.

@@ -6,8 +6,8 @@ mod state;
 
 use super::spec::{Mode, SPEC};
 use super::{Monitor, Msg};
-use quorumscope_engine::analysis::opening::{Opening, Panel};
 use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::declarations::opening::{Opening, Panel};
 use quorumscope_engine::model::extensions::Extensions;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::{

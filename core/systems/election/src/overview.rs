@@ -1,9 +1,9 @@
 //! What the page's first screen shows of this system, and the experiments that it offers.
 
-use quorumscope_engine::analysis::experiment::Experiment;
-use quorumscope_engine::analysis::opening::{Opening, Panel};
-use quorumscope_engine::analysis::overview::{Overview, Topic};
 use quorumscope_engine::base::time::Span;
+use quorumscope_engine::declarations::experiment::Experiment;
+use quorumscope_engine::declarations::opening::{Opening, Panel};
+use quorumscope_engine::declarations::overview::{Overview, Topic};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::text;

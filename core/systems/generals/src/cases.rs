@@ -1,7 +1,7 @@
 //! The cases of the game "Find the traitor". Only a commander can be proved a traitor, so in the
 //! cases with signatures each general commands in turn.
 
-use quorumscope_engine::analysis::case::{Cases, Dice, Draft, Level, corrupt};
+use quorumscope_engine::declarations::case::{Cases, Dice, Draft, Level, corrupt};
 use quorumscope_engine::text;
 use serde_json::{Value, json};
 

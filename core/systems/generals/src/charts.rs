@@ -4,7 +4,7 @@ mod growth;
 mod received;
 mod tree;
 
-use quorumscope_engine::analysis::chart::{Chart, Key, Look};
+use quorumscope_engine::declarations::chart::{Chart, Key, Look};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::world::World;
 

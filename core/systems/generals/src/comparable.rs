@@ -1,6 +1,6 @@
 //! How the generals compare with other systems.
 
-use quorumscope_engine::analysis::comparable::{Attack, ClassifiedBehaviour, Comparable};
+use quorumscope_engine::declarations::comparable::{Attack, ClassifiedBehaviour, Comparable};
 
 pub(crate) const COMPARABLE: Comparable = Comparable {
     lies: &[

@@ -7,14 +7,12 @@ use crate::path::Path;
 use crate::spec::Algorithm;
 use crate::{AlgorithmState, General, overview};
 use count::{Count, Counts};
-use quorumscope_engine::analysis::outcome::explainer::{
-    Explainer, Reason, fields, is_working, why_violated,
-};
-use quorumscope_engine::analysis::outcome::figure::{Figure, VoteRow, VoteTable};
-use quorumscope_engine::analysis::outcome::timeouts::Timeout;
 use quorumscope_engine::check::property::{Property, Witness};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::duration;
+use quorumscope_engine::outcome::explainer::{Explainer, Reason, fields, is_working, why_violated};
+use quorumscope_engine::outcome::figure::{Figure, VoteRow, VoteTable};
+use quorumscope_engine::outcome::timeouts::Timeout;
 use quorumscope_engine::t;
 use quorumscope_engine::text::template::say;
 use quorumscope_engine::world::World;

@@ -4,8 +4,8 @@ mod attacks;
 
 use crate::spec::{Algorithm, settings};
 pub(super) use attacks::ATTACKS;
-use quorumscope_engine::analysis::experiment::Experiment;
-use quorumscope_engine::analysis::overview::{Bound, Overview, Topic, byzantine_count};
+use quorumscope_engine::declarations::experiment::Experiment;
+use quorumscope_engine::declarations::overview::{Bound, Overview, Topic, byzantine_count};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::{t, text};
 use serde_json::json;

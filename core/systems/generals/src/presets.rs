@@ -1,6 +1,6 @@
 //! The presets of the generals, starting with the figures of the paper.
 
-use quorumscope_engine::analysis::preset::Preset;
+use quorumscope_engine::declarations::preset::Preset;
 
 mod beyond;
 mod figures;

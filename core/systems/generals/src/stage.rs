@@ -11,8 +11,8 @@ pub(super) use logs::LOG_FORMAT;
 use super::algorithms::phase_king::{self, Step};
 use super::order::{Msg, Order};
 use super::{Algorithm, General, Setup};
-use quorumscope_engine::analysis::opening::{Opening, Panel};
 use quorumscope_engine::check::property::Witness;
+use quorumscope_engine::declarations::opening::{Opening, Panel};
 use quorumscope_engine::model::extensions::Extensions;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::{

@@ -1,7 +1,7 @@
 //! The facts of a violation, which the stage shows at their nodes.
 
 use crate::node::Node;
-use quorumscope_engine::analysis::facts::{Facts, Violation, fact};
+use quorumscope_engine::declarations::facts::{Facts, Violation, fact};
 use quorumscope_engine::t;
 
 /// The facts of a violation of any property.

@@ -1,8 +1,8 @@
 //! What the settings, arguments and removable rules need in order to have an effect.
 
 use crate::node::UNDO_BUDGET;
-use quorumscope_engine::check::needs::Condition::{Is, Within};
-use quorumscope_engine::check::needs::{Need, need};
+use quorumscope_engine::declarations::needs::Condition::{Is, Within};
+use quorumscope_engine::declarations::needs::{Need, need};
 
 pub(crate) const ALL: &[Need] = &[
     need(&["k"], &[Is("spread", &["rumour"])]),

@@ -1,8 +1,8 @@
 //! What the page's first screen shows of this system, and the experiments that it offers.
 
-use quorumscope_engine::analysis::experiment::{Experiment, has_time_left};
-use quorumscope_engine::analysis::opening::{Opening, Panel};
-use quorumscope_engine::analysis::overview::{Overview, Topic};
+use quorumscope_engine::declarations::experiment::{Experiment, has_time_left};
+use quorumscope_engine::declarations::opening::{Opening, Panel};
+use quorumscope_engine::declarations::overview::{Overview, Topic};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::text;
 use serde_json::{Value, json};

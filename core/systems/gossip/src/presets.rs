@@ -1,6 +1,6 @@
 //! The presets of gossip.
 
-use quorumscope_engine::analysis::preset::{Chapter, Expect, Preset};
+use quorumscope_engine::declarations::preset::{Chapter, Expect, Preset};
 
 /// All gossip presets, in the order in which the preset gallery lists them.
 pub(super) const ALL: &[&Preset] = &[

@@ -8,11 +8,11 @@ use super::spec::settings;
 use super::{DATANODES, stages};
 use crate::namenode::datanodes::rack;
 use litemap::LiteMap;
-use quorumscope_engine::analysis::chart::{
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::chart::{
     Axis, Bars, Chart, Head, Key, Lanes, Look, Matrix, Piece, Plot, Shape, Source,
 };
-use quorumscope_engine::analysis::metric::Unit;
-use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::metric::Unit;
 use quorumscope_engine::model::knob::NodeFilter;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::trace::annotation::{Annotation, Task};

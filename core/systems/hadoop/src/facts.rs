@@ -2,7 +2,7 @@
 
 use crate::names::{block_in, task_in};
 use crate::node::stages::{ACKNOWLEDGED, COMMITTED, DELETED};
-use quorumscope_engine::analysis::facts::{Facts, Violation, common, fact};
+use quorumscope_engine::declarations::facts::{Facts, Violation, common, fact};
 use quorumscope_engine::model::protocol::Claim;
 use quorumscope_engine::model::stage::Text;
 use quorumscope_engine::t;

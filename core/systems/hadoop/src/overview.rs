@@ -1,7 +1,7 @@
 //! What the page's first screen says about this system, and the experiments that it offers.
 
-use quorumscope_engine::analysis::experiment::{Experiment, is_named, is_scripted, on_spare};
-use quorumscope_engine::analysis::overview::{Overview, Topic};
+use quorumscope_engine::declarations::experiment::{Experiment, is_named, is_scripted, on_spare};
+use quorumscope_engine::declarations::overview::{Overview, Topic};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::text;

@@ -1,6 +1,6 @@
 //! The presets of Hadoop, by topic.
 
-use quorumscope_engine::analysis::preset::Preset;
+use quorumscope_engine::declarations::preset::Preset;
 
 mod datanodes;
 mod disks;

@@ -13,7 +13,7 @@ use super::namenode::datanodes::rack;
 use super::names::{Attempt, Block};
 use super::word_counts::WordCounts;
 use super::{DATANODES, Hadoop, STANDBYS, Settings};
-use quorumscope_engine::analysis::opening::{Opening, Panel};
+use quorumscope_engine::declarations::opening::{Opening, Panel};
 use quorumscope_engine::model::extensions::Extensions;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::{

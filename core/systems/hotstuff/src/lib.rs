@@ -29,8 +29,8 @@ mod stage;
 
 pub use message::Msg;
 pub use node::{Node, Timer};
-use quorumscope_engine::analysis::common_charts::COST;
-use quorumscope_engine::analysis::facts::common;
+use quorumscope_engine::declarations::common_charts::COST;
+use quorumscope_engine::declarations::facts::common;
 use quorumscope_engine::registry::{Extras, System};
 pub use spec::SPEC;
 pub use spec::settings::Settings;

@@ -6,12 +6,12 @@ mod fork;
 use crate::replica::Replica;
 use crate::stage::VALUES;
 use crate::{Node, overview, rules};
-use quorumscope_engine::analysis::outcome::explainer::{
-    Explainer, Leadership, Slots, claimed_leadership, fields, is_working,
-};
-use quorumscope_engine::analysis::outcome::timeouts::Timeout;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::duration;
+use quorumscope_engine::outcome::explainer::{
+    Explainer, Leadership, Slots, claimed_leadership, fields, is_working,
+};
+use quorumscope_engine::outcome::timeouts::Timeout;
 use quorumscope_engine::text::template::say;
 use quorumscope_engine::trace::{Event, EventKind};
 use quorumscope_engine::world::World;

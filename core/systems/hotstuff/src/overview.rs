@@ -4,8 +4,8 @@ mod attacks;
 
 pub(crate) use attacks::ATTACKS;
 use quorumscope_bft::overview::{crash_leader, enough_servers, lying_leader, too_many_traitors};
-use quorumscope_engine::analysis::experiment::Experiment;
-use quorumscope_engine::analysis::overview::{Bound, Occurs, Overview, Phase, Topic};
+use quorumscope_engine::declarations::experiment::Experiment;
+use quorumscope_engine::declarations::overview::{Bound, Occurs, Overview, Phase, Topic};
 use quorumscope_engine::text;
 
 pub(crate) const OVERVIEW: Overview = Overview {

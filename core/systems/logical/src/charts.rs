@@ -1,7 +1,9 @@
 //! The charts of logical clocks: each event's timestamps, and how many pairs are causally ordered.
 
 use super::spec::pairs;
-use quorumscope_engine::analysis::chart::{Chart, Head, Key, Look, Matrix, Plot, Shape, Source};
+use quorumscope_engine::declarations::chart::{
+    Chart, Head, Key, Look, Matrix, Plot, Shape, Source,
+};
 use quorumscope_engine::model::protocol::{Cell, NodeId};
 use quorumscope_engine::world::World;
 use quorumscope_engine::{t, text};

@@ -2,7 +2,7 @@
 
 use crate::labels::StampedEvent;
 use crate::message::format_vector;
-use quorumscope_engine::analysis::facts::{Facts, Violation, fact};
+use quorumscope_engine::declarations::facts::{Facts, Violation, fact};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::t;
 

@@ -1,8 +1,8 @@
 //! What the page's first screen says about this system, and the experiments that it offers.
 
-use quorumscope_engine::analysis::attack::{Attacks, Occasion, Traitors};
-use quorumscope_engine::analysis::experiment::{Experiment, is_scripted};
-use quorumscope_engine::analysis::overview::{Overview, Topic};
+use quorumscope_engine::declarations::attack::{Attacks, Occasion, Traitors};
+use quorumscope_engine::declarations::experiment::{Experiment, is_scripted};
+use quorumscope_engine::declarations::overview::{Overview, Topic};
 use quorumscope_engine::fault::FaultInjection;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::text;

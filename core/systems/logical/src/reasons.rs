@@ -1,6 +1,6 @@
 //! Introductory explanations of why logical clocks send their messages.
 
-use quorumscope_engine::analysis::lesson::Reason;
+use quorumscope_engine::declarations::lesson::Reason;
 use quorumscope_engine::t;
 
 /// The explanations, in the order in which the protocol sends the messages.

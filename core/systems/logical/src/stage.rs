@@ -3,7 +3,7 @@
 pub(crate) mod conclusion;
 
 use super::{Event, EventType, Msg, Process, format_vector, state};
-use quorumscope_engine::analysis::opening::{Opening, Panel};
+use quorumscope_engine::declarations::opening::{Opening, Panel};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::{
     Arrangement, Card, Cell, Cells, Figure, Fill, Flow, Group, Headline, Hue, MessageLabel,

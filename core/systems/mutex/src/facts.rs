@@ -1,8 +1,8 @@
 //! The facts of a violation, which the stage shows at their nodes.
 
 use crate::spec::ENTERED;
-use quorumscope_engine::analysis::facts::{Facts, Violation, fact};
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::facts::{Facts, Violation, fact};
 use quorumscope_engine::model::stage::duration;
 use quorumscope_engine::t;
 

@@ -1,7 +1,7 @@
 //! What the page's first screen says about this system, and the experiments that it offers.
 
-use quorumscope_engine::analysis::experiment::{Experiment, on_spare, spare_awaits};
-use quorumscope_engine::analysis::overview::{Overview, Topic};
+use quorumscope_engine::declarations::experiment::{Experiment, on_spare, spare_awaits};
+use quorumscope_engine::declarations::overview::{Overview, Topic};
 use quorumscope_engine::text;
 use serde_json::json;
 

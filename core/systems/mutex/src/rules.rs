@@ -1,6 +1,6 @@
 //! The named rules of the algorithms, as traces and narration cite them, and why nodes request.
 
-use quorumscope_engine::analysis::lesson::Reason;
+use quorumscope_engine::declarations::lesson::Reason;
 use quorumscope_engine::model::protocol::About::{Number, View};
 use quorumscope_engine::shared::rules::rules;
 use quorumscope_engine::{t, text};

@@ -9,11 +9,11 @@ use crate::message::{Body, KINDS, Msg};
 use crate::node::Node;
 use crate::spec::metrics::{messages_per_entry, record};
 use crate::spec::settings::{Algorithm, Role};
-use quorumscope_engine::analysis::metric::Unit;
-use quorumscope_engine::analysis::opening::{Opening, Panel};
 use quorumscope_engine::base::json::ms;
 use quorumscope_engine::base::json::object::object;
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::metric::Unit;
+use quorumscope_engine::declarations::opening::{Opening, Panel};
 use quorumscope_engine::model::protocol::{Message, NodeId};
 use quorumscope_engine::model::stage::{
     Arrangement, Figure, Flow, Group, Headline, MessageLabel, Observer, Staging, Text,

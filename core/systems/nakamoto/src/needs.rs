@@ -1,8 +1,8 @@
 //! What the settings, arguments and removable rules need in order to have an effect.
 
 use crate::spec::settings::{attackers_miner, powers_an_attacker};
-use quorumscope_engine::check::needs::Condition::When;
-use quorumscope_engine::check::needs::{Need, need};
+use quorumscope_engine::declarations::needs::Condition::When;
+use quorumscope_engine::declarations::needs::{Need, need};
 use quorumscope_engine::text;
 
 pub(crate) const ALL: &[Need] = &[

@@ -1,11 +1,11 @@
 //! What the page's first screen shows of this system, and the experiments that it offers.
 
 use crate::spec::settings::{Settings, attackers_miner};
-use quorumscope_engine::analysis::attack::{Attacks, Occasion, Traitors};
-use quorumscope_engine::analysis::experiment::{Experiment, has_time_left};
-use quorumscope_engine::analysis::opening::{Opening, Panel};
-use quorumscope_engine::analysis::overview::{Bound, Overview, Topic};
 use quorumscope_engine::base::time::Span;
+use quorumscope_engine::declarations::attack::{Attacks, Occasion, Traitors};
+use quorumscope_engine::declarations::experiment::{Experiment, has_time_left};
+use quorumscope_engine::declarations::opening::{Opening, Panel};
+use quorumscope_engine::declarations::overview::{Bound, Overview, Topic};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::{t, text};
 use serde_json::{Value, json};

@@ -1,7 +1,7 @@
 //! The presets of Nakamoto consensus.
 
 use crate::spec::comparable::BESIDE;
-use quorumscope_engine::analysis::preset::{Chapter, Expect, Preset};
+use quorumscope_engine::declarations::preset::{Chapter, Expect, Preset};
 
 /// All its presets, in the order in which the preset gallery lists them.
 pub(super) const ALL: &[&Preset] = &[

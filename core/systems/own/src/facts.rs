@@ -4,7 +4,7 @@ use crate::delivery::{Instance, delivered};
 use crate::history::{Operation, Outcome, quoted};
 use crate::spec::properties::operations;
 use crate::spec::workload::Workload;
-use quorumscope_engine::analysis::facts::{Fact, Facts, Violation, fact};
+use quorumscope_engine::declarations::facts::{Fact, Facts, Violation, fact};
 use quorumscope_engine::model::stage::Text;
 use quorumscope_engine::t;
 

@@ -1,9 +1,9 @@
 //! What the page's first screen says about this system, and the experiments that it offers.
 
 use crate::spec::settings::tolerates_traitors;
-use quorumscope_engine::analysis::attack::{Attacks, Occasion, Traitors};
-use quorumscope_engine::analysis::experiment::{Experiment, has_requests_left, on_spare};
-use quorumscope_engine::analysis::overview::{Bound, Overview, Topic};
+use quorumscope_engine::declarations::attack::{Attacks, Occasion, Traitors};
+use quorumscope_engine::declarations::experiment::{Experiment, has_requests_left, on_spare};
+use quorumscope_engine::declarations::overview::{Bound, Overview, Topic};
 use quorumscope_engine::model::knob::Value;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::text;

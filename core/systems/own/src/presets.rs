@@ -4,7 +4,7 @@
 mod byzantine;
 mod services;
 
-use quorumscope_engine::analysis::preset::{Chapter, DropReason, Expect, Preset};
+use quorumscope_engine::declarations::preset::{Chapter, DropReason, Expect, Preset};
 
 pub(super) const ALL: &[&Preset] = &[
     &SET,

@@ -11,8 +11,8 @@ use crate::node::{Node, Role};
 use crate::server::{Fields, Server};
 use crate::spec::settings::tolerates_traitors;
 use crate::stage::console::RECENT_LINES;
-use quorumscope_engine::analysis::opening::Opening;
 use quorumscope_engine::base::json::clipped;
+use quorumscope_engine::declarations::opening::Opening;
 use quorumscope_engine::model::protocol::{Facts, NodeId};
 use quorumscope_engine::model::stage::{
     Arrangement, Figure, Flow, Group, Headline, Link, MessageLabel, Observer, Staging, Text, Tone,

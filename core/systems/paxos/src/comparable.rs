@@ -2,7 +2,7 @@
 
 use super::spec::ACCEPTORS;
 use super::spec::settings;
-use quorumscope_engine::analysis::comparable::{Comparable, Counterpart};
+use quorumscope_engine::declarations::comparable::{Comparable, Counterpart};
 use quorumscope_engine::text;
 use serde_json::json;
 

@@ -29,7 +29,7 @@ mod votes;
 
 pub use message::{Ballot, Msg, Proposal, Table};
 pub use node::Node;
-use quorumscope_engine::analysis::common_charts::COST;
+use quorumscope_engine::declarations::common_charts::COST;
 use quorumscope_engine::registry::{Extras, System};
 pub use spec::SPEC;
 pub use spec::settings::Settings;

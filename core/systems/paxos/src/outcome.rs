@@ -5,15 +5,15 @@ use crate::quorums::Quorums;
 use crate::spec::properties::Agreement;
 use crate::spec::{ACCEPTED, ACCEPTORS, PREPARING, PROPOSERS, settings};
 use crate::{Node, Proposal, overview, rules};
-use quorumscope_engine::analysis::outcome::explainer::{
-    Electorate, Explainer, Leadership, Reason, fields, is_working,
-};
-use quorumscope_engine::analysis::outcome::figure::{VoteRow, VoteTable};
-use quorumscope_engine::analysis::outcome::replay::{replay, until};
-use quorumscope_engine::analysis::outcome::timeouts::Timeout;
 use quorumscope_engine::check::common_properties::AGREEMENT;
 use quorumscope_engine::check::property::{Property, Witness};
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::outcome::explainer::{
+    Electorate, Explainer, Leadership, Reason, fields, is_working,
+};
+use quorumscope_engine::outcome::figure::{VoteRow, VoteTable};
+use quorumscope_engine::outcome::replay::{replay, until};
+use quorumscope_engine::outcome::timeouts::Timeout;
 use quorumscope_engine::shared::stages::claimed;
 use quorumscope_engine::t;
 use quorumscope_engine::text::template::say;

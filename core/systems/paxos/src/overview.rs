@@ -3,8 +3,8 @@
 use crate::quorums::Quorums;
 use crate::spec::properties::Agreement;
 use crate::spec::{ACCEPTORS, PROPOSERS};
-use quorumscope_engine::analysis::experiment::{Experiment, on_spare, spare_awaits};
-use quorumscope_engine::analysis::overview::{Overview, Phase, Topic};
+use quorumscope_engine::declarations::experiment::{Experiment, on_spare, spare_awaits};
+use quorumscope_engine::declarations::overview::{Overview, Phase, Topic};
 use quorumscope_engine::text;
 use serde_json::json;
 

@@ -1,7 +1,7 @@
 //! The quorum sizes of the two phases [9].
 
 use super::spec::ACCEPTORS;
-use quorumscope_engine::analysis::overview::Bound;
+use quorumscope_engine::declarations::overview::Bound;
 use quorumscope_engine::model::knob::Args;
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::t;

@@ -9,9 +9,9 @@ use super::quorums::Quorums;
 use super::spec::properties::Agreement;
 use super::spec::{ACCEPTORS, LEARNERS, PROPOSERS};
 use super::{Ballot, Msg, Node, Proposal, Value};
-use quorumscope_engine::analysis::opening::{Opening, Panel};
 use quorumscope_engine::base::json::object::object;
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::opening::{Opening, Panel};
 use quorumscope_engine::model::protocol::{Message, NodeId};
 use quorumscope_engine::model::stage::{
     Arrangement, Figure, Flow, Group, Headline, MessageLabel, Observer, Staging, Text, Tone,

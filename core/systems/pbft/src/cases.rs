@@ -1,6 +1,6 @@
 //! The cases of the game "Find the traitor". Each run ends as soon as its logs tell the story.
 
-use quorumscope_engine::analysis::case::{Cases, Dice, Draft, Level, corrupt};
+use quorumscope_engine::declarations::case::{Cases, Dice, Draft, Level, corrupt};
 use quorumscope_engine::text;
 use serde_json::{Value, json};
 

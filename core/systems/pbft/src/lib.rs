@@ -54,7 +54,7 @@ pub const SYSTEM: System = System {
     reasons: reasons::REASONS,
     lessons: spec::LESSONS,
     metrics: spec::METRICS,
-    charts: &[&quorumscope_engine::analysis::common_charts::HISTORY],
+    charts: &[&quorumscope_engine::declarations::common_charts::HISTORY],
 };
 
 #[doc(hidden)]

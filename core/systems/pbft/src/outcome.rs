@@ -6,10 +6,10 @@ mod fork;
 use crate::replica::{Replica, primary};
 use crate::stage::VALUES;
 use crate::{Pbft, overview};
-use quorumscope_engine::analysis::outcome::explainer::{Explainer, fields, is_working};
-use quorumscope_engine::analysis::outcome::timeouts::Timeout;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::duration;
+use quorumscope_engine::outcome::explainer::{Explainer, fields, is_working};
+use quorumscope_engine::outcome::timeouts::Timeout;
 use quorumscope_engine::text::template::say;
 use quorumscope_engine::world::World;
 

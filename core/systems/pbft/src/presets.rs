@@ -1,6 +1,6 @@
 //! The presets of pBFT, each with a description and an expected outcome that a test checks.
 
-use quorumscope_engine::analysis::preset::{Chapter, DropReason, Expect, Preset};
+use quorumscope_engine::declarations::preset::{Chapter, DropReason, Expect, Preset};
 
 mod beyond_threshold;
 mod byzantine;

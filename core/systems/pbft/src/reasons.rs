@@ -1,6 +1,6 @@
 //! Introductory explanations of why pBFT sends each kind of message.
 
-use quorumscope_engine::analysis::lesson::Reason;
+use quorumscope_engine::declarations::lesson::Reason;
 use quorumscope_engine::t;
 
 /// One explanation per message kind, in the order in which the protocol sends them (§4.2).

@@ -12,7 +12,7 @@ pub(super) use values::VALUES;
 
 use super::Pbft;
 use super::message::{Msg, NULL};
-use quorumscope_engine::analysis::opening::Opening;
+use quorumscope_engine::declarations::opening::Opening;
 use quorumscope_engine::model::protocol::Op;
 use quorumscope_engine::model::stage::{Hue, MessageLabel, Observer, Staging, Text};
 use quorumscope_engine::shared::stage::ring;

@@ -4,8 +4,8 @@ mod logs;
 mod terms;
 mod votes;
 
-use quorumscope_engine::analysis::chart::{Chart, Key, Look};
-use quorumscope_engine::analysis::common_charts::{COST, LATENCIES};
+use quorumscope_engine::declarations::chart::{Chart, Key, Look};
+use quorumscope_engine::declarations::common_charts::{COST, LATENCIES};
 
 /// All charts, in the order of their tabs in the web UI.
 pub(super) const ALL: &[&Chart] = &[&logs::LOGS, &terms::TERMS, &votes::VOTES, &COST, &LATENCIES];

@@ -1,7 +1,7 @@
 //! How Raft compares with other systems.
 
-use quorumscope_engine::analysis::comparable::{Attack, ClassifiedBehaviour, Comparable};
-use quorumscope_engine::analysis::failover::Failover;
+use quorumscope_engine::declarations::comparable::{Attack, ClassifiedBehaviour, Comparable};
+use quorumscope_engine::declarations::failover::Failover;
 use quorumscope_engine::text;
 
 pub(crate) const COMPARABLE: Comparable = Comparable {

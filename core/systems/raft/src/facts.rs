@@ -1,7 +1,7 @@
 //! The facts of a violation, which the stage shows at their nodes.
 
 use crate::server::WRITTEN;
-use quorumscope_engine::analysis::facts::{Fact, Facts, Violation, common, fact};
+use quorumscope_engine::declarations::facts::{Fact, Facts, Violation, common, fact};
 use quorumscope_engine::model::protocol::{Claim, NodeId};
 use quorumscope_engine::t;
 

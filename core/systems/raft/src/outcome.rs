@@ -3,15 +3,15 @@
 use crate::server::WRITTEN;
 use crate::{Raft, kinds, overview};
 use quorumscope_engine::analysis::operations::Operations;
-use quorumscope_engine::analysis::outcome::explainer::{
-    Electorate, Explainer, Reason, all_servers, fields, is_working,
-};
-use quorumscope_engine::analysis::outcome::figure::{VoteRow, VoteTable};
-use quorumscope_engine::analysis::outcome::replay::{replay, until};
-use quorumscope_engine::analysis::outcome::timeouts::Timeout;
 use quorumscope_engine::check::property::{Property, Witness};
 use quorumscope_engine::model::protocol::{Claim, Label, NodeId, Protocol, value_name};
 use quorumscope_engine::model::stage::duration;
+use quorumscope_engine::outcome::explainer::{
+    Electorate, Explainer, Reason, all_servers, fields, is_working,
+};
+use quorumscope_engine::outcome::figure::{VoteRow, VoteTable};
+use quorumscope_engine::outcome::replay::{replay, until};
+use quorumscope_engine::outcome::timeouts::Timeout;
 use quorumscope_engine::t;
 use quorumscope_engine::text::template::say;
 use quorumscope_engine::trace::{Event, EventKind};

@@ -3,8 +3,8 @@
 mod attacks;
 
 pub(super) use attacks::ATTACKS;
-use quorumscope_engine::analysis::experiment::Experiment;
-use quorumscope_engine::analysis::overview::{Bound, Occurs, Overview, Phase, Topic};
+use quorumscope_engine::declarations::experiment::Experiment;
+use quorumscope_engine::declarations::overview::{Bound, Occurs, Overview, Phase, Topic};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::text;
 use quorumscope_engine::world::World;

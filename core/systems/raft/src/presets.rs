@@ -1,6 +1,6 @@
 //! The presets of Raft, in one file per topic.
 
-use quorumscope_engine::analysis::preset::Preset;
+use quorumscope_engine::declarations::preset::Preset;
 
 mod beyond_crashes;
 mod figures;

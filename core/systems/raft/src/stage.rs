@@ -8,7 +8,7 @@ mod state;
 
 use super::Raft;
 use super::server::Server;
-use quorumscope_engine::analysis::opening::{Opening, Panel};
+use quorumscope_engine::declarations::opening::{Opening, Panel};
 use quorumscope_engine::model::extensions::Extensions;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::{Observer, Staging};

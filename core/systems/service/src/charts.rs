@@ -8,12 +8,12 @@ use super::balancer::Policy;
 use super::spec::settings;
 use super::stage::recent_rates;
 use super::{PROVIDERS, SERVERS};
-use quorumscope_engine::analysis::chart::{
+use quorumscope_engine::declarations::chart::{
     Axis, Bars, Chart, Head, Key, Look, Plot, Shape, Source,
 };
-use quorumscope_engine::analysis::common_charts::{AVERAGED_RATES, UPTIME, latencies};
-use quorumscope_engine::analysis::metric::Unit;
-use quorumscope_engine::analysis::sweep::ClosedForm;
+use quorumscope_engine::declarations::closed_form::ClosedForm;
+use quorumscope_engine::declarations::common_charts::{AVERAGED_RATES, UPTIME, latencies};
+use quorumscope_engine::declarations::metric::Unit;
 use quorumscope_engine::model::knob::NodeFilter;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::workload::{Arrivals, Workload};
@@ -117,7 +117,7 @@ const LATENCIES: Chart = Chart {
         Some(model) => latencies(world, Some((model.name, &|ms| model.tail_probability(ms)))),
         None => latencies(world, None),
     }),
-    ..quorumscope_engine::analysis::common_charts::LATENCIES
+    ..quorumscope_engine::declarations::common_charts::LATENCIES
 };
 
 /// The mean steady-state latency: round trip, service time and mean queueing delay.

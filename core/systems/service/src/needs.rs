@@ -1,8 +1,8 @@
 //! What the settings, arguments and removable rules need in order to have an effect.
 
 use crate::server::account::MAX_LOST_WRITES;
-use quorumscope_engine::check::needs::Condition::{AtLeast, Is, Never, On, When, Within};
-use quorumscope_engine::check::needs::{Need, need};
+use quorumscope_engine::declarations::needs::Condition::{AtLeast, Is, Never, On, When, Within};
+use quorumscope_engine::declarations::needs::{Need, need};
 use quorumscope_engine::text;
 
 pub(crate) const ALL: &[Need] = &[

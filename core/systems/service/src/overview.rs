@@ -1,11 +1,11 @@
 //! This system's overview on the start page, and its suggested experiments.
 
 use crate::{BALANCERS, SERVERS};
-use quorumscope_engine::analysis::experiment::{
+use quorumscope_engine::declarations::experiment::{
     Experiment, has_requests_left, is_scripted, on_spare,
 };
-use quorumscope_engine::analysis::opening::Opening;
-use quorumscope_engine::analysis::overview::{Overview, Topic};
+use quorumscope_engine::declarations::opening::Opening;
+use quorumscope_engine::declarations::overview::{Overview, Topic};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::text;
 use serde_json::{Value, json};

@@ -1,6 +1,6 @@
 //! The presets of the service, by topic.
 
-use quorumscope_engine::analysis::preset::Preset;
+use quorumscope_engine::declarations::preset::Preset;
 
 mod autoscaling;
 mod availability;

@@ -12,7 +12,7 @@ pub(super) use headline::recent_rates;
 use super::balancer::Policy;
 use super::{BALANCERS, Msg, PROVIDERS, SERVERS, Service, Settings};
 use crate::server::Procedure;
-use quorumscope_engine::analysis::opening::{Opening, Panel};
+use quorumscope_engine::declarations::opening::{Opening, Panel};
 use quorumscope_engine::model::extensions::Extensions;
 use quorumscope_engine::model::protocol::{NodeId, Op};
 use quorumscope_engine::model::stage::{

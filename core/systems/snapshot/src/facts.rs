@@ -3,7 +3,7 @@
 use crate::message::{amount_in, sender_in, snapshot_in, transfers_in};
 use crate::spec::{IN_CHANNEL, RECEIVED, RECORDED, money};
 use litemap::LiteMap;
-use quorumscope_engine::analysis::facts::{Fact, Facts, Violation, fact};
+use quorumscope_engine::declarations::facts::{Fact, Facts, Violation, fact};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::Text;
 use quorumscope_engine::shared::stages::claimed;

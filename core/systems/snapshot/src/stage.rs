@@ -7,8 +7,8 @@ use super::node::Recording;
 use super::spec::money;
 use super::spec::properties::Conservation;
 use super::{Msg, Node};
-use quorumscope_engine::analysis::opening::{Opening, Panel};
 use quorumscope_engine::base::json::object::object;
+use quorumscope_engine::declarations::opening::{Opening, Panel};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::{
     Arrangement, Card, Cell, Cells, Figure, Fill, Flow, Group, Headline, Hue, Link, MessageLabel,

@@ -1,12 +1,12 @@
 //! The store's charts: replica staleness, the history of operations and its consistency.
 
 use super::spec::settings;
-use quorumscope_engine::analysis::chart::{
+use quorumscope_engine::check::consistency::{has_siblings, of_run, stale};
+use quorumscope_engine::declarations::chart::{
     Axis, Bars, Chart, Head, Key, Look, Matrix, Plot, Shape, Source,
 };
-use quorumscope_engine::analysis::common_charts::{HISTORY, LATENCIES, RATES};
-use quorumscope_engine::analysis::metric::{Unit, issued_requests};
-use quorumscope_engine::check::consistency::{has_siblings, of_run, stale};
+use quorumscope_engine::declarations::common_charts::{HISTORY, LATENCIES, RATES};
+use quorumscope_engine::declarations::metric::{Unit, issued_requests};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::world::World;
 use quorumscope_engine::{t, text};
@@ -23,7 +23,7 @@ const CONSISTENCY: Chart = Chart {
 /// caption omits the verdicts of the consistency models, which assume a single value.
 fn consistency(world: &dyn World) -> Plot {
     let mut plot =
-        quorumscope_engine::analysis::common_charts::history::plot(world, converged(world));
+        quorumscope_engine::declarations::common_charts::history::plot(world, converged(world));
     let responses = issued_requests(world).filter_map(|request| request.answered);
     let sibling_reads =
         responses.filter(|(at, result)| *at <= world.now() && has_siblings(*result));

@@ -1,7 +1,7 @@
 //! The facts of a violation, which the stage shows at their nodes.
 
 use crate::spec::stores;
-use quorumscope_engine::analysis::facts::{Facts, Violation, common, fact};
+use quorumscope_engine::declarations::facts::{Facts, Violation, common, fact};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::t;
 

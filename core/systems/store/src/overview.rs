@@ -1,8 +1,10 @@
 //! The store's overview on the page's first screen, and its suggested experiments.
 
-use quorumscope_engine::analysis::experiment::{Experiment, has_requests_left, is_named, on_spare};
-use quorumscope_engine::analysis::overview::{Bound, Overview, Topic};
 use quorumscope_engine::base::quorum::ReadWrite;
+use quorumscope_engine::declarations::experiment::{
+    Experiment, has_requests_left, is_named, on_spare,
+};
+use quorumscope_engine::declarations::overview::{Bound, Overview, Topic};
 use quorumscope_engine::model::knob::Value;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::Scenario;

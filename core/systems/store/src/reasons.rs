@@ -1,7 +1,7 @@
 //! Introductory explanations of why the key-value store sends each kind of message.
 
 use super::spec;
-use quorumscope_engine::analysis::lesson::Reason;
+use quorumscope_engine::declarations::lesson::Reason;
 use quorumscope_engine::t;
 
 /// The explanations, in the order of an operation's messages.

@@ -1,7 +1,7 @@
 //! What the settings, arguments and removable rules need in order to have an effect.
 
-use quorumscope_engine::check::needs::Condition::AtLeast;
-use quorumscope_engine::check::needs::{Need, need};
+use quorumscope_engine::declarations::needs::Condition::AtLeast;
+use quorumscope_engine::declarations::needs::{Need, need};
 
 /// A client has one request outstanding, and a single validator decides without waiting.
 pub(crate) const ALL: &[Need] = &[

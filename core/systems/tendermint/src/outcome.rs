@@ -7,12 +7,10 @@ use crate::spec::metrics::highest_round;
 use crate::stage::VALUES;
 use crate::validator::{Step, Validator, proposer};
 use crate::{Node, overview, rules};
-use quorumscope_engine::analysis::outcome::explainer::{
-    Explainer, Leadership, Slots, fields, is_working,
-};
-use quorumscope_engine::analysis::outcome::timeouts::Timeout;
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::model::stage::duration;
+use quorumscope_engine::outcome::explainer::{Explainer, Leadership, Slots, fields, is_working};
+use quorumscope_engine::outcome::timeouts::Timeout;
 use quorumscope_engine::text::template::say;
 use quorumscope_engine::trace::{Event, EventKind};
 use quorumscope_engine::world::World;

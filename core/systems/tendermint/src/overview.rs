@@ -4,8 +4,8 @@ mod attacks;
 
 pub(crate) use attacks::ATTACKS;
 use quorumscope_bft::overview::{crash_leader, enough_servers, lying_leader, too_many_traitors};
-use quorumscope_engine::analysis::experiment::{Experiment, has_leader, has_requests_left};
-use quorumscope_engine::analysis::overview::{Bound, Overview, Phase, Topic};
+use quorumscope_engine::declarations::experiment::{Experiment, has_leader, has_requests_left};
+use quorumscope_engine::declarations::overview::{Bound, Overview, Phase, Topic};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::text;
 use quorumscope_engine::world::World;

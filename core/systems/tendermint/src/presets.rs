@@ -2,7 +2,7 @@
 //!
 //! Where two clients ask, the request m1 reaches validator 0 first, and m2 validator 1.
 
-use quorumscope_engine::analysis::preset::{Chapter, DropReason, Expect, Preset};
+use quorumscope_engine::declarations::preset::{Chapter, DropReason, Expect, Preset};
 
 /// All presets, in the order in which the preset gallery lists them.
 pub(super) const ALL: &[&Preset] = &[

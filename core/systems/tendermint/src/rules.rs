@@ -1,6 +1,6 @@
 //! The named rules of Tendermint, as traces and narration cite them, and why it has each step.
 
-use quorumscope_engine::analysis::lesson::Reason;
+use quorumscope_engine::declarations::lesson::Reason;
 use quorumscope_engine::model::protocol::About::{Number, Request, State};
 use quorumscope_engine::shared::rules::rules;
 use quorumscope_engine::{t, text};

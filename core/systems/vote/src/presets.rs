@@ -1,6 +1,6 @@
 //! The presets of the vote.
 
-use quorumscope_engine::analysis::preset::{Chapter, Expect, Preset};
+use quorumscope_engine::declarations::preset::{Chapter, Expect, Preset};
 
 /// The vote's presets, in the order in which the page lists them.
 pub(super) const ALL: &[&Preset] = &[&DEFAULT, &SLOW, &HEALED, &COIN];

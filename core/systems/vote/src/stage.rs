@@ -5,7 +5,7 @@ mod state;
 
 use super::charts::{BOTH, possible};
 use super::{Msg, Tally, Voter};
-use quorumscope_engine::analysis::opening::{Opening, Panel};
+use quorumscope_engine::declarations::opening::{Opening, Panel};
 use quorumscope_engine::model::extensions::Extensions;
 use quorumscope_engine::model::protocol::{Message, NodeId, Voters};
 use quorumscope_engine::model::stage::{

@@ -154,15 +154,18 @@ fn a_crate_with_unit_tests_runs_them() {
 }
 
 #[test]
-fn no_system_depends_on_another() {
+fn no_system_depends_on_another_or_on_searches() {
     for system in crate::systems() {
         let manifest = read(&format!("core/systems/{system}/Cargo.toml"));
+        let (library, _) = manifest.split_once("[dev-dependencies]").unwrap();
+        assert!(!library.contains("exploration"), "{system}");
         let keys = manifest
             .lines()
             .filter_map(|line| line.split(['.', ' ']).next());
         let internal = keys.filter_map(|key| key.strip_prefix("quorumscope-"));
-        // `core/bft` is a library, not a system.
-        let internal = Vec::from_iter(internal.filter(|name| *name != "bft"));
+        // These are libraries, not systems.
+        let internal =
+            Vec::from_iter(internal.filter(|name| !["bft", "exploration"].contains(name)));
         let spec = read(&format!("core/systems/{system}/src/spec.rs"));
         let allowed: &[&str] = match spec.contains(".programmable(") {
             true => &["engine", "sandbox", "testkit"],

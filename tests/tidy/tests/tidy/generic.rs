@@ -10,11 +10,12 @@ use quorumscope_tidy::{files, has_name, read, root, sources};
 use std::collections::BTreeSet;
 
 /// All code but the systems, their list, and the facade with its deprecated paths.
-const GENERIC: [&str; 8] = [
+const GENERIC: [&str; 9] = [
     "cli",
     "core/bft",
     "core/course",
     "core/engine",
+    "core/exploration",
     "core/export",
     "core/sandbox",
     "web",

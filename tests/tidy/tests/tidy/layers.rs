@@ -6,16 +6,40 @@ use quorumscope_tidy::{Source, has_name, read, sources};
 use std::collections::BTreeSet;
 
 /// The crates of the core that programs link.
-const CORE: [&str; 6] = [
+const CORE: [&str; 7] = [
     "core/src",
     "core/bft",
     "core/engine",
+    "core/exploration",
     "core/systems",
     "core/export",
     "core/course/src",
 ];
 
-/// The model's modules, lowest first.
+/// The engine's modules, lowest first. Those of the second row refer to each other, because a
+/// `Spec` holds functions of its scenarios and runs. The registry is in no row: it holds the types
+/// of all, and all look systems up in it. Any module may use the macros for translation.
+const ENGINE: &[&[&str]] = &[
+    &["base"],
+    &[
+        "audit",
+        "check",
+        "fault",
+        "model",
+        "network",
+        "scenario",
+        "simulation",
+        "text",
+        "trace",
+        "world",
+    ],
+    &["analysis", "compat", "shared"],
+    &["declarations"],
+    &["outcome"],
+    &["report"],
+];
+
+/// The same for the page's model.
 const MODEL: &[&[&str]] = &[
     &["geometry", "gesture", "study", "text", "ui"],
     &["run"],
@@ -81,15 +105,6 @@ fn imports_are_found_in_paths_and_groups() {
 }
 
 #[test]
-fn only_the_registry_imports_the_analysis_into_the_engine() {
-    forbid(
-        &["core/engine"],
-        &["src/analysis", "src/registry", "src/shared"],
-        &["crate::analysis"],
-    );
-}
-
-#[test]
 fn nothing_uses_a_deprecated_path() {
     let compat = read("core/src/compat.rs");
     let old: Vec<&str> = (compat.lines())
@@ -109,14 +124,21 @@ fn nothing_uses_a_deprecated_path() {
 }
 
 #[test]
-fn the_pages_modules_import_downwards() {
+fn modules_import_downwards() {
     // Only in one row of each may modules import each other.
-    for (folder, rows, mutual) in [("web/model/src", MODEL, 0), ("web/src", WEB, 1)] {
+    for (folder, rows, mutual) in [
+        ("core/engine/src", ENGINE, 1),
+        ("web/model/src", MODEL, 0),
+        ("web/src", WEB, 1),
+    ] {
         let level = |name: &str| rows.iter().position(|row| row.contains(&name));
         for source in sources(&[folder]) {
             let own = module(&source, folder);
             let Some(own_level) = level(own) else {
-                assert!(["lib", "main"].contains(&own), "{own} is in no layer");
+                assert!(
+                    ["lib", "main", "registry"].contains(&own),
+                    "{own} is in no layer"
+                );
                 continue;
             };
             for to in imports(&code(&source), "crate") {
@@ -206,9 +228,13 @@ fn the_network_knows_nothing_of_the_run() {
         "crate::simulation",
         "crate::world",
         "crate::scenario",
-        "trace::event_log",
+        "crate::trace",
     ];
-    forbid(&["core/engine/src/network"], &[], &run);
+    forbid(
+        &["core/engine/src/network", "core/engine/src/network.rs"],
+        &[],
+        &run,
+    );
 }
 
 #[test]
@@ -243,6 +269,7 @@ fn what_needs_no_browser_uses_none() {
 fn placeholders_and_reserved_keys_have_one_module_each() {
     let folders = [
         "core/engine",
+        "core/exploration",
         "core/systems",
         "core/export",
         "web/model",

@@ -11,13 +11,13 @@ use super::{Evaluation, MAX_EVENTS, Outcome, ProgramTests, Verdict, is_read, out
 use crate::lesson::shortage::unless_short;
 use crate::lesson::{Goal, Query, Run, Step};
 use judge::{Cause, Exercised, first_violation, judge};
-use quorumscope_engine::analysis::search::{Finding, RUNS_PER_TRIAL, Search, Trial};
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::check::property::Property;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::scenario::code::Code;
 use quorumscope_engine::t;
 use quorumscope_engine::world::{World, open};
+use quorumscope_exploration::search::{Finding, RUNS_PER_TRIAL, Search, Trial};
 use quorumscope_export::source::SourceError;
 use std::rc::Rc;
 use std::task::Poll;

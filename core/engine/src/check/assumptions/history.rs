@@ -79,7 +79,8 @@ impl FaultAssumptions {
     }
 
     /// States that faults may have had these effects, and no others.
-    pub(crate) fn assume(&mut self, effects: &[FaultEffect]) {
+    #[doc(hidden)]
+    pub fn assume(&mut self, effects: &[FaultEffect]) {
         let bits = effects.iter().fold(0, |bits, it| bits | 1 << *it as u8);
         EFFECTS.set(&mut self.workload, bits);
     }

@@ -2,7 +2,7 @@
 
 use super::{Claim, Label, NodeId, Protocol, Resource, Rule, To};
 use crate::base::time::Span;
-use crate::trace::annotation::Annotation;
+use crate::model::annotation::Annotation;
 
 /// An output of a step; effects are applied in the order emitted.
 #[derive(Clone, Debug)]

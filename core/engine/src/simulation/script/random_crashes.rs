@@ -3,11 +3,11 @@
 //! Times to failure and to repair are exponential, with draws keyed by the action, the node and the
 //! count.
 
+use crate::base::distributions::exponential;
 use crate::base::rng::{Rng, Stream};
 use crate::base::time::Span;
 use crate::model::knob::NodeFilter;
 use crate::model::protocol::{DiskState, NodeId};
-use crate::network::latency::exponential;
 use crate::simulation::counters::Tag;
 use crate::simulation::item::Item;
 use crate::simulation::nodes::Nodes;

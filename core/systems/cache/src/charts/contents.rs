@@ -2,9 +2,9 @@
 
 use super::key;
 use crate::{EDGES, ORIGIN, spec};
-use quorumscope_engine::analysis::chart::{Chart, Head, Look, Matrix, Plot, Shape, Source};
 use quorumscope_engine::base::sorted::ascending;
 use quorumscope_engine::base::time::Span;
+use quorumscope_engine::declarations::chart::{Chart, Head, Look, Matrix, Plot, Shape, Source};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::world::World;
 use quorumscope_engine::{t, text};
@@ -23,7 +23,7 @@ const FRESH: u8 = 0;
 const AGING: u8 = 1;
 const EXPIRED: u8 = 2;
 const STALE: u8 = 3;
-const AGES: &[quorumscope_engine::analysis::chart::Key] = &[
+const AGES: &[quorumscope_engine::declarations::chart::Key] = &[
     key(text!("fresh entry"), Look::Main),
     key("past half its lifetime", Look::Warn),
     key(text!("expired entry"), Look::Faint),

@@ -4,12 +4,12 @@ use super::key;
 use super::theory::{self, Prediction};
 use crate::How;
 use crate::spec::metrics::percentage;
-use quorumscope_engine::analysis::chart::{
-    Axis, Chart, Curve, Curves, Look, Plot, Shape, Source, Stroke, step,
-};
-use quorumscope_engine::analysis::metric::{Unit, issued_requests};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::check::consistency::{of_run, stale};
+use quorumscope_engine::declarations::chart::{
+    Axis, Chart, Curve, Curves, Look, Plot, Shape, Source, Stroke, step,
+};
+use quorumscope_engine::declarations::metric::{Unit, issued_requests};
 
 use quorumscope_engine::trace::event_log::RequestRecord;
 use quorumscope_engine::world::World;

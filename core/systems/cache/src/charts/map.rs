@@ -2,11 +2,11 @@
 
 use super::key;
 use crate::{EDGES, How, ORIGIN};
-use quorumscope_engine::analysis::chart::{
+use quorumscope_engine::base::time::Span;
+use quorumscope_engine::declarations::chart::{
     Chart, Head, Line, Look, Map, Plot, Shape, Source, Spot, places, round,
 };
-use quorumscope_engine::analysis::metric::issued_requests;
-use quorumscope_engine::base::time::Span;
+use quorumscope_engine::declarations::metric::issued_requests;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::network::latency::{Latency, Regions};
 use quorumscope_engine::text::template::{filled, list};
@@ -23,7 +23,7 @@ pub(super) const MAP: Chart = Chart {
 const SERVER_UP: u8 = 0;
 const NO_SERVER: u8 = 1;
 const DOWN: u8 = 2;
-const KEYS: &[quorumscope_engine::analysis::chart::Key] = &[
+const KEYS: &[quorumscope_engine::declarations::chart::Key] = &[
     key(text!("cache or origin"), Look::Main),
     key("clients only", Look::Faint),
     key(text!("down"), Look::Bad),

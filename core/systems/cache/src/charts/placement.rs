@@ -5,7 +5,7 @@ use crate::EDGES;
 use crate::Settings;
 use crate::route::{Routing, hash, owner};
 use crate::spec::settings;
-use quorumscope_engine::analysis::chart::{
+use quorumscope_engine::declarations::chart::{
     Chart, Head, Line, Look, Map, Plot, Shape, Source, Spot, round,
 };
 use quorumscope_engine::model::protocol::NodeId;
@@ -26,7 +26,7 @@ const MAX_KEYS: u32 = 60;
 const EDGE: u8 = 0;
 const STAYS: u8 = 1;
 const MOVES: u8 = 2;
-const KEYS: &[quorumscope_engine::analysis::chart::Key] = &[
+const KEYS: &[quorumscope_engine::declarations::chart::Key] = &[
     key(text!("edge cache"), Look::Second),
     key("key that stays", Look::Faint),
     key("key that moves", Look::Warn),

@@ -7,8 +7,8 @@
 use crate::EDGES;
 use crate::route::{Routing, by_distance};
 use crate::spec::settings;
-use quorumscope_engine::analysis::sweep::ClosedForm;
 use quorumscope_engine::base::time::Span;
+use quorumscope_engine::declarations::closed_form::ClosedForm;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::network::latency::Latency;
 use quorumscope_engine::scenario::Scenario;

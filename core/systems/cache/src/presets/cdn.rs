@@ -1,6 +1,6 @@
 //! The latency and hit ratio of a CDN.
 
-use quorumscope_engine::analysis::preset::{Chapter, Expect, Preset};
+use quorumscope_engine::declarations::preset::{Chapter, Expect, Preset};
 
 pub(super) const FIRST: Preset = Preset {
     name: "hit-miss-stale",

@@ -1,6 +1,6 @@
 //! Cache coherence: TTLs, invalidation and leases.
 
-use quorumscope_engine::analysis::preset::{Chapter, DropReason, Expect, Preset};
+use quorumscope_engine::declarations::preset::{Chapter, DropReason, Expect, Preset};
 
 pub(super) const YESTERDAY: Preset = Preset {
     name: "yesterdays-news",

@@ -1,6 +1,6 @@
 //! The thundering herd, with and without request coalescing.
 
-use quorumscope_engine::analysis::preset::{Chapter, Expect, Preset};
+use quorumscope_engine::declarations::preset::{Chapter, Expect, Preset};
 
 pub(super) const HERD: Preset = Preset {
     name: "thundering-herd",

@@ -1,6 +1,6 @@
 //! Minimal runs that each show one idea; the glossary opens them.
 
-use quorumscope_engine::analysis::preset::{Chapter, Expect, Preset};
+use quorumscope_engine::declarations::preset::{Chapter, Expect, Preset};
 
 pub(super) const THREE_ENTRIES: Preset = Preset {
     name: "three-entries",

@@ -1,6 +1,6 @@
 //! Outages of an edge cache or of the origin.
 
-use quorumscope_engine::analysis::preset::{Chapter, DropReason, Expect, Preset};
+use quorumscope_engine::declarations::preset::{Chapter, DropReason, Expect, Preset};
 
 pub(super) const DARK: Preset = Preset {
     name: "tokyo-goes-dark",

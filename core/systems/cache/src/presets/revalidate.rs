@@ -1,6 +1,6 @@
 //! An expired entry is served while it is refreshed.
 
-use quorumscope_engine::analysis::preset::{Chapter, Expect, Preset};
+use quorumscope_engine::declarations::preset::{Chapter, Expect, Preset};
 
 pub(super) const REVALIDATE: Preset = Preset {
     name: "stale-while-revalidate",

@@ -1,8 +1,8 @@
 //! The lessons for the caching system: guided experiments to try.
 
 use super::settings;
-use quorumscope_engine::analysis::lesson::{Lesson, request_and_response_counts};
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::lesson::{Lesson, request_and_response_counts};
 use quorumscope_engine::t;
 use serde_json::json;
 

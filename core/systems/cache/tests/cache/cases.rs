@@ -1,7 +1,7 @@
 //! Stale-while-revalidate (RFC 5861), unchecked properties, and the reported state.
 
 use super::{request, run};
-use quorumscope_engine::check::verdict::{Status, verdicts};
+use quorumscope_engine::analysis::verdict::{Status, verdicts};
 use quorumscope_engine::world::World;
 use quorumscope_testkit::assertions::sent;
 use quorumscope_testkit::inspect::{latencies, state};

@@ -1,7 +1,7 @@
 //! Each preset meets its expectations and shows its effect, with its own seed and twenty others.
 
 use quorumscope_cache as cache;
-use quorumscope_engine::analysis::metric::issued_requests;
+use quorumscope_engine::declarations::metric::issued_requests;
 use quorumscope_engine::world::World;
 use quorumscope_testkit::assertions::{assert_counterparts, assert_presets, metric, sent};
 

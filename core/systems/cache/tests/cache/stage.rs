@@ -1,10 +1,10 @@
 //! The cards, labels and figures of `cache` equal the state of its run.
 
 use quorumscope_cache::SYSTEM;
-use quorumscope_engine::analysis::chart::{Shape, Source};
-use quorumscope_engine::analysis::opening::{Opening, Panel};
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::check::consistency::{of_run, stale};
+use quorumscope_engine::declarations::chart::{Shape, Source};
+use quorumscope_engine::declarations::opening::{Opening, Panel};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::{Cell, Fill, Row, duration};
 use quorumscope_engine::registry::presets::find;

@@ -2,8 +2,8 @@
 
 use super::lookups::Lookups;
 use crate::spec::settings::Settings;
-use quorumscope_engine::analysis::metric::{Metric, Unit};
-use quorumscope_engine::analysis::sweep::ClosedForm;
+use quorumscope_engine::declarations::closed_form::ClosedForm;
+use quorumscope_engine::declarations::metric::{Metric, Unit};
 use quorumscope_engine::scenario::Scenario;
 
 pub(crate) const ALL: &[&Metric] = &[

@@ -2,7 +2,7 @@
 
 use super::maintenance::pointers;
 use super::*;
-use quorumscope_engine::check::no_effect;
+use quorumscope_engine::analysis::no_effect;
 use quorumscope_testkit::assertions::{metric, sent};
 
 /// The finished run of a ring without random lookups, whose messages take 10 ms.

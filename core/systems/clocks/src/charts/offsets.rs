@@ -3,12 +3,12 @@
 use crate::ClockNode;
 use crate::node::SLEW_PER_TICK;
 use crate::spec::{Mode, error};
-use quorumscope_engine::analysis::chart::{
-    Axis, Chart, Curve, Curves, Key, Look, Plot, Shape, Source, Stroke,
-};
-use quorumscope_engine::analysis::metric::Unit;
 use quorumscope_engine::base::persistent_list::PersistentList;
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::chart::{
+    Axis, Chart, Curve, Curves, Key, Look, Plot, Shape, Source, Stroke,
+};
+use quorumscope_engine::declarations::metric::Unit;
 use quorumscope_engine::model::knob::Value;
 use quorumscope_engine::world::World;
 use quorumscope_engine::{t, text};

@@ -1,7 +1,7 @@
 //! The lessons for clock synchronization: guided experiments to try.
 
-use quorumscope_engine::analysis::lesson::Lesson;
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::lesson::Lesson;
 use quorumscope_engine::t;
 use serde_json::json;
 

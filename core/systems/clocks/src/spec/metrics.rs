@@ -1,8 +1,8 @@
 //! The metrics of clock synchronization: clock errors, which no node can observe.
 
 use crate::ClockNode;
-use quorumscope_engine::analysis::metric::{DROPPED, Metric, Unit};
 use quorumscope_engine::base::time::Span;
+use quorumscope_engine::declarations::metric::{DROPPED, Metric, Unit};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::world::World;
 

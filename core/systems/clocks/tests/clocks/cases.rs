@@ -1,7 +1,7 @@
 //! Textbook exercises and the rules of RFC 5905, with their published results.
 
 use super::{offset_ms, run, state};
-use quorumscope_engine::check::verdict::{Status, verdicts};
+use quorumscope_engine::analysis::verdict::{Status, verdicts};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::World;

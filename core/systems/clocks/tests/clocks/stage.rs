@@ -1,9 +1,9 @@
 //! The cards, labels and figures of `clocks` equal the state of its run.
 
 use quorumscope_clocks as clocks;
-use quorumscope_engine::analysis::chart::{Shape, Source};
-use quorumscope_engine::analysis::opening::Opening;
 use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::declarations::chart::{Shape, Source};
+use quorumscope_engine::declarations::opening::Opening;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::{Dial, Fill, Row, Tone, duration};
 use quorumscope_engine::registry::charts_of;

@@ -2,7 +2,7 @@
 
 use super::properties::Termination;
 use crate::Phase;
-use quorumscope_engine::analysis::metric::{Metric, Unit};
+use quorumscope_engine::declarations::metric::{Metric, Unit};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::world::World;
 

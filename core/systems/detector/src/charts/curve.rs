@@ -2,13 +2,13 @@
 
 use super::key;
 use crate::spec::{self, Mode, false_positives_per_hour};
-use quorumscope_engine::analysis::chart::sweep::{AdjustableSetting, Sweep, valid};
-use quorumscope_engine::analysis::chart::{
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::declarations::chart::sweep::{AdjustableSetting, Sweep, valid};
+use quorumscope_engine::declarations::chart::{
     Axis, Chart, Curve, Curves, Look, Plot, Shape, Source, Stroke,
 };
-use quorumscope_engine::analysis::metric::Unit;
-use quorumscope_engine::analysis::sweep::ClosedForm;
-use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::declarations::closed_form::ClosedForm;
+use quorumscope_engine::declarations::metric::Unit;
 use quorumscope_engine::model::knob::Value;
 use quorumscope_engine::network::latency::Latency;
 use quorumscope_engine::scenario::{Scenario, action_from_value};

@@ -3,8 +3,8 @@
 use super::key;
 use crate::heartbeats::phi;
 use crate::spec::{self, Mode};
-use quorumscope_engine::analysis::chart::{Axis, Bars, Chart, Head, Look, Plot, Shape, Source};
-use quorumscope_engine::analysis::metric::Unit;
+use quorumscope_engine::declarations::chart::{Axis, Bars, Chart, Head, Look, Plot, Shape, Source};
+use quorumscope_engine::declarations::metric::Unit;
 use quorumscope_engine::model::node_view::ArrivalStats;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::t;

@@ -1,7 +1,7 @@
 //! The lessons for the failure detectors: guided experiments to try.
 
-use quorumscope_engine::analysis::lesson::Lesson;
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::lesson::Lesson;
 use quorumscope_engine::t;
 use quorumscope_engine::trace::annotation::Annotation;
 use quorumscope_engine::world::World;

@@ -1,8 +1,8 @@
 //! The metrics of a failure detector: detection time and false positives.
 
-use quorumscope_engine::analysis::metric::{DROPPED, Metric, Unit, rank};
 use quorumscope_engine::base::sorted::ascending;
 use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::declarations::metric::{DROPPED, Metric, Unit, rank};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::trace::annotation::Annotation;
 use quorumscope_engine::world::World;

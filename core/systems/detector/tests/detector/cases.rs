@@ -1,7 +1,7 @@
 //! Tests of defaults, Akka's additions to phi accrual, and properties that a run cannot confirm.
 
 use super::run;
-use quorumscope_engine::check::verdict::verdicts;
+use quorumscope_engine::analysis::verdict::verdicts;
 use quorumscope_engine::world::World;
 use quorumscope_testkit::assertions::{guarantee, metric, sent};
 use quorumscope_testkit::inspect::state;

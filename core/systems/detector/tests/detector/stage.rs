@@ -1,8 +1,8 @@
 //! The cards, labels and figures of `detector` equal the state of its run.
 
 use quorumscope_detector as detector;
-use quorumscope_engine::analysis::opening::Opening;
 use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::declarations::opening::Opening;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::{Card, Hue, Row, Tone, duration};
 use quorumscope_engine::registry::metrics_of;

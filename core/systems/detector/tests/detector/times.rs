@@ -1,8 +1,8 @@
 //! Detection times, false positive rates and message counts match their closed forms.
 
 use super::run;
-use quorumscope_engine::analysis::chart::Source;
-use quorumscope_engine::analysis::chart::sweep::Sweeping;
+use quorumscope_engine::declarations::chart::Source;
+use quorumscope_exploration::chart::Sweeping;
 use quorumscope_testkit::assertions::metric;
 use serde_json::json;
 

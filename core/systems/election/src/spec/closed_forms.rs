@@ -1,8 +1,8 @@
 //! What theory predicts for the messages and the duration of one election, for sweeps.
 
 use crate::spec::settings::{Algorithm, Settings};
-use quorumscope_engine::analysis::sweep::ClosedForm;
 use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::declarations::closed_form::ClosedForm;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::removable::removed;
 use quorumscope_engine::scenario::Scenario;

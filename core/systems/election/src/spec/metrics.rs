@@ -2,7 +2,7 @@
 
 use super::properties::{Agreement, OneLeader};
 use crate::message::ACK;
-use quorumscope_engine::analysis::metric::{Metric, Unit};
+use quorumscope_engine::declarations::metric::{Metric, Unit};
 use quorumscope_engine::world::World;
 
 pub(crate) const ALL: &[&Metric] = &[

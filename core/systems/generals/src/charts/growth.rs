@@ -2,11 +2,11 @@
 
 use super::key;
 use crate::spec::{self, Algorithm, messages};
-use quorumscope_engine::analysis::chart::sweep::{Sweep, valid};
-use quorumscope_engine::analysis::chart::{
+use quorumscope_engine::declarations::chart::sweep::{Sweep, valid};
+use quorumscope_engine::declarations::chart::{
     Axis, Chart, Curve, Curves, Look, Plot, Shape, Source, Stroke,
 };
-use quorumscope_engine::analysis::metric::Unit;
+use quorumscope_engine::declarations::metric::Unit;
 use quorumscope_engine::model::knob::Value;
 use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::scenario::Scenario;

@@ -3,8 +3,10 @@
 use super::{decision_of, key, state};
 use crate::path::Path;
 use crate::spec::{self, Algorithm};
-use quorumscope_engine::analysis::chart::{Chart, Head, Key, Look, Matrix, Plot, Shape, Source};
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::chart::{
+    Chart, Head, Key, Look, Matrix, Plot, Shape, Source,
+};
 use quorumscope_engine::fault::FaultInjection;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::{Scenario, action_from_value};

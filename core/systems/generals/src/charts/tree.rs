@@ -4,7 +4,7 @@ use super::{NOTHING, decision_of, key, state};
 use crate::order::Order;
 use crate::path::Path;
 use crate::spec::{self, Algorithm};
-use quorumscope_engine::analysis::chart::{
+use quorumscope_engine::declarations::chart::{
     Branch, Chart, Head, Key, Look, Pick, Plot, Shape, Source, Tree,
 };
 use quorumscope_engine::model::membership::Membership;

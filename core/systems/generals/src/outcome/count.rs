@@ -5,8 +5,8 @@ use crate::algorithms::phase_king::{Step, step};
 use crate::algorithms::signed::Orders;
 use crate::order::Order;
 use crate::{AlgorithmState, General, rules};
-use quorumscope_engine::analysis::outcome::replay::{replay, until};
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::outcome::replay::{replay, until};
 use quorumscope_engine::trace::{Event, EventKind};
 use quorumscope_engine::world::World;
 

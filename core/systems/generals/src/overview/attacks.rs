@@ -1,7 +1,7 @@
 //! The occasion that each traitor's behaviour needs in order to act.
 
 use crate::spec::settings;
-use quorumscope_engine::analysis::attack::{Attacks, Occasion, Traitors};
+use quorumscope_engine::declarations::attack::{Attacks, Occasion, Traitors};
 use quorumscope_engine::model::knob::Value;
 use quorumscope_engine::text;
 

@@ -1,7 +1,7 @@
 //! Presets on tie-breaks and the number of rounds.
 
 use super::figures::HOLDS;
-use quorumscope_engine::analysis::preset::{Chapter, Expect, Preset};
+use quorumscope_engine::declarations::preset::{Chapter, Expect, Preset};
 
 pub(super) const TIE_HELPS: Preset = Preset {
     name: "tie-for-the-commander",

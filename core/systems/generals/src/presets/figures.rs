@@ -1,6 +1,6 @@
 //! The figures of the paper.
 
-use quorumscope_engine::analysis::preset::{Chapter, Expect, Preset};
+use quorumscope_engine::declarations::preset::{Chapter, Expect, Preset};
 
 pub(super) const HOLDS: Expect = Expect {
     breaks: &[],

@@ -1,7 +1,7 @@
 //! Presets on phase king, interactive consistency and user-controlled traitors.
 
 use super::figures::HOLDS;
-use quorumscope_engine::analysis::preset::{Chapter, Expect, Preset};
+use quorumscope_engine::declarations::preset::{Chapter, Expect, Preset};
 
 pub(super) const FOUR: Preset = Preset {
     name: "a-loyal-king",

@@ -2,7 +2,7 @@
 
 use super::settings;
 use super::settings::Algorithm;
-use quorumscope_engine::analysis::lesson::Lesson;
+use quorumscope_engine::declarations::lesson::Lesson;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
 use quorumscope_engine::world::World;

@@ -3,9 +3,9 @@
 use crate::order::Order;
 use crate::spec::settings;
 use crate::spec::settings::{Algorithm, messages};
-use quorumscope_engine::analysis::metric::{CULPRITS, DROPPED, Metric, Unit};
-use quorumscope_engine::analysis::sweep::ClosedForm;
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::closed_form::ClosedForm;
+use quorumscope_engine::declarations::metric::{CULPRITS, DROPPED, Metric, Unit};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::World;

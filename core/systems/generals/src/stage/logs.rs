@@ -3,8 +3,8 @@
 use super::named;
 use crate::audit::{order_of, path_of};
 use crate::path::Path;
-use quorumscope_engine::analysis::log_format::LogFormat;
 use quorumscope_engine::audit::{Audit, Statement};
+use quorumscope_engine::declarations::log_format::LogFormat;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::t;
 

@@ -1,8 +1,8 @@
 //! The adversary search over traitors' choices agrees with the enumeration of strategy tables.
 
 use super::scenario;
-use quorumscope_engine::analysis::adversary::{AdversarySearch, SearchOutcome};
 use quorumscope_engine::world::{World, open};
+use quorumscope_exploration::adversary::{AdversarySearch, SearchOutcome};
 use serde_json::{Value, json};
 
 /// Runs until one of the `puppets` (user-controlled traitors) first awaits a choice.

@@ -1,9 +1,9 @@
 //! Textbook cases: strategy tables, a third order, a traitor's proposals, verdicts and final states.
 
 use super::run;
-use quorumscope_engine::analysis::chart::Source;
+use quorumscope_engine::analysis::verdict::verdicts;
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::check::verdict::verdicts;
+use quorumscope_engine::declarations::chart::Source;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::registry::charts_of;
 use quorumscope_engine::scenario::Scenario;
@@ -117,7 +117,7 @@ fn three_different_orders_have_no_majority() {
     };
     let says = tree(
         &*world,
-        quorumscope_engine::analysis::chart::Pick::default(),
+        quorumscope_engine::declarations::chart::Pick::default(),
     )
     .says;
     assert!(says.starts_with("No order has a majority"), "{says}");

@@ -1,7 +1,7 @@
 //! The generals' cards show the orders that arrived and the decisions that were made.
 
-use quorumscope_engine::analysis::opening::Opening;
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::opening::Opening;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::{Card, Cell, Fill, Row, Text, Tone};
 use quorumscope_engine::registry::presets::find;

@@ -2,7 +2,7 @@
 
 use crate::spec::settings::{Settings, Spread};
 use libm::{exp, log, log2};
-use quorumscope_engine::analysis::sweep::ClosedForm;
+use quorumscope_engine::declarations::closed_form::ClosedForm;
 use quorumscope_engine::scenario::Scenario;
 
 pub(crate) const ALL: &[ClosedForm] = &[

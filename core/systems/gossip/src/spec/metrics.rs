@@ -2,7 +2,7 @@
 
 use super::delivery::Delivery;
 use crate::message::WITH_STATE;
-use quorumscope_engine::analysis::metric::{Metric, Unit};
+use quorumscope_engine::declarations::metric::{Metric, Unit};
 use quorumscope_engine::world::World;
 
 pub(crate) const ALL: &[&Metric] = &[

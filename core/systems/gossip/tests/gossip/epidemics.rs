@@ -1,7 +1,7 @@
 //! Rounds, rumours, eventual delivery, and the numbers of Demers et al. from sweeps.
 
 use super::{call, states, varied, witness};
-use quorumscope_engine::analysis::sweep::Sweep;
+use quorumscope_exploration::sweep::Sweep;
 use quorumscope_gossip::EXTRAS;
 use quorumscope_testkit::assertions::{metric, sent};
 use quorumscope_testkit::channels::{verdict_letters, with};

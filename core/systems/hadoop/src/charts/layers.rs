@@ -1,7 +1,9 @@
 //! Hadoop as middleware: one layer that spans the operating systems of all its machines.
 
 use super::key;
-use quorumscope_engine::analysis::chart::{Chart, Head, Key, Look, Matrix, Plot, Shape, Source};
+use quorumscope_engine::declarations::chart::{
+    Chart, Head, Key, Look, Matrix, Plot, Shape, Source,
+};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::shared::stage::Connectivity;
 use quorumscope_engine::world::World;

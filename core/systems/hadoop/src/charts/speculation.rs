@@ -1,11 +1,11 @@
 //! The effect of speculative execution: one job over many seeds, with and without it.
 
 use super::super::spec::METRICS;
-use quorumscope_engine::analysis::chart::sweep::{Sweep, valid};
-use quorumscope_engine::analysis::chart::{
+use quorumscope_engine::declarations::chart::sweep::{Sweep, valid};
+use quorumscope_engine::declarations::chart::{
     Axis, Chart, Curve, Curves, Key, Look, Plot, Shape, Source, Stroke,
 };
-use quorumscope_engine::analysis::metric::{Unit, issued_requests};
+use quorumscope_engine::declarations::metric::{Unit, issued_requests};
 use quorumscope_engine::model::knob::Value;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;

@@ -1,6 +1,6 @@
 //! DataNodes that crash, restart or straggle.
 
-use quorumscope_engine::analysis::preset::{Chapter, Expect, Preset};
+use quorumscope_engine::declarations::preset::{Chapter, Expect, Preset};
 
 pub(super) const DIES_MAPPING: Preset = Preset {
     name: "worker-dies-mapping",

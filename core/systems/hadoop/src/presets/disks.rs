@@ -1,6 +1,6 @@
 //! Presets on replica placement, disk failures and data loss.
 
-use quorumscope_engine::analysis::preset::{Chapter, DropReason, Expect, Preset};
+use quorumscope_engine::declarations::preset::{Chapter, DropReason, Expect, Preset};
 
 pub(super) const TWO_OF_THREE: Preset = Preset {
     name: "two-of-three",

@@ -1,6 +1,6 @@
 //! The normal case, and the speedup from more DataNodes.
 
-use quorumscope_engine::analysis::preset::{Chapter, Expect, Preset};
+use quorumscope_engine::declarations::preset::{Chapter, Expect, Preset};
 
 pub(super) const OF_FOUR: Preset = Preset {
     name: "team-of-four",

@@ -1,6 +1,6 @@
 //! Live DataNodes that are cut off.
 
-use quorumscope_engine::analysis::preset::{Chapter, DropReason, Expect, Preset};
+use quorumscope_engine::declarations::preset::{Chapter, DropReason, Expect, Preset};
 
 pub(super) const CUT_OFF: Preset = Preset {
     name: "cut-off-but-alive",

@@ -1,6 +1,6 @@
 //! NameNode failures, with and without a standby.
 
-use quorumscope_engine::analysis::preset::{Chapter, DropReason, Expect, Preset};
+use quorumscope_engine::declarations::preset::{Chapter, DropReason, Expect, Preset};
 
 pub(super) const FALLS: Preset = Preset {
     name: "master-falls",

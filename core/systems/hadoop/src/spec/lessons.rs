@@ -1,8 +1,8 @@
 //! The lessons for Hadoop: guided experiments to try.
 
 use super::super::DATANODES;
-use quorumscope_engine::analysis::lesson::{Lesson, no_violation, request_and_response_counts};
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::lesson::{Lesson, no_violation, request_and_response_counts};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::t;
 use quorumscope_engine::world::World;

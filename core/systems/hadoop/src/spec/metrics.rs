@@ -1,7 +1,7 @@
 //! The metrics that are measured in a run of Hadoop.
 
 use super::super::{DATANODES, STANDBYS};
-use quorumscope_engine::analysis::metric::{ANSWERED, ASKED, DROPPED, Metric, Unit};
+use quorumscope_engine::declarations::metric::{ANSWERED, ASKED, DROPPED, Metric, Unit};
 use quorumscope_engine::model::node_view;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::world::World;

@@ -2,8 +2,8 @@
 //! texts and early shuffle.
 
 use super::{metric, recorded, rule_times, sent};
-use quorumscope_engine::analysis::chart::{Shape, Source};
-use quorumscope_engine::check::verdict::{Status, verdicts};
+use quorumscope_engine::analysis::verdict::{Status, verdicts};
+use quorumscope_engine::declarations::chart::{Shape, Source};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::registry::charts_of;
 use quorumscope_engine::trace::annotation::Annotation;

@@ -1,6 +1,6 @@
 //! The charts of a job whose first DataNode crashes during a map task.
 
-use quorumscope_engine::analysis::chart::{Lanes, Plot, Shape, Source};
+use quorumscope_engine::declarations::chart::{Lanes, Plot, Shape, Source};
 use quorumscope_engine::world::{World, open};
 use quorumscope_hadoop::SYSTEM;
 use quorumscope_testkit::inspect::advance;

@@ -1,8 +1,8 @@
 //! Each preset has its expected outcome, with its own seed and twenty others.
 
 use super::{metric, rule_times, sent};
-use quorumscope_engine::analysis::preset::Preset;
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::preset::Preset;
 use quorumscope_engine::registry::presets::find;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::{World, open};
@@ -73,7 +73,7 @@ fn mismatch(preset: &Preset, seed: Option<u64>) -> Option<String> {
     if !(min..=max).contains(&answered) {
         return Some(format!("{answered} answers"));
     }
-    let never_dropped = |reason: &&quorumscope_engine::analysis::preset::DropReason| {
+    let never_dropped = |reason: &&quorumscope_engine::declarations::preset::DropReason| {
         world.stats().dropped[**reason as usize] == 0
     };
     if let Some(reason) = expects.drops.iter().find(never_dropped) {

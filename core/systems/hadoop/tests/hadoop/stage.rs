@@ -1,7 +1,7 @@
 //! The cards, labels and figures of `hadoop` equal the state of its run.
 
-use quorumscope_engine::analysis::opening::Opening;
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::opening::Opening;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::{Fill, Row};
 use quorumscope_engine::trace::annotation::Annotation;

@@ -3,11 +3,11 @@
 use super::{named, replica};
 use crate::block::Qc;
 use quorumscope_bft::outcome::{Side, fork};
-use quorumscope_engine::analysis::outcome::explainer::{Reason, fields};
-use quorumscope_engine::analysis::outcome::replay::{replay, until};
 use quorumscope_engine::check::common_properties::AGREEMENT;
 use quorumscope_engine::check::property::{Property, Witness};
 use quorumscope_engine::model::protocol::{Claim, NodeId};
+use quorumscope_engine::outcome::explainer::{Reason, fields};
+use quorumscope_engine::outcome::replay::{replay, until};
 use quorumscope_engine::t;
 use quorumscope_engine::text::template::say;
 use quorumscope_engine::trace::EventKind;

@@ -1,9 +1,9 @@
 //! The closed forms for the messages and the latency of a request, at a constant delay d.
 
 use super::settings::{self, Settings};
-use quorumscope_engine::analysis::metric::{LATENCY_MEAN, MESSAGES_PER_ANSWER};
-use quorumscope_engine::analysis::sweep::ClosedForm;
 use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::declarations::closed_form::ClosedForm;
+use quorumscope_engine::declarations::metric::{LATENCY_MEAN, MESSAGES_PER_ANSWER};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::removable;
 use quorumscope_engine::network::latency::Latency;

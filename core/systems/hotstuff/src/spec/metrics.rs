@@ -4,7 +4,7 @@ use crate::Node;
 use crate::block::Block;
 use crate::replica::Replica;
 use crate::replica::history::is_in;
-use quorumscope_engine::analysis::metric::{
+use quorumscope_engine::declarations::metric::{
     ANSWERED, ASKED, AVAILABILITY, CULPRITS, DROPPED, LATENCY_MEAN, LATENCY_P50, LATENCY_P90,
     LATENCY_P99, MESSAGES_PER_ANSWER, Metric, THROUGHPUT, Unit,
 };

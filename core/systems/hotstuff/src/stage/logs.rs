@@ -3,8 +3,8 @@
 use super::EMPTY;
 use crate::audit::{GAP_VOTE, block_of};
 use quorumscope_bft::stage::ranked;
-use quorumscope_engine::analysis::log_format::LogFormat;
 use quorumscope_engine::audit::{Audit, Statement};
+use quorumscope_engine::declarations::log_format::LogFormat;
 use quorumscope_engine::model::stage::Text;
 use quorumscope_engine::t;
 use quorumscope_engine::world::World;

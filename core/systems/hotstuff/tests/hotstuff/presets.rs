@@ -1,8 +1,8 @@
 //! Every figure that a preset states, and its outcome.
 
 use crate::{applications, log, preset, recorded};
-use quorumscope_engine::analysis::outcome;
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::outcome;
 use quorumscope_engine::world::World;
 use quorumscope_hotstuff::SYSTEM;
 use quorumscope_testkit::assertions::{assert_counterparts, assert_presets, guarantee, metric};

@@ -1,7 +1,7 @@
 //! The lessons for logical clocks: guided experiments to try.
 
 use super::pairs;
-use quorumscope_engine::analysis::lesson::Lesson;
+use quorumscope_engine::declarations::lesson::Lesson;
 use quorumscope_engine::t;
 use serde_json::json;
 

@@ -1,6 +1,6 @@
 //! The metrics of logical clocks: how many pairs of events are causally ordered.
 
-use quorumscope_engine::analysis::metric::{Metric, Unit};
+use quorumscope_engine::declarations::metric::{Metric, Unit};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::world::World;
 use std::collections::BTreeMap;

@@ -1,6 +1,6 @@
 //! Exam diagrams with known timestamps, named events, multicast, arrival times and verdicts.
 
-use quorumscope_engine::check::verdict::{Status, verdicts};
+use quorumscope_engine::analysis::verdict::{Status, verdicts};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::registry::presets::find;
 use quorumscope_engine::scenario::Scenario;

@@ -1,8 +1,8 @@
 //! The cards of logical time show each node's clocks, and the figures count pairs of events.
 
 use quorumscope_engine::analysis::logical_time::LogicalTime;
-use quorumscope_engine::analysis::opening::{Opening, Panel};
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::opening::{Opening, Panel};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::Row;
 use quorumscope_engine::registry::presets::find;

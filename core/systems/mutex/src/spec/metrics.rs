@@ -3,8 +3,8 @@
 use super::properties::MutualExclusion;
 use crate::spec::settings::{Algorithm, Role};
 use crate::voting_sets;
-use quorumscope_engine::analysis::metric::{Metric, Unit};
-use quorumscope_engine::analysis::sweep::ClosedForm;
+use quorumscope_engine::declarations::closed_form::ClosedForm;
+use quorumscope_engine::declarations::metric::{Metric, Unit};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::removable::removed;
 use quorumscope_engine::scenario::Scenario;

@@ -1,8 +1,8 @@
 //! What theory predicts for stale blocks, double spends and selfish mining, for sweeps.
 
 use crate::spec::settings::Settings;
-use quorumscope_engine::analysis::sweep::ClosedForm;
 use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::declarations::closed_form::ClosedForm;
 use quorumscope_engine::model::removable::removed;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;

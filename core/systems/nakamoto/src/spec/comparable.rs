@@ -1,7 +1,7 @@
 //! How Nakamoto consensus compares with pBFT.
 
-use quorumscope_engine::analysis::comparable::{Comparable, Counterpart};
-use quorumscope_engine::analysis::preset::{Chapter, Expect, Preset};
+use quorumscope_engine::declarations::comparable::{Comparable, Counterpart};
+use quorumscope_engine::declarations::preset::{Chapter, Expect, Preset};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::text;
 use serde_json::{Value, json};

@@ -4,7 +4,7 @@ use super::properties::Finality;
 use crate::attacker::Attacker;
 use crate::miner::Miner;
 use crate::node::Node;
-use quorumscope_engine::analysis::metric::{Metric, Unit};
+use quorumscope_engine::declarations::metric::{Metric, Unit};
 use quorumscope_engine::world::World;
 
 pub(crate) const ALL: &[&Metric] = &[

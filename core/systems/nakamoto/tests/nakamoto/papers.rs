@@ -1,8 +1,8 @@
 //! The papers' numbers, from the closed forms and from sweeps of real runs.
 
 use super::{corrupt, preset_with};
-use quorumscope_engine::analysis::sweep::{Status, Sweep};
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_exploration::sweep::{Status, Sweep};
 use quorumscope_nakamoto::EXTRAS;
 use quorumscope_testkit::assertions::metric;
 use quorumscope_testkit::channels::with;

@@ -1,6 +1,6 @@
 //! The presets with a traitor: a vote that it splits, and one that signatures protect.
 
-use quorumscope_engine::analysis::preset::{Chapter, Expect, Preset};
+use quorumscope_engine::declarations::preset::{Chapter, Expect, Preset};
 
 /// The document of four servers, of which the first is two-faced, with this code.
 macro_rules! with_traitor {

@@ -1,7 +1,7 @@
 //! The presets with services: one proxy, to a linearizable and to a sequentially consistent store.
 
 use super::CONVERGES;
-use quorumscope_engine::analysis::preset::{Chapter, Expect, Preset};
+use quorumscope_engine::declarations::preset::{Chapter, Expect, Preset};
 
 /// The document of servers that pass every request on to a service.
 macro_rules! proxy {

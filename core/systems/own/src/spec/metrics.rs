@@ -4,7 +4,7 @@ use crate::client::Client;
 use crate::history::Operation;
 use crate::node::Node;
 use crate::spec::workload::Workload;
-use quorumscope_engine::analysis::metric::{LATENCY_MEAN, Metric, Unit};
+use quorumscope_engine::declarations::metric::{LATENCY_MEAN, Metric, Unit};
 use quorumscope_engine::world::World;
 
 pub(crate) const ALL: &[&Metric] = &[

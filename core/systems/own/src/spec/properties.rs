@@ -14,8 +14,8 @@ mod validity;
 use crate::spec::no_errors::NO_ERRORS;
 use crate::spec::workload::Workload;
 use history_checker::{CLAIMS, Clash, HistoryCheck, checker, clash};
-use quorumscope_engine::analysis::facts::Violation;
 use quorumscope_engine::check::property::Property;
+use quorumscope_engine::declarations::facts::Violation;
 use quorumscope_engine::scenario::Scenario;
 use settling::Settling;
 

@@ -2,7 +2,7 @@
 
 use crate::search::first_finding;
 use crate::{SCRIPTED, call, document};
-use quorumscope_engine::analysis::search::{Coverage, FaultClass, FaultModel, Search};
+use quorumscope_exploration::search::{Coverage, FaultClass, FaultModel, Search};
 use quorumscope_testkit::short_runs::{verdict, with};
 use quorumscope_testkit::{broken, read, report_on, run};
 use serde_json::{Value, json};

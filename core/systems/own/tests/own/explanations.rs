@@ -1,7 +1,7 @@
 //! What a failure says: error codes, the contradicted write, changes of state, and labels.
 
 use crate::{SCRIPTED, call, document, error};
-use quorumscope_engine::analysis::search::{Coverage, Search, Shrinking, Trial};
+use quorumscope_exploration::search::{Coverage, Search, Shrinking, Trial};
 use quorumscope_sandbox::{Host, Instance, install};
 use quorumscope_testkit::short_runs::{labels, verdict};
 use quorumscope_testkit::{broken, read, report_on, run};

@@ -1,6 +1,6 @@
 //! The search finds a planted bug for each property, and nothing in correct programs.
 
-use quorumscope_engine::analysis::search::{Coverage, Finding, RUNS_PER_TRIAL, Search, Trial};
+use quorumscope_exploration::search::{Coverage, Finding, RUNS_PER_TRIAL, Search, Trial};
 use quorumscope_testkit::{read, run};
 use serde_json::json;
 

@@ -1,11 +1,11 @@
 //! Services: their replies, their limits, their consistency, and their place in a run.
 
 use super::document;
-use quorumscope_engine::analysis::search::{Coverage, Search, Trial};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::report::report;
 use quorumscope_engine::world::open;
+use quorumscope_exploration::search::{Coverage, Search, Trial};
 use quorumscope_testkit::inspect::{advance, card, labels, state};
 use quorumscope_testkit::{broken, finish, read, report_on, run};
 use serde_json::{Value, json};

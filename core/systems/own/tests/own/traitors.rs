@@ -1,11 +1,11 @@
 //! Byzantine servers: what each behaviour does, what the checkers make of it, and the search.
 
 use crate::search::{CORRECT, ECHO, PRIMARY, SET};
-use quorumscope_engine::analysis::outcome::{OutcomeKind, kind_of};
-use quorumscope_engine::analysis::search::{Coverage, FaultClass, Search, Trial};
-use quorumscope_engine::check::no_effect;
+use quorumscope_engine::analysis::no_effect;
+use quorumscope_engine::outcome::{OutcomeKind, kind_of};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::World;
+use quorumscope_exploration::search::{Coverage, FaultClass, Search, Trial};
 use quorumscope_own::{SPEC, errors, full_console};
 use quorumscope_testkit::channels::preset;
 use quorumscope_testkit::inspect::card;

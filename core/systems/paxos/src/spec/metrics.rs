@@ -1,7 +1,7 @@
 //! The metrics of a run of Paxos.
 
 use super::properties::Agreement;
-use quorumscope_engine::analysis::metric::{Metric, Unit};
+use quorumscope_engine::declarations::metric::{Metric, Unit};
 
 pub(crate) const ALL: &[&Metric] = &[
     &Metric {

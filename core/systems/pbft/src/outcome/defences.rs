@@ -4,11 +4,11 @@
 use super::{kind_name, named};
 use crate::rules;
 use quorumscope_bft::outcome::contest::{self, Contests, Wording};
-use quorumscope_engine::analysis::outcome::explainer::{Reason, fields};
-use quorumscope_engine::analysis::outcome::replay::{replay, until};
-use quorumscope_engine::check::no_effect;
+use quorumscope_engine::analysis::no_effect;
 use quorumscope_engine::fault::behaviours::SILENT;
 use quorumscope_engine::model::protocol::{Claim, NodeId};
+use quorumscope_engine::outcome::explainer::{Reason, fields};
+use quorumscope_engine::outcome::replay::{replay, until};
 use quorumscope_engine::t;
 use quorumscope_engine::text::template::say;
 use quorumscope_engine::trace::{Event, EventKind};

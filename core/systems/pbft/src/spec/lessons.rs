@@ -1,8 +1,8 @@
 //! The lessons for pBFT: guided experiments to try.
 
-use quorumscope_engine::analysis::lesson::{Lesson, no_violation, request_and_response_counts};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::check::common_properties::AGREEMENT;
+use quorumscope_engine::declarations::lesson::{Lesson, no_violation, request_and_response_counts};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;

@@ -1,13 +1,13 @@
 //! The metrics that are measured in a run of pBFT, and the closed form of its message count.
 
 use super::settings;
-use quorumscope_engine::analysis::metric::{
+use quorumscope_engine::audit;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::closed_form::ClosedForm;
+use quorumscope_engine::declarations::metric::{
     ANSWERED, ASKED, AVAILABILITY, CULPRITS, DROPPED, LATENCY_MEAN, LATENCY_P50, LATENCY_P90,
     LATENCY_P99, MESSAGES_PER_ANSWER, Metric, THROUGHPUT,
 };
-use quorumscope_engine::analysis::sweep::ClosedForm;
-use quorumscope_engine::audit;
-use quorumscope_engine::base::time::Time;
 use quorumscope_engine::scenario::Scenario;
 
 /// All metrics, in the order in which reports list them.

@@ -1,6 +1,6 @@
 //! Tests that pBFT's node cards, message labels and headline figures match the simulation state.
 
-use quorumscope_engine::analysis::opening::Opening;
+use quorumscope_engine::declarations::opening::Opening;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::{Fill, Row};
 use quorumscope_engine::world::World;

@@ -1,7 +1,9 @@
 //! The logs of all servers side by side.
 
-use quorumscope_engine::analysis::chart::{Chart, Head, Log, Logs, Plot, Record, Shape, Source};
 use quorumscope_engine::analysis::operations::Operations;
+use quorumscope_engine::declarations::chart::{
+    Chart, Head, Log, Logs, Plot, Record, Shape, Source,
+};
 use quorumscope_engine::model::node_view::{Cell, NodeDetails};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::world::World;

@@ -2,10 +2,10 @@
 
 use super::key;
 use crate::history::ElectionEvent;
-use quorumscope_engine::analysis::chart::{
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::chart::{
     Chart, Head, Key, Lanes, Look, Piece, Plot, Shape, Source,
 };
-use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::trace::annotation::Annotation;
 use quorumscope_engine::world::World;

@@ -2,7 +2,9 @@
 
 use super::key;
 use crate::history::{ElectionEvent, VoteOutcome};
-use quorumscope_engine::analysis::chart::{Chart, Head, Key, Look, Matrix, Plot, Shape, Source};
+use quorumscope_engine::declarations::chart::{
+    Chart, Head, Key, Look, Matrix, Plot, Shape, Source,
+};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::world::World;
 use quorumscope_engine::{t, text};

@@ -1,6 +1,6 @@
 //! Presets on faults that Raft does not tolerate: lost persistent state and Byzantine servers.
 
-use quorumscope_engine::analysis::preset::{Chapter, DropReason, Expect, Preset};
+use quorumscope_engine::declarations::preset::{Chapter, DropReason, Expect, Preset};
 
 const BREAKS: Expect = Expect {
     breaks: &[],

@@ -1,6 +1,6 @@
 //! Runs that start from given logs, and figures 7 and 8 of the paper.
 
-use quorumscope_engine::analysis::preset::{Chapter, DropReason, Expect, Preset};
+use quorumscope_engine::declarations::preset::{Chapter, DropReason, Expect, Preset};
 
 const AS_PRINTED: Expect = Expect {
     breaks: &[],

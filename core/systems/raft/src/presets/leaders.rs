@@ -1,6 +1,6 @@
 //! Presets on leader election, timeouts and crashes.
 
-use quorumscope_engine::analysis::preset::{Chapter, DropReason, Expect, Preset};
+use quorumscope_engine::declarations::preset::{Chapter, DropReason, Expect, Preset};
 
 const GOES_WELL: Expect = Expect {
     breaks: &[],

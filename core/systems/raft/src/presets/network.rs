@@ -1,6 +1,6 @@
 //! Presets on partitions and message loss.
 
-use quorumscope_engine::analysis::preset::{Chapter, DropReason, Expect, Preset};
+use quorumscope_engine::declarations::preset::{Chapter, DropReason, Expect, Preset};
 
 const CUT: Expect = Expect {
     breaks: &[],

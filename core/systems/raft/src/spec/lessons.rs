@@ -1,8 +1,8 @@
 //! The lessons for Raft: guided experiments to try.
 
 use crate::history::ElectionEvent;
-use quorumscope_engine::analysis::lesson::{Lesson, no_violation, request_and_response_counts};
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::lesson::{Lesson, no_violation, request_and_response_counts};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
 use quorumscope_engine::world::World;

@@ -1,11 +1,11 @@
 //! The metrics that are measured in a run of Raft.
 
 use crate::history::ElectionEvent;
-use quorumscope_engine::analysis::metric::{
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::metric::{
     ANSWERED, ASKED, AVAILABILITY, DROPPED, LATENCY_MEAN, LATENCY_P50, LATENCY_P90, LATENCY_P99,
     MESSAGES_PER_ANSWER, Metric, THROUGHPUT, Unit,
 };
-use quorumscope_engine::base::time::Time;
 use quorumscope_engine::world::World;
 
 /// All metrics, in the order in which reports list them.

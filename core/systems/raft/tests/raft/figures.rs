@@ -1,8 +1,8 @@
 //! Reproduces figures 7 and 8 of the paper, entry by entry.
 
 use super::{run, scenario};
-use quorumscope_engine::analysis::preset::Preset;
 use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::declarations::preset::Preset;
 use quorumscope_engine::model::protocol::{Claim, NodeId};
 use quorumscope_engine::registry::presets::find;
 use quorumscope_engine::scenario::Scenario;

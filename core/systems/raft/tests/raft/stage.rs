@@ -1,6 +1,6 @@
 //! Tests that Raft's node cards, message labels and headline figures match the simulation state.
 
-use quorumscope_engine::analysis::opening::Opening;
+use quorumscope_engine::declarations::opening::Opening;
 use quorumscope_engine::model::stage::{Fill, Hue, Row};
 use quorumscope_testkit::inspect::card;
 use quorumscope_testkit::replicas;

@@ -3,7 +3,9 @@
 
 use crate::spec::settings;
 use crate::{BALANCERS, SERVERS};
-use quorumscope_engine::analysis::chart::{Chart, Head, Key, Look, Matrix, Plot, Shape, Source};
+use quorumscope_engine::declarations::chart::{
+    Chart, Head, Key, Look, Matrix, Plot, Shape, Source,
+};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::shared::stage::Connectivity;
 use quorumscope_engine::world::World;

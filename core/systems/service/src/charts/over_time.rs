@@ -2,11 +2,11 @@
 
 use crate::spec::RENTED;
 use crate::{SERVERS, Service};
-use quorumscope_engine::analysis::chart::{
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::declarations::chart::{
     Axis, Chart, Curve, Curves, Key, Look, Plot, Shape, Source, Stroke, step,
 };
-use quorumscope_engine::analysis::metric::{Unit, issued_requests};
-use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::declarations::metric::{Unit, issued_requests};
 use quorumscope_engine::model::stage::duration;
 use quorumscope_engine::world::World;
 use quorumscope_engine::{t, text};

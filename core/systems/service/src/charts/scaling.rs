@@ -1,12 +1,12 @@
 //! The scalability chart: the same scenario with fewer and with more servers.
 
 use super::super::SERVERS;
-use quorumscope_engine::analysis::chart::sweep::{Sweep, valid};
-use quorumscope_engine::analysis::chart::{
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::chart::sweep::{Sweep, valid};
+use quorumscope_engine::declarations::chart::{
     Axis, Chart, Curve, Curves, Key, Look, Plot, Shape, Source, Stroke,
 };
-use quorumscope_engine::analysis::metric::{Unit, issued_requests};
-use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::metric::{Unit, issued_requests};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::World;
 use quorumscope_engine::{t, text};

@@ -1,6 +1,6 @@
 //! Autoscaling during a load spike.
 
-use quorumscope_engine::analysis::preset::{Chapter, Expect, Preset};
+use quorumscope_engine::declarations::preset::{Chapter, Expect, Preset};
 
 pub(super) const RUSH_HOUR: Preset = Preset {
     name: "rush-hour",

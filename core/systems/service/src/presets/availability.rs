@@ -1,6 +1,6 @@
 //! Availability presets: machines crash and restart at random.
 
-use quorumscope_engine::analysis::preset::{Chapter, DropReason, Expect, Preset};
+use quorumscope_engine::declarations::preset::{Chapter, DropReason, Expect, Preset};
 
 pub(super) const ALWAYS: Preset = Preset {
     name: "always-broken",

@@ -1,6 +1,6 @@
 //! Presets with no, one and two load balancers.
 
-use quorumscope_engine::analysis::preset::{Chapter, DropReason, Expect, Preset};
+use quorumscope_engine::declarations::preset::{Chapter, DropReason, Expect, Preset};
 
 pub(super) const FOUR_TILLS: Preset = Preset {
     name: "four-tills",

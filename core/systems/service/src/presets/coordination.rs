@@ -1,6 +1,6 @@
 //! Coordination between servers limits scaling.
 
-use quorumscope_engine::analysis::preset::{Chapter, Expect, Preset};
+use quorumscope_engine::declarations::preset::{Chapter, Expect, Preset};
 
 pub(super) const WORSE: Preset = Preset {
     name: "more-makes-it-worse",

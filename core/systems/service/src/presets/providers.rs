@@ -1,6 +1,6 @@
 //! Presets in which an external provider fails.
 
-use quorumscope_engine::analysis::preset::{Chapter, DropReason, Expect, Preset};
+use quorumscope_engine::declarations::preset::{Chapter, DropReason, Expect, Preset};
 
 pub(super) const NOT_MINE: Preset = Preset {
     name: "not-my-machine",

@@ -1,6 +1,6 @@
 //! Queueing presets: vertical and horizontal scaling, shared and separate queues.
 
-use quorumscope_engine::analysis::preset::{Chapter, Expect, Preset};
+use quorumscope_engine::declarations::preset::{Chapter, Expect, Preset};
 
 pub(super) const ONE_SLOW: Preset = Preset {
     name: "one-slow-server",

@@ -1,6 +1,6 @@
 //! Remote procedure call presets: one call under each failure and each call semantics.
 
-use quorumscope_engine::analysis::preset::{Chapter, Expect, Preset};
+use quorumscope_engine::declarations::preset::{Chapter, Expect, Preset};
 
 pub(super) const LOST_REQUEST: Preset = Preset {
     name: "rpc-lost-request",

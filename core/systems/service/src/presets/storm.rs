@@ -1,6 +1,6 @@
 //! Retry storms after a brief slowdown.
 
-use quorumscope_engine::analysis::preset::{Chapter, Expect, Preset};
+use quorumscope_engine::declarations::preset::{Chapter, Expect, Preset};
 
 pub(super) const STORM: Preset = Preset {
     name: "retry-storm",

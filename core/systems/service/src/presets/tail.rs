@@ -1,6 +1,6 @@
 //! Tail latency presets: fan-out to 100 servers, with and without hedging.
 
-use quorumscope_engine::analysis::preset::{Chapter, Expect, Preset};
+use quorumscope_engine::declarations::preset::{Chapter, Expect, Preset};
 
 pub(super) const SLOWEST: Preset = Preset {
     name: "slowest-of-a-hundred",

@@ -1,8 +1,8 @@
 //! The lessons for the load-balanced service: guided experiments to try.
 
 use super::super::BALANCERS;
-use quorumscope_engine::analysis::lesson::{Lesson, no_violation, request_and_response_counts};
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::lesson::{Lesson, no_violation, request_and_response_counts};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
@@ -114,7 +114,7 @@ fn uses_balancer(scenario: &Scenario) -> bool {
 
 /// Whether any request issued after `ms` has received a response.
 fn answered_since(world: &dyn World, ms: u64) -> bool {
-    let mut requests = quorumscope_engine::analysis::metric::issued_requests(world)
+    let mut requests = quorumscope_engine::declarations::metric::issued_requests(world)
         .filter(|request| request.at > Time(ms * 1000));
     requests.any(|request| request.answered.is_some_and(|(at, _)| at <= world.now()))
 }

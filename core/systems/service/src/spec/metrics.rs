@@ -2,7 +2,7 @@
 
 use super::super::SERVERS;
 use super::settings;
-use quorumscope_engine::analysis::metric::{
+use quorumscope_engine::declarations::metric::{
     ANSWERED, ASKED, DROPPED, LATENCY_MEAN, LATENCY_P50, LATENCY_P90, LATENCY_P99,
     MESSAGES_PER_ANSWER, Metric, THROUGHPUT, Unit, issued_requests,
 };

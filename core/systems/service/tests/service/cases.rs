@@ -1,8 +1,8 @@
 //! Published cases and variations: recovery after an outage, lost jobs, and the reported state.
 
 use super::scenario;
+use quorumscope_engine::analysis::verdict::{Status, Verdict, verdicts};
 use quorumscope_engine::base::time::{Span, Time};
-use quorumscope_engine::check::verdict::{Status, Verdict, verdicts};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::world::{World, open};
 use quorumscope_testkit::finish;

@@ -1,8 +1,8 @@
 //! The charts of layers, of the latency over time and of rented servers.
 
 use super::{recorded, scenario};
-use quorumscope_engine::analysis::chart::{Plot, Shape, Source};
-use quorumscope_engine::analysis::metric::response_times;
+use quorumscope_engine::declarations::chart::{Plot, Shape, Source};
+use quorumscope_engine::declarations::metric::response_times;
 use quorumscope_engine::world::{World, open};
 use quorumscope_service::SYSTEM;
 use quorumscope_testkit::inspect::advance;

@@ -2,7 +2,7 @@
 
 use super::metric;
 use super::rpc::outcome;
-use quorumscope_engine::analysis::preset::Preset;
+use quorumscope_engine::declarations::preset::Preset;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::registry::presets::find;
 use quorumscope_engine::scenario::Scenario;

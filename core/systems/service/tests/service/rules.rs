@@ -1,8 +1,8 @@
 //! One hand-computed run for each rule. The latency is 1 ms and the service time 10 ms.
 
 use super::{latencies, metric, near, recorded, rule_times, send_times, sent};
-use quorumscope_engine::analysis::chart::{Shape, Source};
-use quorumscope_engine::analysis::common_charts::RATES;
+use quorumscope_engine::declarations::chart::{Shape, Source};
+use quorumscope_engine::declarations::common_charts::RATES;
 use quorumscope_engine::model::protocol::{Claim, NodeId};
 use quorumscope_engine::trace::EventKind;
 use quorumscope_engine::world::World;

@@ -1,10 +1,10 @@
 //! Tests that the service's node cards, message labels and headline figures match the simulation
 //! state.
 
-use quorumscope_engine::analysis::chart::{Shape, Source};
-use quorumscope_engine::analysis::metric::issued_requests;
-use quorumscope_engine::analysis::opening::{Opening, Panel};
 use quorumscope_engine::base::time::Span;
+use quorumscope_engine::declarations::chart::{Shape, Source};
+use quorumscope_engine::declarations::metric::issued_requests;
+use quorumscope_engine::declarations::opening::{Opening, Panel};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::{Card, Cells, Fill, Hue, Row, duration};
 use quorumscope_engine::registry::presets::find;

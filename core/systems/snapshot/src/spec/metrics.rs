@@ -1,7 +1,7 @@
 //! The metrics of a run with snapshots.
 
 use super::properties::{Assembled, Conservation};
-use quorumscope_engine::analysis::metric::{Metric, Unit};
+use quorumscope_engine::declarations::metric::{Metric, Unit};
 use quorumscope_engine::world::World;
 
 pub(crate) const ALL: &[&Metric] = &[

@@ -1,6 +1,6 @@
 //! Presets on the ordering and visibility of writes.
 
-use quorumscope_engine::analysis::preset::{Chapter, Expect, Preset};
+use quorumscope_engine::declarations::preset::{Chapter, Expect, Preset};
 
 pub(super) const INVERSION: Preset = Preset {
     name: "now-you-see-it",

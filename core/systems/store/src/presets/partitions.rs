@@ -1,6 +1,6 @@
 //! Availability and consistency during a network partition.
 
-use quorumscope_engine::analysis::preset::{Chapter, DropReason, Expect, Preset};
+use quorumscope_engine::declarations::preset::{Chapter, DropReason, Expect, Preset};
 
 pub(super) const THREE_OF_FIVE: Preset = Preset {
     name: "cut-three-of-five",

@@ -1,6 +1,6 @@
 //! Primary-backup replication: lost writes and split brain.
 
-use quorumscope_engine::analysis::preset::{Chapter, DropReason, Expect, Preset};
+use quorumscope_engine::declarations::preset::{Chapter, DropReason, Expect, Preset};
 
 pub(super) const ASYNCHRONOUS: Preset = Preset {
     name: "dies-with-the-primary",

@@ -1,6 +1,6 @@
 //! Quorum sizes, and stale reads when they are too small.
 
-use quorumscope_engine::analysis::preset::{Chapter, DropReason, Expect, Preset};
+use quorumscope_engine::declarations::preset::{Chapter, DropReason, Expect, Preset};
 
 pub(super) const WRITE_THEN_READ: Preset = Preset {
     name: "write-then-read",

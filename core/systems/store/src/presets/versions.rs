@@ -1,6 +1,6 @@
 //! Versions from clocks: physical timestamps lose a write that vector clocks keep.
 
-use quorumscope_engine::analysis::preset::{Chapter, Expect, Preset};
+use quorumscope_engine::declarations::preset::{Chapter, Expect, Preset};
 
 pub(super) const SKEWED: Preset = Preset {
     name: "skewed-timestamps",

@@ -1,9 +1,9 @@
 //! Textbook cases and published anomalies, with their known results.
 
 use super::run;
+use quorumscope_engine::analysis::verdict::{Status, verdicts};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::check::consistency::{self, Conformance, Model};
-use quorumscope_engine::check::verdict::{Status, verdicts};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::registry::presets;
 use quorumscope_engine::world::{World, open};

@@ -1,9 +1,9 @@
 //! The node cards, message labels and headline figures of `store` match the state of its run.
 
-use quorumscope_engine::analysis::opening::Opening;
 use quorumscope_engine::analysis::operations::Operations;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::check::consistency::{of_run, stale};
+use quorumscope_engine::declarations::opening::Opening;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::Fill;
 use quorumscope_engine::world::World;

@@ -1,8 +1,8 @@
 //! The occasion that each Byzantine behaviour needs in order to act.
 
-use quorumscope_engine::analysis::attack::{Attacks, Occasion, Traitors};
 use quorumscope_engine::base::quorum::Quorums;
 use quorumscope_engine::base::time::Span;
+use quorumscope_engine::declarations::attack::{Attacks, Occasion, Traitors};
 use quorumscope_engine::fault::behaviours::SPLIT_CLIENTS;
 use quorumscope_engine::model::knob::Value;
 use quorumscope_engine::model::protocol::NodeId;

@@ -3,12 +3,12 @@
 use super::settings;
 use crate::Node;
 use crate::validator::proposer;
-use quorumscope_engine::analysis::metric::{
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::declarations::closed_form::ClosedForm;
+use quorumscope_engine::declarations::metric::{
     ANSWERED, ASKED, AVAILABILITY, CULPRITS, DROPPED, LATENCY_MEAN, LATENCY_P50, LATENCY_P90,
     LATENCY_P99, MESSAGES_PER_ANSWER, Metric, THROUGHPUT, Unit,
 };
-use quorumscope_engine::analysis::sweep::ClosedForm;
-use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::removable;
 use quorumscope_engine::network::latency::Latency;

@@ -3,10 +3,10 @@
 use super::Run;
 use crate::Node;
 use crate::validator::{Step, Validator};
-use quorumscope_engine::analysis::outcome::explainer::is_working;
 use quorumscope_engine::fault::behaviours::SILENT;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::{Figure, Headline, Text, Tone};
+use quorumscope_engine::outcome::explainer::is_working;
 use quorumscope_engine::shared::stage::Connectivity;
 use quorumscope_engine::t;
 

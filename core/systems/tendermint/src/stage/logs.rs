@@ -4,7 +4,7 @@ use super::EMPTY;
 use crate::audit::PRECOMMIT;
 use crate::message::NIL;
 use quorumscope_bft::stage::ranked;
-use quorumscope_engine::analysis::log_format::LogFormat;
+use quorumscope_engine::declarations::log_format::LogFormat;
 use quorumscope_engine::t;
 
 pub(crate) const LOG_FORMAT: LogFormat = LogFormat {

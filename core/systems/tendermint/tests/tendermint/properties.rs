@@ -5,7 +5,7 @@ use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::{select, subsequence};
 use proptest::test_runner::{Config, RngAlgorithm, TestRng, TestRunner};
-use quorumscope_engine::check::verdict::{Status, verdicts};
+use quorumscope_engine::analysis::verdict::{Status, verdicts};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_tendermint::SPEC;
 use quorumscope_testkit::assertions::{assert_guarantees, metric};

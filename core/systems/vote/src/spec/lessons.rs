@@ -1,7 +1,7 @@
 //! The lessons for the FLP vote: guided experiments to try.
 
-use quorumscope_engine::analysis::lesson::Lesson;
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::lesson::Lesson;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::t;
 use quorumscope_engine::world::World;

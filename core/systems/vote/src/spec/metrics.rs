@@ -1,6 +1,6 @@
 //! The metrics that are measured in a run of the FLP vote.
 
-use quorumscope_engine::analysis::metric::{DROPPED, Metric, Unit};
+use quorumscope_engine::declarations::metric::{DROPPED, Metric, Unit};
 use quorumscope_engine::model::protocol::NodeId;
 
 /// The vote's metrics, in the order in which a run's report lists them.

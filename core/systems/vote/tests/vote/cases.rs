@@ -1,7 +1,7 @@
 //! The verdicts of runs that do not decide, and final states.
 
 use super::run;
-use quorumscope_engine::check::verdict::{Status, verdicts};
+use quorumscope_engine::analysis::verdict::{Status, verdicts};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::registry::presets::find;
 use quorumscope_engine::world::World;

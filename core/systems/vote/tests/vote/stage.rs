@@ -1,7 +1,7 @@
 //! The cards of the vote show each process's estimate, and the messages that it counts.
 
-use quorumscope_engine::analysis::opening::Opening;
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::opening::Opening;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::{Fill, Hue, Row};
 use quorumscope_engine::registry::presets::find;

@@ -2,11 +2,11 @@
 
 use crate::lesson::evaluation::scope;
 use crate::lesson::{Goal, Query, Step};
-use quorumscope_engine::analysis::search::Coverage;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::programmable;
 use quorumscope_engine::t;
 use quorumscope_engine::world::World;
+use quorumscope_exploration::search::Coverage;
 use quorumscope_export::source::SourceError;
 
 /// When and why a run fails.

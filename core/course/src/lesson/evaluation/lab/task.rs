@@ -1,4 +1,4 @@
-//! The tests of labs as [tasks](quorumscope_engine::analysis::task), for Web Workers.
+//! The tests of labs as [tasks](quorumscope_exploration::task), for Web Workers.
 //!
 //! Both kinds run the tests of [`Evaluation::of_attempt`], and each job gives a [`Report`].
 
@@ -7,12 +7,12 @@ pub use super::report::Report;
 use super::{Failure, Tests, fatal_violation, first_violation};
 use crate::lesson::evaluation::{ProgramTests, is_read};
 use crate::lesson::{Evaluation, Step};
-use quorumscope_engine::analysis::search::Shrinking;
-use quorumscope_engine::analysis::task::{Job, Task, sequence};
 use quorumscope_engine::base::json::Field;
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::World;
+use quorumscope_exploration::search::Shrinking;
+use quorumscope_exploration::task::{Job, Task, sequence};
 use quorumscope_export::source::SourceError;
 use serde_json::{Value, json};
 use std::rc::Rc;

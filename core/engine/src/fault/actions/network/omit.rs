@@ -9,9 +9,9 @@ use crate::fault::actions::{KINDS, PER_MILLE, add_link_rule};
 use crate::fault::{Family, Fault, Scope};
 use crate::model::knob::{Args, Parameter, ParameterType, ValidationError};
 use crate::model::protocol::NodeId;
+use crate::network::drop_reason::DropReason;
 use crate::network::{LinkEffect, Network, Queue, QueueAt};
 use crate::t;
-use crate::trace::DropReason;
 
 const ROUTER: &str = "router-queue-overflow";
 const BUFFER: &str = "receive-buffer-overflow";

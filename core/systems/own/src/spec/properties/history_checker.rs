@@ -4,12 +4,12 @@ use super::settling::Settling;
 use crate::delivery::Instance;
 use crate::history::{Event, Operation};
 use crate::spec::workload::Workload;
-use quorumscope_engine::analysis::facts::Violation;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::check::common_properties::MAX_WITNESSES;
 use quorumscope_engine::check::property::{
     CheckContext, Checker, ClaimFilter, EnvironmentChange, Evaluation, EvaluationContext, Witness,
 };
+use quorumscope_engine::declarations::facts::Violation;
 use quorumscope_engine::model::protocol::{Claim, NodeId};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::{t, text};

@@ -1,0 +1,197 @@
+//! Chart readouts: the text for a position chosen by mouse, touch or keyboard.
+
+use super::{Bars, Curves, Head, Lanes, Matrix, Piece, Plot, Shape};
+use crate::base::time::Time;
+use crate::declarations::metric::Unit;
+use crate::t;
+use crate::text::language::numeral;
+
+impl Curves {
+    /// The maxima of both axes, which start at zero.
+    #[must_use]
+    pub fn extent(&self) -> (f64, f64) {
+        let points = self.curves.iter().flat_map(|curve| &curve.points);
+        let max = points.fold((0.0_f64, 0.0_f64), |(x, y), point| {
+            (x.max(point.0), y.max(point.1))
+        });
+        let ahead = |max: f64| if max > 0.0 { max } else { 1.0 };
+        (ahead(max.0), ahead(max.1))
+    }
+}
+
+impl Plot {
+    /// The number of columns and rows for keyboard navigation.
+    #[must_use]
+    pub fn places(&self) -> (usize, usize) {
+        /// The number of steps along a continuous axis.
+        const STEPS: usize = 40;
+        let (across, down) = match &self.shape {
+            Shape::Curves(curves) => {
+                let longest = curves.curves.iter().map(|curve| curve.points.len()).max();
+                (longest.unwrap_or(1), 1)
+            }
+            Shape::Bars(bars) => (1, bars.rows.len()),
+            Shape::Matrix(matrix) => (matrix.columns.len(), matrix.rows.len()),
+            Shape::Lanes(lanes) => (STEPS, lanes.rows.len()),
+            Shape::Map(_) => (STEPS / 2, STEPS / 4),
+            Shape::Tree(tree) => (tree.widest(), tree.rows.len()),
+            Shape::Dials(dials) => (dials.len(), 1),
+            Shape::Logs(logs) => (logs.count, logs.rows.len()),
+        };
+        (across.max(1), down.max(1))
+    }
+
+    /// The readout at a position, given as fractions of the width and height.
+    #[must_use]
+    pub fn read(&self, (x, y): (f64, f64)) -> Option<String> {
+        match &self.shape {
+            Shape::Curves(curves) => Some(of_curves(curves, x)),
+            Shape::Bars(bars) => of_bars(bars, y),
+            Shape::Matrix(matrix) => of_matrix(matrix, (x, y)),
+            Shape::Lanes(lanes) => of_lanes(lanes, (x, y)),
+            Shape::Dials(dials) => at(dials, x).map(|dial| header_label(&dial.head)),
+            Shape::Logs(logs) => {
+                let place = |part: f64, count: usize| {
+                    let place = (part.clamp(0.0, 1.0) * count as f64) as usize;
+                    place.min(count.saturating_sub(1))
+                };
+                logs.read(place(y, logs.rows.len()), place(x, logs.count))
+            }
+            Shape::Tree(tree) => tree.read((x, y)).map(|branch| branch.says.clone()),
+            Shape::Map(map) => {
+                let spot = map.nearest((x, y))?;
+                let state = map.keys[usize::from(spot.state)].name;
+                Some(format!("{}: {}", header_label(&spot.head), t(state)))
+            }
+        }
+    }
+}
+
+/// The element at a fraction of a slice's length.
+fn at<T>(all: &[T], part: f64) -> Option<&T> {
+    let place = (part.clamp(0.0, 1.0) * all.len() as f64) as usize;
+    all.get(place).or(all.last())
+}
+
+fn with_unit(unit: Unit, value: f64) -> String {
+    let value = numeral(&unit.shown(value));
+    match unit.sign() {
+        "" => value,
+        sign => format!("{value} {sign}"),
+    }
+}
+
+fn header_label(head: &Head) -> String {
+    match head.note.as_str() {
+        "" => head.name.clone(),
+        note => format!("{} ({})", head.name, t(note)),
+    }
+}
+
+fn of_curves(curves: &Curves, x: f64) -> String {
+    let place = curves.extent().0 * x;
+    let values = curves.curves.iter().filter_map(|curve| {
+        let next = curve.points.partition_point(|point| point.0 <= place);
+        let point = curve.points.get(next.checked_sub(1)?)?;
+        Some(format!(
+            "{} {}",
+            t(curve.key.name),
+            with_unit(curves.y.unit, point.1)
+        ))
+    });
+    let values: Vec<String> = values.collect();
+    let place = with_unit(curves.x.unit, place);
+    format!("{} {place}: {}", t(curves.x.title), values.join(", "))
+}
+
+fn of_bars(bars: &Bars, y: f64) -> Option<String> {
+    let (head, values) = at(&bars.rows, y)?;
+    let values = bars.keys.iter().zip(values);
+    let values: Vec<String> = values
+        .map(|(key, value)| format!("{} {}", t(key.name), with_unit(bars.axis.unit, *value)))
+        .collect();
+    Some(format!("{}: {}", header_label(head), values.join(", ")))
+}
+
+fn of_matrix(matrix: &Matrix, (x, y): (f64, f64)) -> Option<String> {
+    let (row, states) = at(&matrix.rows, y)?;
+    let column = at(&matrix.columns, x)?;
+    let state = at(states, x).copied().flatten();
+    let is = match state {
+        Some(state) => t(matrix.states[usize::from(state)].name),
+        None => t!("nothing"),
+    };
+    Some(format!(
+        "{}, {} {}: {is}",
+        header_label(row),
+        t(matrix.of.1),
+        header_label(column)
+    ))
+}
+
+fn of_lanes(lanes: &Lanes, (x, y): (f64, f64)) -> Option<String> {
+    let (head, pieces) = at(&lanes.rows, y)?;
+    let instant = Time((lanes.until.0 as f64 * x) as u64);
+    let here = pieces
+        .iter()
+        .filter(|piece| piece.from <= instant && instant < piece.to);
+    let here: Vec<String> = here
+        .map(|piece| {
+            let state = t(lanes.states[usize::from(piece.state)].name);
+            let Piece { name, from, to, .. } = piece;
+            // Both are translated already; omit the state if the name starts with it.
+            match name.starts_with(state) {
+                true => t!("{name}, {from} to {to}", name, from, to),
+                false => t!("{name}, {state}, {from} to {to}", name, state, from, to),
+            }
+        })
+        .collect();
+    let what = match here.is_empty() {
+        true => t!("nothing").into(),
+        false => here.join("; "),
+    };
+    Some(t!(
+        "{who} at {instant}: {what}",
+        who = header_label(head),
+        instant,
+        what
+    ))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::{Axis, Curve, Key, Look, Stroke};
+    use super::*;
+
+    #[test]
+    fn readout_uses_the_step_at_the_position() {
+        let axis = |title, unit| Axis { title, unit };
+        let curve = Curve {
+            key: Key {
+                name: "asked",
+                look: Look::Main,
+            },
+            stroke: Stroke::Steps,
+            points: vec![(0.0, 5.0), (100.0, 7.0), (200.0, 7.0)],
+        };
+        let plot = Plot {
+            says: String::new(),
+            shape: Shape::Curves(Curves {
+                tenfold: false,
+                x: axis("time", Unit::Ms),
+                y: axis("a second", Unit::PerSecond),
+                curves: vec![curve],
+                marks: Vec::new(),
+            }),
+        };
+        assert_eq!(
+            plot.read((0.25, 0.5)).unwrap(),
+            "time 50.0 ms: asked 5.00 /s"
+        );
+        assert_eq!(
+            plot.read((0.6, 0.5)).unwrap(),
+            "time 120.0 ms: asked 7.00 /s"
+        );
+        assert_eq!(plot.places(), (3, 1));
+    }
+}

@@ -1,0 +1,50 @@
+//! Parameter sweeps: charts computed from variants of a scenario, such as other seeds or sizes.
+
+use crate::base::time::Span;
+use crate::declarations::chart::Plot;
+use crate::scenario::Scenario;
+use crate::world::World;
+use std::fmt::{self, Debug};
+
+/// A parameter sweep: which runs to make, what to measure in each, and how to plot the results.
+#[derive(Clone, Copy)]
+pub struct Sweep {
+    /// The setting that the runs vary, if the user can adjust it beside the chart.
+    #[doc(alias = "adjustable")]
+    pub turn: Option<AdjustableSetting>,
+    /// Derives the scenarios to run from the base scenario.
+    pub runs: fn(&Scenario) -> Vec<Scenario>,
+    /// Whether a run in progress can stop early.
+    #[doc(alias = "can_stop")]
+    pub enough: fn(&dyn World) -> bool,
+    /// The measurement taken from each run.
+    pub measure: fn(&dyn World) -> f64,
+    /// Builds the plot from the scenario, all runs, and the measurements so far in the same order.
+    pub plot: fn(&Scenario, &[Scenario], &[f64]) -> Plot,
+}
+
+/// A duration setting that the user can adjust beside the chart.
+#[derive(Clone, Copy)]
+pub struct AdjustableSetting {
+    /// The name of the parameter that is varied.
+    #[doc(alias = "parameter")]
+    pub knob: &'static str,
+    /// The minimum and maximum that the chart covers.
+    #[doc(alias = "range")]
+    pub reach: fn(&Scenario) -> [Span; 2],
+}
+
+#[doc(hidden)]
+#[deprecated = "use `AdjustableSetting`"]
+pub type Turn = AdjustableSetting;
+
+impl Debug for Sweep {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("Sweep")
+    }
+}
+
+/// Keeps only the valid scenarios: another cluster size may conflict with the settings.
+pub fn valid(scenarios: impl Iterator<Item = Scenario>) -> impl Iterator<Item = Scenario> {
+    scenarios.filter(|run| (run.spec.check)(&run.settings, &run.cast).is_ok())
+}

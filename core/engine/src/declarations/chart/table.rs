@@ -1,0 +1,211 @@
+//! Charts as data tables, for screen readers and spreadsheets.
+
+use super::{Bars, Curves, Dial, Head, Lanes, Logs, Map, Matrix, Plot, Shape, Tree};
+use crate::declarations::metric::Unit;
+use crate::t;
+
+/// Rows of text under a header.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Table {
+    /// The column titles.
+    pub head: Vec<String>,
+    /// The rows, each as long as the header.
+    pub rows: Vec<Vec<String>>,
+}
+
+impl Plot {
+    /// The plot's data as a table.
+    #[must_use]
+    pub fn table(&self) -> Table {
+        match &self.shape {
+            Shape::Curves(curves) => of_curves(curves),
+            Shape::Bars(bars) => of_bars(bars),
+            Shape::Matrix(matrix) => of_matrix(matrix),
+            Shape::Lanes(lanes) => of_lanes(lanes),
+            Shape::Map(map) => of_map(map),
+            Shape::Tree(tree) => of_tree(tree),
+            Shape::Dials(dials) => of_dials(dials),
+            Shape::Logs(logs) => of_logs(logs),
+        }
+    }
+}
+
+/// A column's name with its unit.
+fn titled(title: &str, unit: Unit) -> String {
+    match unit.sign() {
+        "" => t(title).into(),
+        sign => format!("{}, {sign}", t(title)),
+    }
+}
+
+/// One row for each x at which any curve has a point.
+fn of_curves(curves: &Curves) -> Table {
+    let lines = &curves.curves;
+    let mut places: Vec<f64> = Vec::new();
+    for (x, _) in lines.iter().flat_map(|curve| &curve.points) {
+        let place = places.partition_point(|other| other < x);
+        if places.get(place) != Some(x) {
+            places.insert(place, *x);
+        }
+    }
+    let mut head = vec![titled(curves.x.title, curves.x.unit)];
+    head.extend(
+        lines
+            .iter()
+            .map(|curve| titled(curve.key.name, curves.y.unit)),
+    );
+    let row = |x: &f64| {
+        let values = lines.iter().map(|curve| {
+            let found = curve.points.iter().find(|point| point.0 == *x);
+            found.map_or_else(String::new, |point| curves.y.unit.shown(point.1))
+        });
+        let first = curves.x.unit.shown(*x);
+        std::iter::once(first).chain(values).collect()
+    };
+    Table {
+        rows: places.iter().map(row).collect(),
+        head,
+    }
+}
+
+fn of_bars(bars: &Bars) -> Table {
+    let unit = bars.axis.unit;
+    let names = bars.keys.iter().map(|key| titled(key.name, unit));
+    let rows = bars.rows.iter().map(|(head, values)| {
+        let values = values.iter().map(|value| unit.shown(*value));
+        std::iter::once(head.name.clone()).chain(values).collect()
+    });
+    Table {
+        head: std::iter::once(String::new()).chain(names).collect(),
+        rows: rows.collect(),
+    }
+}
+
+fn of_matrix(matrix: &Matrix) -> Table {
+    let columns = matrix
+        .columns
+        .iter()
+        .map(|column| match column.note.as_str() {
+            "" => column.name.clone(),
+            note => format!("{}, {}", column.name, t(note)),
+        });
+    let state = |state: &Option<u8>| match state {
+        Some(state) => t(matrix.states[usize::from(*state)].name).to_owned(),
+        None => String::new(),
+    };
+    let noted = matrix.rows.iter().any(|(head, _)| !head.note.is_empty());
+    let rows = matrix.rows.iter().map(|(head, states)| {
+        let note = noted.then(|| t(&head.note).to_owned());
+        let states = states.iter().map(state).chain(note);
+        std::iter::once(head.name.clone()).chain(states).collect()
+    });
+    Table {
+        head: std::iter::once(t(matrix.of.0).to_owned())
+            .chain(columns)
+            .chain(noted.then(|| t!("note").to_owned()))
+            .collect(),
+        rows: rows.collect(),
+    }
+}
+
+/// One row for each interval.
+fn of_lanes(lanes: &Lanes) -> Table {
+    let pieces = lanes.rows.iter().flat_map(|(head, pieces)| {
+        pieces.iter().map(move |piece| {
+            vec![
+                head.name.clone(),
+                piece.name.clone(),
+                t(lanes.states[usize::from(piece.state)].name).to_owned(),
+                Unit::Ms.shown(piece.from.ms()),
+                Unit::Ms.shown(piece.to.ms()),
+            ]
+        })
+    });
+    Table {
+        head: [
+            t!("where"),
+            t!("what"),
+            t!("how"),
+            t!("from, ms"),
+            t!("to, ms"),
+        ]
+        .map(String::from)
+        .into(),
+        rows: pieces.collect(),
+    }
+}
+
+fn of_logs(logs: &Logs) -> Table {
+    let columns = (logs.first..).take(logs.count);
+    let known = [t!("has, as the leader knows"), t!("is sent next")];
+    let rows = logs.rows.iter().map(|(head, log)| {
+        let records = log
+            .records
+            .iter()
+            .map(|record| logs.describe(record.as_ref()));
+        let known = match log.known {
+            Some((has, next)) => [has.to_string(), next.to_string()],
+            None => Default::default(),
+        };
+        let head = std::iter::once(head.name.clone());
+        head.chain(records).chain(known).collect()
+    });
+    Table {
+        head: std::iter::once(String::new())
+            .chain(columns.map(|place| format!("{} {place}", t(logs.of.0))))
+            .chain(known.map(String::from))
+            .collect(),
+        rows: rows.collect(),
+    }
+}
+
+fn of_dials(dials: &[Dial]) -> Table {
+    let row = |dial: &Dial| {
+        let within = dial
+            .within
+            .map_or_else(String::new, |within| Unit::Ms.shown(within));
+        vec![dial.head.name.clone(), Unit::Ms.shown(dial.value), within]
+    };
+    Table {
+        head: [t!("whose"), t!("off, ms"), t!("believes at most, ms")]
+            .map(String::from)
+            .into(),
+        rows: dials.iter().map(row).collect(),
+    }
+}
+
+/// One row for each branch, from the root on.
+fn of_tree(tree: &Tree) -> Table {
+    let branches = tree.rows.iter().flatten().map(|branch| {
+        let state = tree.keys.get(usize::from(branch.state));
+        let state = state.map_or("", |state| t(state.name));
+        vec![branch.name.0.clone(), state.into(), branch.says.clone()]
+    });
+    Table {
+        head: [t!("what"), t!("how"), t!("more")].map(String::from).into(),
+        rows: branches.collect(),
+    }
+}
+
+/// One row for each spot, then one for each labelled line.
+fn of_map(map: &Map) -> Table {
+    let spots = map.spots.iter().map(|spot| {
+        let Head { name, note, .. } = &spot.head;
+        let state = map.keys[usize::from(spot.state)].name;
+        [name.clone(), t(state).into(), t(note).into()]
+    });
+    let lines = map.lines.iter().filter(|line| !line.says.is_empty());
+    let lines = lines.map(|line| {
+        let name = |end: usize| map.spots[end].head.name.as_str();
+        let ends = t!(
+            "{one} to {other}",
+            one = name(line.ends.0),
+            other = name(line.ends.1)
+        );
+        [ends, String::new(), line.says.clone()]
+    });
+    Table {
+        head: [t!("what"), t!("how"), t!("more")].map(String::from).into(),
+        rows: spots.chain(lines).map(Vec::from).collect(),
+    }
+}

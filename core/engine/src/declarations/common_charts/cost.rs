@@ -1,0 +1,126 @@
+//! Message complexity chart: messages per decision by cluster size, across the loaded systems.
+
+use crate::declarations::chart::sweep::Sweep;
+use crate::declarations::chart::{
+    Axis, Chart, Curve, Curves, Key, Look, Plot, Shape, Source, Stroke,
+};
+use crate::declarations::comparable::family;
+use crate::declarations::metric::Unit;
+use crate::model::spec::Spec;
+use crate::registry;
+use crate::scenario::Scenario;
+use crate::{t, text};
+
+/// Message complexity, for systems that define a decision.
+pub const COST: Chart = Chart {
+    name: "cost",
+    title: "Message complexity",
+    asks: "How many messages does one decision take as the cluster grows?",
+    plot: Source::Sweep(Sweep {
+        turn: None,
+        runs,
+        enough: |_| false,
+        measure: |world| world.stats().total_sent() as f64,
+        plot,
+    }),
+};
+
+/// The cluster sizes to measure.
+const SIZES: [u16; 7] = [4, 7, 10, 13, 19, 25, 31];
+const STYLES: [Look; 6] = [
+    Look::Main,
+    Look::Bad,
+    Look::Second,
+    Look::Warn,
+    Look::Good,
+    Look::Faint,
+];
+
+/// The scenario's system and the other loaded systems that define a decision, each with its style.
+///
+/// A system with a family is compared only with that. Elsewhere a family shares one style.
+fn compared_systems(scenario: &Scenario) -> Vec<(&'static Spec, Look)> {
+    let own = family(scenario.spec.name);
+    let mut styles = STYLES.into_iter().skip(1);
+    let mut all = vec![(scenario.spec, STYLES[0])];
+    for spec in registry::known() {
+        let is_wanted = own.is_empty() || own.contains(&spec.name);
+        if !is_wanted || spec.decision.is_none() || spec.name == scenario.spec.name {
+            continue;
+        }
+        let relatives = family(spec.name);
+        let mut earlier = all.iter().filter(|_| own.is_empty());
+        let shared = earlier.find(|(it, _)| relatives.contains(&it.name));
+        let look = shared.map(|(_, look)| *look).or_else(|| styles.next());
+        all.extend(look.map(|look| (spec, look)));
+    }
+    all
+}
+
+/// Two runs for each system and size: one with a decision, and a baseline without.
+fn runs(scenario: &Scenario) -> Vec<Scenario> {
+    let of = |(spec, _): (&'static Spec, Look)| {
+        let runs = |nodes| spec.decision?.runs(nodes);
+        SIZES.into_iter().filter_map(runs).flatten()
+    };
+    compared_systems(scenario)
+        .into_iter()
+        .flat_map(of)
+        .collect()
+}
+
+fn plot(scenario: &Scenario, runs: &[Scenario], measurements: &[f64]) -> Plot {
+    let mut curves: Vec<Curve> = Vec::new();
+    let mut formulas = Vec::new();
+    for (spec, look) in compared_systems(scenario) {
+        let Some(decision) = spec.decision else {
+            continue;
+        };
+        let pairs = runs.chunks(2).zip(measurements.chunks(2));
+        let own =
+            pairs.filter(|(runs, measurements)| runs[0].spec == spec && measurements.len() == 2);
+        let nodes = |run: &Scenario| run.cast.peers().len() as u16;
+        let counted = own.map(|(runs, measurements)| {
+            (nodes(&runs[0]).into(), measurements[0] - measurements[1])
+        });
+        let theory = runs.iter().filter(|run| run.spec == spec).step_by(2);
+        let theory = theory.map(|run| (nodes(run).into(), (decision.messages)(nodes(run))));
+        let curve = |stroke, points| Curve {
+            key: Key {
+                name: spec.name,
+                look,
+            },
+            stroke,
+            points,
+        };
+        // The caption takes its room from the chart, so it has one formula for each style.
+        if curves.iter().all(|it| it.key.look != look) {
+            formulas.push(format!("{}: {}", spec.name, t(decision.formula)));
+        }
+        curves.push(curve(Stroke::Joined, counted.collect()));
+        curves.push(curve(Stroke::Theory, theory.collect()));
+    }
+    Plot {
+        says: match measurements.len() == runs.len() {
+            true => t!(
+                "Messages per decision with n nodes. {formulas}.",
+                formulas = formulas.join(". ")
+            ),
+            false => t!("Counting the messages of fault-free runs with one decision.").into(),
+        },
+        shape: Shape::Curves(Curves {
+            // A linear scale tells linear from quadratic growth, but has no room for more.
+            tenfold: family(scenario.spec.name).is_empty(),
+            x: Axis {
+                title: "n",
+                unit: Unit::Count,
+            },
+            y: Axis {
+                title: text!("messages"),
+                unit: Unit::Count,
+            },
+            curves,
+            marks: vec![(scenario.cast.peers().len() as f64, t!("this run").into())],
+        }),
+    }
+}

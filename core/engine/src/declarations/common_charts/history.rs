@@ -1,0 +1,208 @@
+//! Consistency chart: the history of reads and writes, and the consistency models it satisfies.
+//!
+//! If a model is violated, only the operations of the counterexample are shown.
+
+use crate::analysis::operations::Operations;
+use crate::base::time::Time;
+use crate::check::consistency::{Conformance, Model, Operation, check, of_run};
+use crate::declarations::chart::{Chart, Head, Key, Lanes, Look, Piece, Plot, Shape, Source};
+use crate::model::protocol::{About, Op};
+use crate::text::template::capital;
+use crate::trace::{Event, EventKind};
+use crate::world::World;
+use crate::{t, text};
+
+/// The clients' history, checked against each consistency model.
+pub const HISTORY: Chart = Chart {
+    name: "history",
+    title: "Consistency",
+    asks: "Which consistency models does the history satisfy?",
+    plot: Source::Run(|world| plot(world, true)),
+};
+
+const fn key(name: &'static str, look: Look) -> Key {
+    Key { name, look }
+}
+
+const READS: u8 = 0;
+const WRITES: u8 = 1;
+const STATES: &[Key] = &[
+    key(text!("read"), Look::Main),
+    key(text!("write"), Look::Second),
+];
+
+/// Reads that agree show eventual consistency only if the replicas have `converged` too.
+pub fn plot(world: &dyn World, converged: bool) -> Plot {
+    let history = of_run(world);
+    let verdicts = Model::ALL.map(|model| match model {
+        Model::Eventual if !converged => (model, Conformance::NotYet),
+        _ => (model, check(&history, model)),
+    });
+    let shown = counterexample(&verdicts);
+    let says = caption(&history, &verdicts, shown.as_deref());
+    let all = || (0..history.len()).collect();
+    let mut rows: Vec<(Head, Vec<Piece>)> = Vec::new();
+    for place in shown.unwrap_or_else(all) {
+        let one = &history[place];
+        let row = rows.partition_point(|(head, _)| head.node < Some(one.client));
+        if rows
+            .get(row)
+            .is_none_or(|(head, _)| head.node != Some(one.client))
+        {
+            let head = Head {
+                name: world.scenario().cast.short(one.client),
+                node: Some(one.client),
+                ..Head::default()
+            };
+            rows.insert(row, (head, Vec::new()));
+        }
+        rows[row].1.push(Piece {
+            from: one.called,
+            to: one.returned.unwrap_or(world.now()),
+            state: if one.writes { WRITES } else { READS },
+            name: label(world, &history, one),
+            ticks: response_times(world, one),
+        });
+    }
+    Plot {
+        says,
+        shape: Shape::Lanes(Lanes {
+            until: world.now(),
+            states: STATES,
+            rows,
+        }),
+    }
+}
+
+/// The counterexample to the weakest violated model, which is the most informative one.
+fn counterexample(verdicts: &[(Model, Conformance)]) -> Option<Vec<usize>> {
+    verdicts
+        .iter()
+        .rev()
+        .find_map(|(_, verdict)| match verdict {
+            Conformance::Fails(counterexample) => Some(counterexample.clone()),
+            _ => None,
+        })
+}
+
+/// A short label of what an operation wrote or read.
+fn label(world: &dyn World, history: &[Operation], one: &Operation) -> String {
+    let names = Operations::of(world);
+    let op = names.name(Op::plain(one.client, one.number, !one.writes));
+    if one.writes {
+        return op;
+    }
+    if one.returned.is_none() {
+        let requests = &world.event_log().asked[one.client.index()];
+        let request = requests.get((one.number as usize).wrapping_sub(1));
+        return match request.and_then(|it| it.failed) {
+            Some((at, _)) if at <= world.now() => t!("{op}: no response", op),
+            _ => t!("{op}: waiting", op),
+        };
+    }
+    let wrote = |other: &&Operation| other.writes && other.value == one.value;
+    match (one.value, history.iter().find(wrote)) {
+        (_, Some(write)) => format!("{op} → {}", names.written(write.client, write.number)),
+        (0, None) => format!("{op} → {}", t!("nothing")),
+        _ => t!("reads a value never written").into(),
+    }
+}
+
+/// When the client received responses to an operation, as far as the event log still has them.
+fn response_times(world: &dyn World, one: &Operation) -> Vec<Time> {
+    /// Only this many of the latest events are searched.
+    const RECENT: usize = 20_000;
+    let events = &world.event_log().events;
+    let recent = &events[events.len().saturating_sub(RECENT)..];
+    let until = one.returned.unwrap_or(world.now()).min(world.now());
+    let from = recent.partition_point(|event| event.at < one.called);
+    let during = recent[from..].iter().take_while(|event| event.at <= until);
+    let answer = |event: &Event| match &event.what {
+        EventKind::Delivered(transit) => {
+            transit.to == one.client
+                && transit.label.sequence == u64::from(one.number)
+                && world.kinds()[usize::from(transit.kind)].about == About::Request
+        }
+        _ => false,
+    };
+    during
+        .filter(|event| answer(event))
+        .map(|event| event.at)
+        .collect()
+}
+
+/// The caption: which models hold, and an explanation of the counterexample.
+fn caption(
+    history: &[Operation],
+    verdicts: &[(Model, Conformance)],
+    counterexample: Option<&[usize]>,
+) -> String {
+    if history.iter().all(|one| one.returned.is_none()) {
+        return t!("No response yet.").into();
+    }
+    let word = |(model, verdict): &(Model, Conformance)| {
+        let word = match verdict {
+            Conformance::Holds => t!("yes"),
+            Conformance::Fails(_) => t!("no"),
+            // Omit undecided models, which would seem to contradict a stronger model that holds.
+            Conformance::NotYet => return None,
+        };
+        Some(format!("{} {word}", t(model.name())))
+    };
+    let words: Vec<String> = verdicts.iter().filter_map(word).collect();
+    let words = format!("{}.", capital(&words.join(", ")));
+    let Some(counterexample) = counterexample else {
+        return words;
+    };
+    let regular = verdicts.iter().any(|(model, verdict)| {
+        *model == Model::Regular && matches!(verdict, Conformance::Fails(_))
+    });
+    let count = counterexample.len();
+    let why = match regular {
+        true => t!(
+            "A stale read returned a value that had been replaced before the read began: these {count} \
+                operations show it.",
+            count
+        ),
+        false => t!(
+            "One read returned the new value, and a later read the old one: these {count} operations \
+                violate linearizability.",
+            count
+        ),
+    };
+    format!("{words} {why}")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::model::protocol::NodeId;
+
+    #[test]
+    fn caption_describes_the_plotted_counterexample() {
+        // Key 0: during a write, one read returns the new value and a later one the old value. Key
+        // 1: a read returns a value that had been overwritten.
+        let rows = [
+            (0, 0, true, 1, 10, 90),
+            (1, 0, false, 1, 20, 30),
+            (2, 0, false, 0, 40, 50),
+            (0, 1, true, 2, 110, 120),
+            (0, 1, true, 3, 130, 140),
+            (1, 1, false, 2, 150, 160),
+        ];
+        let history = rows.map(|(client, key, writes, value, called, returned)| Operation {
+            client: NodeId(client),
+            number: 0,
+            key,
+            writes,
+            value,
+            called: Time(called),
+            returned: Some(Time(returned)),
+        });
+        let verdicts = Model::ALL.map(|model| (model, check(&history, model)));
+        let shown = counterexample(&verdicts);
+        assert_eq!(shown, Some(vec![3, 4, 5]));
+        let says = caption(&history, &verdicts, shown.as_deref());
+        assert!(says.contains("had been replaced"), "{says}");
+    }
+}

@@ -1,0 +1,116 @@
+//! Latency chart: a histogram with its mean, three percentiles and, optionally, a theoretical prediction.
+
+use crate::base::time::{Span, Time};
+use crate::declarations::chart::{
+    Axis, Chart, Curve, Curves, Key, Look, Plot, Shape, Source, Stroke, step,
+};
+use crate::declarations::metric::{self, Unit, rank};
+use crate::text::language::decimal;
+use crate::world::World;
+use crate::{t, text};
+
+/// The maximum number of bins up to the 99th percentile.
+const MAX_BINS: u64 = 40;
+
+/// The distribution of response latencies.
+pub const LATENCIES: Chart = Chart {
+    name: "latencies",
+    title: "Latency",
+    asks: "How long does a response take?",
+    plot: Source::Run(|world| latencies(world, None)),
+};
+
+/// A theoretical model: its name, and the fraction of responses slower than a latency in ms.
+pub type Theory<'a> = (&'static str, &'a dyn Fn(f64) -> f64);
+
+/// The latency histogram, with a theoretical prediction if one is given.
+pub fn latencies(world: &dyn World, theory: Option<Theory<'_>>) -> Plot {
+    let all = metric::latencies(world);
+    let max = rank(&all, 99).unwrap_or_default();
+    let width = step(max.0.max(1), MAX_BINS);
+    let shares = shares(&all, width, max);
+    let bin_start = |place: usize| Time(place as u64 * width).ms();
+    let mut points: Vec<(f64, f64)> = (0..).map(bin_start).zip(shares.iter().copied()).collect();
+    points.push((bin_start(shares.len()), 0.0));
+    let mut curves = vec![Curve {
+        key: Key {
+            name: text!("answers"),
+            look: Look::Main,
+        },
+        stroke: Stroke::Steps,
+        points,
+    }];
+    let mut says = caption(&all);
+    if let Some((name, longer)) = theory.filter(|_| !all.is_empty()) {
+        let share = |place: usize| {
+            let (from, to) = (bin_start(place), bin_start(place + 1));
+            ((from + to) / 2.0, longer(from) - longer(to))
+        };
+        says = format!(
+            "{says} {}",
+            t!("Dashed: the theoretical prediction, {name}.", name)
+        );
+        curves.push(Curve {
+            key: Key {
+                name: text!("theory"),
+                look: Look::Second,
+            },
+            stroke: Stroke::Theory,
+            points: (0..shares.len()).map(share).collect(),
+        });
+    }
+    // In priority order: where labels overlap, the one listed first is shown.
+    let marks = [(50, t!("median")), (99, "99 %"), (90, "90 %")];
+    let marks = marks.into_iter().filter_map(|(share, name)| {
+        let span = rank(&all, share)?;
+        Some((span.ms(), name.to_owned()))
+    });
+    Plot {
+        says,
+        shape: Shape::Curves(Curves {
+            tenfold: false,
+            x: Axis {
+                title: text!("latency"),
+                unit: Unit::Ms,
+            },
+            y: Axis {
+                title: "of responses",
+                unit: Unit::Share,
+            },
+            curves,
+            marks: mean(&all)
+                .filter(|it| *it <= bin_start(shares.len()))
+                .map(|it| (it, t!("mean").into()))
+                .into_iter()
+                .chain(marks)
+                .collect(),
+        }),
+    }
+}
+
+/// The fraction of responses in each bin, up to the latency `max`.
+fn shares(sorted: &[Span], width: u64, max: Span) -> Vec<f64> {
+    let mut counts = vec![0u32; (max.0 / width + 1) as usize];
+    for span in sorted.iter().take_while(|span| **span <= max) {
+        counts[(span.0 / width) as usize] += 1;
+    }
+    let all = sorted.len().max(1) as f64;
+    counts.iter().map(|count| f64::from(*count) / all).collect()
+}
+
+/// The mean in milliseconds.
+fn mean(all: &[Span]) -> Option<f64> {
+    (!all.is_empty()).then(|| all.iter().map(|it| it.ms()).sum::<f64>() / all.len() as f64)
+}
+
+fn caption(all: &[Span]) -> String {
+    let (Some(half), Some(max)) = (rank(all, 50), rank(all, 99)) else {
+        return t!("No response yet.").into();
+    };
+    t!(
+        "Responses: {count}. Median latency: {half} ms. 99th percentile: {most} ms.",
+        count = all.len(),
+        half = decimal(half.ms(), 1),
+        most = decimal(max.ms(), 1)
+    )
+}

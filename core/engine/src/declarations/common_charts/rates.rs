@@ -1,0 +1,231 @@
+//! Load chart: offered load, work done, throughput and failures over time.
+
+use crate::base::time::Time;
+use crate::declarations::chart::{
+    Axis, Chart, Curve, Curves, Key, Look, Plot, Shape, Source, Stroke, rate,
+};
+use crate::declarations::metric::{Unit, issued_requests};
+use crate::model::protocol::NodeId;
+use crate::model::workload::REQUESTS;
+use crate::text::language::decimal;
+use crate::trace::event_log::RequestRecord;
+use crate::world::World;
+use crate::{t, text};
+
+/// The lower and upper bound on the maximum number of time bins.
+const BIN_LIMITS: (u64, u64) = (10, 60);
+/// The target number of requests per bin; narrower bins would show noise rather than load.
+const REQUESTS_PER_BIN: u64 = 4;
+/// Requests per moving average: enough that a single one hardly shows.
+const REQUESTS_PER_AVERAGE: usize = 30;
+
+/// Requests, work done, responses and failures per second.
+pub const RATES: Chart = Chart {
+    name: "rates",
+    title: "Load",
+    asks: "Does throughput keep up with the load?",
+    plot: Source::Run(plot),
+};
+
+/// Like `RATES`, smoothed by a moving average over about `REQUESTS_PER_AVERAGE` requests if bins
+/// hold fewer.
+pub const AVERAGED_RATES: Chart = Chart {
+    plot: Source::Run(averaged),
+    ..RATES
+};
+
+fn averaged(world: &dyn World) -> Plot {
+    let mut plot = plot(world);
+    let Shape::Curves(Curves { curves, .. }) = &mut plot.shape else {
+        return plot;
+    };
+    let requests = issued_requests(world).count().max(1);
+    for curve in curves.iter_mut() {
+        // Each point starts a bin, except the last, which ends one.
+        let steps = &curve.points;
+        let reach = (REQUESTS_PER_AVERAGE * (steps.len() - 1)).div_ceil(requests);
+        if reach > 1 {
+            let average = |end: usize| {
+                let window = &steps[end.saturating_sub(reach)..end];
+                let sum: f64 = window.iter().map(|(_, rate)| rate).sum();
+                (steps[end].0, sum / window.len() as f64)
+            };
+            curve.points = (1..steps.len()).map(average).collect();
+            curve.stroke = Stroke::Joined;
+        }
+    }
+    plot.says = caption(world, curves);
+    plot
+}
+
+const fn key(name: &'static str, look: Look) -> Key {
+    Key { name, look }
+}
+
+/// The end times of requests that got a fallback response (if `fallback`) or that failed (if not).
+fn unanswered(world: &dyn World, fallback: bool) -> impl Iterator<Item = Time> {
+    let ends = issued_requests(world).filter_map(|request| request.failed);
+    ends.filter(move |end| end.1 == fallback).map(|end| end.0)
+}
+
+fn plot(world: &dyn World) -> Plot {
+    let now = world.now();
+    let max_bins = (issued_requests(world).count() as u64 / REQUESTS_PER_BIN)
+        .clamp(BIN_LIMITS.0, BIN_LIMITS.1);
+    let line = |key, instants: &mut dyn Iterator<Item = Time>| Curve {
+        key,
+        stroke: Stroke::Steps,
+        points: rate(instants, now, max_bins),
+    };
+    let ends = |end: fn(&RequestRecord) -> Option<Time>| issued_requests(world).filter_map(end);
+    let mut curves = vec![line(
+        key(text!("offered"), Look::Faint),
+        &mut issued_requests(world).map(|asked| asked.at),
+    )];
+    if !world.worked().is_empty() {
+        let mut worked = world.worked().iter().copied();
+        curves.push(line(key("work done", Look::Warn), &mut worked));
+    }
+    let answered = &mut ends(|asked| Some(asked.answered?.0));
+    curves.push(line(key(text!("goodput"), Look::Main), answered));
+    for (fallback, key) in [
+        (true, key(text!("fallbacks"), Look::Second)),
+        (false, key(text!("failed"), Look::Bad)),
+    ] {
+        if unanswered(world, fallback).any(|at| at <= now) {
+            curves.push(line(key, &mut unanswered(world, fallback)));
+        }
+    }
+    Plot {
+        says: caption(world, &curves),
+        shape: Shape::Curves(Curves {
+            tenfold: false,
+            x: Axis {
+                title: text!("time"),
+                unit: Unit::Ms,
+            },
+            y: Axis {
+                title: "per second",
+                unit: Unit::PerSecond,
+            },
+            curves,
+            marks: Vec::new(),
+        }),
+    }
+}
+
+/// The time over which the mean rates of a finished run are taken. Idle time at its end is left out.
+#[derive(Clone, Copy, Debug)]
+pub struct LoadPeriod {
+    last_request: Time,
+    last_outcome: Time,
+}
+
+impl LoadPeriod {
+    /// Whether the run has ended, or has no request or script action left: health checks never end.
+    #[must_use]
+    pub fn is_over(world: &dyn World) -> bool {
+        let (scenario, now) = (world.scenario(), world.now());
+        let planned = scenario.workload.number(REQUESTS.name).unwrap_or(0);
+        let mut clients = (scenario.cast.servers()..scenario.cast.total()).map(NodeId);
+        world.ended()
+            || clients.all(|node| world.asked(node) as i64 >= planned)
+                && scenario.script.iter().all(|action| action.at < now)
+                && issued_requests(world)
+                    .all(|request| outcome(request).is_some_and(|at| at <= now))
+    }
+
+    /// The load period of a run for which [`Self::is_over`] holds.
+    #[must_use]
+    pub fn of(world: &dyn World) -> Self {
+        let (mut last_request, mut last_outcome) = (Time::ZERO, Time::ZERO);
+        for request in issued_requests(world) {
+            last_request = last_request.max(request.at);
+            last_outcome = last_outcome.max(outcome(request).unwrap_or(world.now()));
+        }
+        if last_request == Time::ZERO {
+            last_request = last_outcome;
+        } else {
+            // Extend the period by one mean inter-arrival time, to account for the last request.
+            last_request.0 += last_request.0 / (issued_requests(world).count() as u64 - 1).max(1);
+            last_request = last_request.min(last_outcome);
+        }
+        Self {
+            last_request,
+            last_outcome,
+        }
+    }
+
+    /// Requests per second until the last was issued, so that an overload exceeds the goodput.
+    #[must_use]
+    pub fn offered(self, requests: usize) -> f64 {
+        per_second(requests, self.last_request)
+    }
+
+    /// Events per second until the last request was answered or failed.
+    #[must_use]
+    pub fn rate(self, events: usize) -> f64 {
+        per_second(events, self.last_outcome)
+    }
+}
+
+/// When a request was answered or failed.
+fn outcome(request: &RequestRecord) -> Option<Time> {
+    let answered = request.answered.map(|it| it.0);
+    answered.or(request.failed.map(|it| it.0))
+}
+
+fn per_second(count: usize, until: Time) -> f64 {
+    if until == Time::ZERO {
+        0.0
+    } else {
+        count as f64 * 1000.0 / until.ms()
+    }
+}
+
+/// The caption of a finished run.
+fn means(world: &dyn World) -> String {
+    let period = LoadPeriod::of(world);
+    let worked = world
+        .worked()
+        .partition_point(|at| *at <= period.last_outcome);
+    let answered = issued_requests(world)
+        .filter(|it| it.answered.is_some())
+        .count();
+    let [fallbacks, failed] = [true, false].map(|fallback| unanswered(world, fallback).count());
+    let means = [
+        Some((
+            t!("offered"),
+            period.offered(issued_requests(world).count()),
+        )),
+        (worked > 0).then(|| (t!("work done"), period.rate(worked))),
+        Some((t!("goodput"), period.rate(answered))),
+        (fallbacks > 0).then(|| (t!("fallbacks"), period.rate(fallbacks))),
+        (failed > 0).then(|| (t!("failed"), period.rate(failed))),
+    ];
+    let shown = |(name, mean)| format!("{name} {}", decimal(mean, usize::from(mean < 10.0)));
+    let means: Vec<String> = means.into_iter().flatten().map(shown).collect();
+    t!(
+        "Mean rates per second over the whole run: {values}.",
+        values = means.join(", ")
+    )
+}
+
+/// The caption: the latest value of each curve, or its mean once the run has ended.
+fn caption(world: &dyn World, curves: &[Curve]) -> String {
+    if LoadPeriod::is_over(world) {
+        return means(world);
+    }
+    let newest = curves.iter().filter_map(|curve| {
+        let (_, value) = curve.points.last()?;
+        Some(format!("{} {value:.0}", t(curve.key.name)))
+    });
+    let newest: Vec<String> = newest.collect();
+    match newest.is_empty() {
+        true => t!("No requests yet.").into(),
+        false => t!(
+            "Latest rates per second: {values}.",
+            values = newest.join(", ")
+        ),
+    }
+}

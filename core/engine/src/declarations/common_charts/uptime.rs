@@ -1,0 +1,116 @@
+//! Uptime chart: when each server was up, and for what fraction of the time.
+
+use crate::base::time::Time;
+use crate::declarations::chart::{Chart, Head, Key, Lanes, Look, Piece, Plot, Shape, Source};
+use crate::model::protocol::NodeId;
+use crate::text::language::decimal;
+use crate::text::template::{Fields, list, say};
+use crate::trace::annotation::Annotation;
+use crate::world::World;
+use crate::{t, text};
+
+/// The up and down intervals of each server.
+pub const UPTIME: Chart = Chart {
+    name: "uptime",
+    title: "Uptime",
+    asks: "Which nodes were up, and for how long?",
+    plot: Source::Run(plot),
+};
+
+const UP: u8 = 0;
+const DOWN: u8 = 1;
+const STATES: &[Key] = &[
+    Key {
+        name: text!("up"),
+        look: Look::Good,
+    },
+    Key {
+        name: text!("down"),
+        look: Look::Bad,
+    },
+];
+
+fn plot(world: &dyn World) -> Plot {
+    let (membership, now) = (&world.scenario().cast, world.now());
+    let mut lanes = vec![(Vec::new(), Time::ZERO, UP); membership.servers().into()];
+    for past in world.history() {
+        let state = match past.deed {
+            Annotation::Down => DOWN,
+            Annotation::Up => UP,
+            _ => continue,
+        };
+        if let Some(lane) = lanes.get_mut(past.node.index()) {
+            transition(lane, past.at, state);
+        }
+    }
+    let rows = (0..).map(NodeId).zip(lanes).map(|(node, mut lane)| {
+        transition(&mut lane, now, UP);
+        let down = world.node_status(node).down.ms();
+        let share = 100.0 * (1.0 - down / now.ms().max(0.001));
+        let head = Head {
+            name: membership.short(node),
+            node: Some(node),
+            group: membership.role_index(node) as u32,
+            note: format!("{} %", decimal(share, 1)),
+        };
+        (head, lane.0)
+    });
+    Plot {
+        says: caption(world),
+        shape: Shape::Lanes(Lanes {
+            until: now,
+            states: STATES,
+            rows: rows.collect(),
+        }),
+    }
+}
+
+/// A node's closed intervals, the start of its open interval, and its current state.
+type Lane = (Vec<Piece>, Time, u8);
+
+/// Closes the open interval at `at` and opens one in `state`.
+fn transition((pieces, since, is): &mut Lane, at: Time, state: u8) {
+    if at > *since {
+        pieces.push(Piece {
+            from: *since,
+            to: at,
+            state: *is,
+            name: t(STATES[usize::from(*is)].name).into(),
+            ticks: Vec::new(),
+        });
+    }
+    (*since, *is) = (at, state);
+}
+
+fn caption(world: &dyn World) -> String {
+    /// At most this many nodes are listed by name.
+    const MAX_NAMED: usize = 4;
+    let membership = &world.scenario().cast;
+    let serving = (0..membership.servers()).map(NodeId);
+    let down: Vec<NodeId> = serving
+        .filter(|node| !world.node_status(*node).up)
+        .collect();
+    match down.len() {
+        _ if world.ended() => {
+            let outages = world
+                .history()
+                .iter()
+                .filter(|it| it.deed == Annotation::Down && it.node.0 < membership.servers());
+            t!(
+                "Outages in the whole run: {count}.",
+                count = outages.count()
+            )
+        }
+        0 => t!("All machines are up now.").into(),
+        many if many > MAX_NAMED => t!("{many} machines are down.", many),
+        many => {
+            let names: Vec<String> = down.iter().map(|node| membership.name(*node)).collect();
+            let fields = Fields::new(membership).text("names", list(&names));
+            say(
+                "{Names} {many:is|are} down.",
+                &fields.number("many", many as u64),
+            )
+            .text
+        }
+    }
+}

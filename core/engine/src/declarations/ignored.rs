@@ -1,0 +1,143 @@
+//! Warnings about what a scenario states, and its run ignores in whole or in part.
+//!
+//! They follow from the scenario. Whole actions that did nothing are in
+//! [`no_effect`](crate::analysis::no_effect), because only the run can tell.
+
+use crate::base::rng::mix;
+use crate::base::time::Time;
+use crate::declarations::needs::{self, Need};
+use crate::fault::{Family, FaultInjection};
+use crate::model::knob::{Args, Value};
+use crate::registry::deferred;
+use crate::registry::linked::registry;
+use crate::scenario::Scenario;
+use crate::t;
+use crate::world::open;
+
+/// The most faults whose place in the script is examined, and the most steps for each.
+const MAX_REPLAYS: usize = 10;
+const MAX_STEPS: u64 = 200_000;
+
+/// An input without its full effect.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Ignored {
+    /// Its path in the scenario, such as `settings.lease_ms` or `script[2].timestamp`.
+    pub path: String,
+    /// What it lacks, as a sentence.
+    pub reason: String,
+}
+
+/// Every input of a scenario that is ignored: the settings, the workload, then the script.
+#[must_use]
+pub fn inputs(scenario: &Scenario) -> Vec<Ignored> {
+    let own = deferred::lookup(registry().needs, scenario.spec.name, |it| it.needs);
+    let own = own.unwrap_or_default();
+    let has_subject = |need: &&Need| {
+        let mut subjects = need.any.iter().filter_map(|it| it.subject());
+        subjects.all(|name| needs::lookup(scenario, name).is_some())
+    };
+    let shared: Vec<Need> = needs::OF_WORKLOADS
+        .iter()
+        .filter(has_subject)
+        .copied()
+        .collect();
+    let (stated, mut found) = (scenario.canonical(), Vec::new());
+    let sections = [
+        ("settings", &scenario.settings, &[][..]),
+        ("workload", &scenario.workload, &shared),
+    ];
+    for (section, args, shared) in sections {
+        for (name, reason) in unmet(scenario, [own, shared], "", args) {
+            let path = match (stated[section].get(name), stated.get(name)) {
+                (Some(_), _) => format!("{section}.{name}"),
+                (None, Some(_)) => name.into(),
+                (None, None) => continue,
+            };
+            found.push(Ignored { path, reason });
+        }
+    }
+    for (index, action) in scenario.script.iter().enumerate() {
+        let prefix = format!("{}.", action.fault.name);
+        for (name, reason) in unmet(scenario, [own, needs::OF_REQUESTS], &prefix, &action.args) {
+            let path = format!("script[{index}].{name}");
+            found.push(Ignored { path, reason });
+        }
+    }
+    found.extend(listed_too_late(scenario));
+    found
+}
+
+/// The arguments whose needs are not met, each with the first reason.
+fn unmet(
+    scenario: &Scenario,
+    needs: [&[Need]; 2],
+    prefix: &str,
+    args: &Args,
+) -> Vec<(&'static str, String)> {
+    let mut found = Vec::new();
+    for (name, value) in &args.0 {
+        let is_meant = |input: &&str| {
+            let rest = input
+                .strip_prefix(prefix)
+                .and_then(|it| it.strip_prefix(name));
+            match (rest, value) {
+                // An argument that is a flag states nothing when it is off.
+                (Some(""), _) => prefix.is_empty() || *value != Value::Flag(false),
+                (Some(rest), Value::Name(chosen)) => rest.strip_prefix('=') == Some(chosen),
+                _ => false,
+            }
+        };
+        let mut own = needs.into_iter().flatten();
+        let failed = own.find(|need| {
+            need.inputs.iter().any(is_meant) && !need.any.iter().any(|it| it.holds(scenario, value))
+        });
+        found.extend(failed.map(|need| (*name, need.reason(scenario))));
+    }
+    found
+}
+
+/// The faults that miss a message because an action of the same instant sends it before they begin.
+fn listed_too_late(scenario: &Scenario) -> Vec<Ignored> {
+    let script = &scenario.script;
+    let is_fault = |it: &FaultInjection| it.fault.lasts || it.fault.family == Family::Byzantine;
+    let may_send = |it: &FaultInjection| !is_fault(it) && it.fault.name != "crash";
+    // A fault that follows a heal is not meant to be healed, so it is never moved before one.
+    let sender_before = |late: usize| {
+        let earlier = (0..late)
+            .rev()
+            .filter(|it| script[*it].at == script[late].at);
+        let earlier = earlier.take_while(|it| script[*it].fault.name != "heal");
+        earlier.filter(|it| may_send(&script[*it])).last()
+    };
+    let is_tied = |late: &usize| is_fault(&script[*late]) && script[*late].at <= scenario.until;
+    let candidates = (0..script.len()).filter(is_tied);
+    let candidates = candidates.filter_map(|late| Some((sender_before(late)?, late)));
+    let missed = |(sender, late): (usize, usize)| {
+        let mut moved = scenario.clone();
+        moved.script[sender..=late].rotate_right(1);
+        let at = script[late].at;
+        (in_flight(scenario, at)? != in_flight(&moved, at)?).then(|| Ignored {
+            path: format!("script[{late}]"),
+            reason: t!(
+                "It misses messages that are sent at the same instant, because actions begin in the order of the script: list it before {sender}.",
+                sender = format!("script[{sender}]")
+            ),
+        })
+    };
+    candidates.take(MAX_REPLAYS).filter_map(missed).collect()
+}
+
+/// A checksum of where and when the messages that are sent at an instant will arrive.
+fn in_flight(scenario: &Scenario, at: Time) -> Option<u64> {
+    let (mut world, mut sum) = (open(scenario), 0u64);
+    world.run_until(at, MAX_STEPS).then_some(())?;
+    world.in_flight(&mut |it| {
+        let link = u64::from(it.transit.from.0) << 16 | u64::from(it.transit.to.0);
+        let fate = mix(it.lands.0 ^ u64::from(it.lost.is_some()) << 63);
+        if it.transit.sent == at {
+            sum = sum.wrapping_add(mix(link ^ fate));
+        }
+    });
+    Some(sum)
+}

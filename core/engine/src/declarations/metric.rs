@@ -1,0 +1,295 @@
+//! Metrics as data: each has a name, a unit, a description and a function that measures it.
+//!
+//! This module has the general metrics. A system lists those that apply to it, and its own, in its
+//! [`System`](crate::registry::System). Reports, exports and the page iterate over that list.
+
+use crate::audit;
+use crate::base::sorted::ascending;
+use crate::base::time::{Span, Time};
+use crate::check::consistency::{of_run, stale};
+use crate::world::World;
+#[allow(deprecated)]
+pub use crate::world::{asked, issued_requests};
+use std::fmt::{self, Debug};
+
+/// A numeric measurement of a run so far.
+#[derive(Clone, Copy)]
+pub struct Metric {
+    /// Its identifier in reports, with its unit as a suffix if it has one.
+    pub name: &'static str,
+    /// Its display name.
+    pub title: &'static str,
+    /// A one-sentence description.
+    #[doc(alias = "description")]
+    pub says: &'static str,
+    /// Its unit.
+    pub unit: Unit,
+    /// Computes it; `None` if there is nothing to measure yet.
+    pub measure: fn(&dyn World) -> Option<f64>,
+}
+
+impl Debug for Metric {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "Metric({})", self.name)
+    }
+}
+
+/// The unit of a metric.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Unit {
+    /// A count.
+    Count,
+    /// Milliseconds.
+    Ms,
+    /// A rate per second.
+    PerSecond,
+    /// A fraction from 0 to 1, displayed as a percentage.
+    Share,
+}
+
+impl Unit {
+    /// The unit symbol displayed after a number.
+    #[must_use]
+    pub const fn sign(self) -> &'static str {
+        match self {
+            Self::Count => "",
+            Self::Ms => "ms",
+            Self::PerSecond => "/s",
+            Self::Share => "%",
+        }
+    }
+
+    /// Formats a value for display, without the unit symbol.
+    #[must_use]
+    pub fn shown(self, value: f64) -> String {
+        match self {
+            Self::Count if value == libm::trunc(value) => format!("{value:.0}"),
+            Self::Count => format!("{value:.1}"),
+            Self::Ms => format!("{value:.1}"),
+            Self::PerSecond => format!("{value:.2}"),
+            Self::Share => format!("{:.1}", value * 100.0),
+        }
+    }
+}
+
+/// The number of nodes that the pooled transcripts of all correct nodes prove faulty.
+#[doc(hidden)]
+pub const CULPRITS: Metric = Metric {
+    name: "culprits",
+    title: "Culprits",
+    says: "The number of nodes that the audit proves faulty. It needs the setting audit.",
+    unit: Unit::Count,
+    measure: |world| audit::of(world).map(|audit| audit.culprits(audit.correct()).len().into()),
+};
+
+/// The number of requests issued.
+pub const ASKED: Metric = Metric {
+    name: "asked",
+    title: "Requests",
+    says: "Requests that clients have issued.",
+    unit: Unit::Count,
+    measure: |world| Some(issued_requests(world).count() as f64),
+};
+
+/// The number of requests answered.
+pub const ANSWERED: Metric = Metric {
+    name: "answered",
+    title: "Responses",
+    says: "Requests for which the client has accepted a response.",
+    unit: Unit::Count,
+    measure: |world| Some(response_times(world).count() as f64),
+};
+
+/// The number of requests that failed.
+pub const FAILED: Metric = Metric {
+    name: "failed",
+    title: "Failed",
+    says: "Requests that clients gave up on.",
+    unit: Unit::Count,
+    measure: |world| {
+        let by_now = |(at, _): &(_, bool)| *at <= world.now();
+        let failed =
+            issued_requests(world).filter(|asked| asked.failed.as_ref().is_some_and(by_now));
+        Some(failed.count() as f64)
+    },
+};
+
+/// The fraction of stale reads, for systems whose results identify the write that was read.
+pub const STALE: Metric = Metric {
+    name: "stale",
+    title: "Stale reads",
+    says: "The fraction of completed reads that returned a value overwritten before the read began.",
+    unit: Unit::Share,
+    measure: |world| {
+        let history = of_run(world);
+        let reads = history.iter();
+        let reads = reads.filter(|one| !one.writes && one.returned.is_some());
+        let reads = reads.count();
+        (reads > 0).then(|| stale(&history).len() as f64 / reads as f64)
+    },
+};
+
+/// Responses per second.
+pub const THROUGHPUT: Metric = Metric {
+    name: "answered_per_s",
+    title: "Throughput",
+    says: "Responses accepted per second of simulated time, over the run so far.",
+    unit: Unit::PerSecond,
+    measure: |world| {
+        let seconds = world.now().ms() / 1000.0;
+        (seconds > 0.0).then(|| response_times(world).count() as f64 / seconds)
+    },
+};
+
+/// The mean response latency.
+pub const LATENCY_MEAN: Metric = Metric {
+    name: "latency_mean_ms",
+    title: "Mean latency",
+    says: "The mean time from a client's request until it accepts the response.",
+    unit: Unit::Ms,
+    measure: |world| {
+        let (count, sum) =
+            response_times(world).fold((0u64, 0), |(count, sum), span| (count + 1, sum + span.0));
+        (count > 0).then(|| Time(sum).ms() / count as f64)
+    },
+};
+
+/// The median response latency.
+pub const LATENCY_P50: Metric = Metric {
+    name: "latency_p50_ms",
+    title: "Median latency",
+    says: "The 50th percentile: half of the responses took at most this long.",
+    unit: Unit::Ms,
+    measure: |world| percentile(world, 50),
+};
+
+/// The 90th percentile of response latency.
+pub const LATENCY_P90: Metric = Metric {
+    name: "latency_p90_ms",
+    title: "p90 latency",
+    says: "The 90th percentile: 90 % of the responses took at most this long.",
+    unit: Unit::Ms,
+    measure: |world| percentile(world, 90),
+};
+
+/// The 99th percentile of response latency.
+pub const LATENCY_P99: Metric = Metric {
+    name: "latency_p99_ms",
+    title: "p99 latency",
+    says: "Tail latency, the 99th percentile: 99 % of the responses took at most this long.",
+    unit: Unit::Ms,
+    measure: |world| percentile(world, 99),
+};
+
+/// Messages sent per response.
+pub const MESSAGES_PER_ANSWER: Metric = Metric {
+    name: "messages_per_answer",
+    title: "Messages per response",
+    says: "All messages sent so far, divided by the number of accepted responses.",
+    unit: Unit::Count,
+    measure: |world| {
+        let answers = response_times(world).count();
+        (answers > 0).then(|| world.stats().total_sent() as f64 / answers as f64)
+    },
+};
+
+/// The number of messages lost in transit or discarded on arrival.
+pub const DROPPED: Metric = Metric {
+    name: "dropped",
+    title: "Messages lost",
+    says: "Messages that were lost in transit or discarded on arrival.",
+    unit: Unit::Count,
+    measure: |world| Some(world.stats().dropped.iter().sum::<u64>() as f64),
+};
+
+/// The fraction of time in which a replicated service answers promptly.
+pub const AVAILABILITY: Metric = Metric {
+    name: "availability",
+    title: "Availability",
+    says: "The fraction of the time from the first request to the last response in which no client \
+        was waiting for a request that took more than one second.",
+    unit: Unit::Share,
+    measure: availability,
+};
+
+/// Computes `AVAILABILITY`. An unanswered request counts as waiting until now.
+fn availability(world: &dyn World) -> Option<f64> {
+    const OUTAGE_THRESHOLD: Span = Span::from_ms(1000);
+    let now = world.now();
+    let waits = || {
+        issued_requests(world)
+            .map(move |it| (it.at.0, it.answered.map_or(now, |(at, _)| at.min(now)).0))
+    };
+    let first = waits().map(|(from, _)| from).min()?;
+    let last = waits().map(|(_, to)| to).max()?;
+    let slow = || waits().filter(|(from, to)| to.saturating_sub(*from) > OUTAGE_THRESHOLD.0);
+    // Sorting starts and ends separately leaves the union of the intervals as it is.
+    let starts = ascending(slow().map(|(from, _)| from));
+    let ends = ascending(slow().map(|(_, to)| to));
+    let (mut outage, mut counted) = (0, first);
+    for (from, to) in starts.into_iter().zip(ends) {
+        outage += to - from.max(counted);
+        counted = to;
+    }
+    (last > first).then(|| 1.0 - outage as f64 / (last - first) as f64)
+}
+
+/// The default metrics of a system that serves clients.
+pub const DEFAULTS: &[&Metric] = &[
+    &ASKED,
+    &ANSWERED,
+    &THROUGHPUT,
+    &LATENCY_MEAN,
+    &LATENCY_P50,
+    &LATENCY_P90,
+    &LATENCY_P99,
+    &MESSAGES_PER_ANSWER,
+    &DROPPED,
+];
+
+#[doc(hidden)]
+#[deprecated = "use `DEFAULTS`"]
+pub const USUAL: &[&Metric] = DEFAULTS;
+
+/// The latency of each response accepted so far.
+#[doc(hidden)]
+pub fn response_times(world: &dyn World) -> impl Iterator<Item = Span> {
+    let now = world.now();
+    issued_requests(world).filter_map(move |asked| {
+        let (at, _) = asked.answered.filter(|(at, _)| *at <= now)?;
+        Some(at.since(asked.at))
+    })
+}
+
+#[doc(hidden)]
+#[deprecated = "use `response_times`"]
+pub fn took(world: &dyn World) -> impl Iterator<Item = Span> {
+    response_times(world)
+}
+
+/// The latency of each response accepted so far, in ascending order.
+#[must_use]
+pub fn latencies(world: &dyn World) -> Vec<Span> {
+    let all = ascending(response_times(world).map(|took| took.0));
+    all.into_iter().map(Span).collect()
+}
+
+/// A percentile of response latency, in milliseconds.
+fn percentile(world: &dyn World, per_cent: usize) -> Option<f64> {
+    let mut all: Vec<Span> = response_times(world).collect();
+    let place = rank_index(all.len(), per_cent);
+    (place < all.len()).then(|| all.select_nth_unstable(place).1.ms())
+}
+
+/// The nearest-rank percentile of sorted values; `None` if there are none.
+#[must_use]
+pub fn rank(sorted: &[Span], per_cent: usize) -> Option<Span> {
+    sorted.get(rank_index(sorted.len(), per_cent)).copied()
+}
+
+/// The index of the nearest-rank percentile among `count` sorted values.
+#[doc(hidden)]
+#[must_use]
+pub fn rank_index(count: usize, per_cent: usize) -> usize {
+    (count * per_cent).div_ceil(100).max(1) - 1
+}

@@ -1,0 +1,245 @@
+//! What a system supplies to explain the outcomes of its runs.
+
+use super::figure::{Figure, VoteTable};
+use super::timeouts::Timeout;
+use crate::check::assumptions::FaultAssumptions;
+use crate::check::property::{Property, Witness};
+use crate::declarations::overview::Bound;
+use crate::model::protocol::{Claim, NodeId};
+use crate::scenario::Scenario;
+use crate::t;
+use crate::text::template::{Fields, say};
+use crate::trace::{Event, EventKind};
+use crate::world::{World, issued_requests};
+
+/// A group of voters, and the size of its quorum.
+pub type Electorate = (Vec<NodeId>, usize);
+
+/// A system's part in the explanation of a run. A function that returns `None` leaves the
+/// explanation to the sentences that fit all systems.
+#[derive(Clone, Copy, Debug)]
+pub struct Explainer {
+    /// The condition on the settings that the algorithm needs.
+    pub bound: fn(&Scenario) -> Option<Bound>,
+    /// Its timeouts that a high latency makes expire.
+    pub timeouts: &'static [Timeout],
+    /// The correct, running nodes that wait for work to finish.
+    pub waiting: fn(&dyn World) -> Vec<NodeId>,
+    /// The groups of which each needs a quorum for progress.
+    pub electorates: fn(&dyn World) -> Vec<Electorate>,
+    /// Whether a waiting node collects the votes itself, and not through a leader.
+    pub collects_votes: bool,
+    /// The round of the first leader; `None` if leaders are not replaced.
+    pub first_round: Option<u32>,
+    /// Set if each slot counts its rounds anew.
+    pub slots: Option<Slots>,
+    /// What an event means for leadership. The run is just after the event's step.
+    pub leadership: fn(&dyn World, &Event) -> Option<Leadership>,
+    /// The reason for a violation.
+    pub violated: fn(&dyn World, &Property, &Witness) -> Option<Reason>,
+    /// Why all properties held in a run that has finished its work.
+    pub held: fn(&dyn World) -> Option<Reason>,
+    /// What a run with work left waits for, in a sentence.
+    pub awaited: fn(&dyn World) -> Option<String>,
+    /// What a run has achieved, in a sentence.
+    pub achieved: fn(&dyn World) -> String,
+}
+
+impl Explainer {
+    /// For servers that vote, and clients that wait for responses; a base for struct updates.
+    pub const PLAIN: Self = Self {
+        bound: |_| None,
+        timeouts: &[],
+        waiting: waiting_clients,
+        electorates: all_servers,
+        collects_votes: false,
+        first_round: None,
+        slots: None,
+        leadership: |_, event| claimed_leadership(event),
+        violated: |_, _, _| None,
+        held: |_| None,
+        awaited: |_| None,
+        achieved: answered,
+    };
+}
+
+/// How to follow the leaders of a system in which each slot counts its rounds anew.
+#[derive(Clone, Copy, Debug)]
+pub struct Slots {
+    /// The slot of an event that means something for leadership.
+    pub of: fn(&Event) -> u64,
+    /// The highest round that a correct node has entered, in any slot.
+    pub highest_round: fn(&dyn World) -> Option<u32>,
+}
+
+/// What an event means for leadership.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Leadership {
+    /// The node's timer has expired, and it asks for this round.
+    TimedOut(u32),
+    /// The node has entered this round, which has this leader.
+    Entered(u32, NodeId),
+    /// The node is in this round, whose leader may have taken its turn without any failure.
+    Rotated(u32, NodeId),
+}
+
+/// Two sentences and a picture.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Reason {
+    /// What happened.
+    pub fact: String,
+    /// Why.
+    pub cause: String,
+    /// The picture.
+    pub figure: Option<Figure>,
+    /// The voters for each of two conflicting values.
+    pub quorums: Option<[Vec<NodeId>; 2]>,
+}
+
+impl Reason {
+    /// A reason without a picture.
+    #[must_use]
+    pub const fn new(fact: String, cause: String) -> Self {
+        Self {
+            fact,
+            cause,
+            figure: None,
+            quorums: None,
+        }
+    }
+
+    /// Adds a picture.
+    #[must_use]
+    pub fn showing(self, figure: Figure) -> Self {
+        Self {
+            figure: Some(figure),
+            ..self
+        }
+    }
+
+    /// The reason for a violation in which two values each got a quorum. Row `k` of the table holds
+    /// the votes for value `k`; who is in both quorums tells why.
+    #[must_use]
+    pub fn two_quorums(
+        world: &dyn World,
+        property: &Property,
+        fact: String,
+        table: VoteTable,
+    ) -> Self {
+        let table = table.marking_overlap(t!("in both quorums"));
+        let quorums = [0, 1].map(|value| table.rows[value].voters_for(value));
+        let mut correct = table.marked.clone();
+        correct.retain(|node| !table.traitors.contains(node));
+        let mut forgetful = correct.clone();
+        forgetful.retain(|node| world.node_status(*node).stale);
+        let sizes = world.scenario().votes();
+        let is_sized = world.scenario().quorums().is_some()
+            && sizes.overlap() > 0
+            && quorums.iter().all(|it| it.len() >= sizes.quorum as usize);
+        let template = if table.marked.is_empty() {
+            "The two quorums share no {one}, so nobody had to choose between {first} and {second}."
+        } else if correct.is_empty() && is_sized {
+            "Any two quorums of {quorum} among {n} {many} share at least {overlap}, but here \
+                {shared:only a traitor is|only traitors are} in both, so no correct {one} had to \
+                choose between {first} and {second}."
+        } else if correct.is_empty() {
+            "{shared:Only a traitor is|Only traitors are} in both quorums, so no correct {one} had \
+                to choose between {first} and {second}."
+        } else if forgetful == correct {
+            "{Who} {who:is|are} in both quorums, but lost {who:its|their} state in between."
+        } else {
+            ""
+        };
+        let fields = fields(world)
+            .number("quorum", sizes.quorum)
+            .number("n", sizes.n)
+            .number("overlap", sizes.overlap().unsigned_abs())
+            .number("shared", table.marked.len() as u64)
+            .nodes("who", &correct)
+            .text("first", &table.values[0])
+            .text("second", &table.values[1]);
+        let cause = match template {
+            "" => why_violated(world, property),
+            some => say(some, &fields).text,
+        };
+        Self {
+            quorums: Some(quorums),
+            ..Self::new(fact, cause).showing(Figure::Votes(table))
+        }
+    }
+}
+
+/// The assumption whose failure allows a violation of a property, in a sentence.
+#[must_use]
+pub fn why_violated(world: &dyn World, property: &Property) -> String {
+    let guarantee = FaultAssumptions::of(world).guarantee(property);
+    let unexpected = t!("Theory guarantees this property here, so this should not have happened.");
+    guarantee.why_not().unwrap_or(unexpected).into()
+}
+
+/// The fields that every sentence may use: `one` and `many` for the voters' noun, and `term` and
+/// `leader` for the system's words for a round and its leader.
+#[must_use]
+pub fn fields(world: &dyn World) -> Fields<'_> {
+    let scenario = world.scenario();
+    let (role, words) = (scenario.cast.role(NodeId(0)), scenario.spec.words);
+    Fields::new(&scenario.cast)
+        .text("one", role.noun())
+        .text("many", role.nouns())
+        .maybe("term", words.round)
+        .maybe("leader", words.leads)
+}
+
+/// Whether a node is up and not Byzantine.
+#[must_use]
+pub fn is_working(world: &dyn World, node: NodeId) -> bool {
+    let status = world.node_status(node);
+    status.up && status.honest
+}
+
+/// The servers as one electorate, if the system uses quorums.
+#[must_use]
+pub fn all_servers(world: &dyn World) -> Vec<Electorate> {
+    let scenario = world.scenario();
+    let servers = Vec::from_iter((0..scenario.servers()).map(NodeId));
+    Vec::from_iter(scenario.quorums().map(|it| (servers, it.quorum as usize)))
+}
+
+fn waiting_clients(world: &dyn World) -> Vec<NodeId> {
+    let now = world.now();
+    let open = issued_requests(world).filter(|it| {
+        let end = (it.answered.map(|(at, _)| at)).or(it.failed.map(|(at, _)| at));
+        end.is_none_or(|at| at > now) && is_working(world, it.op.client)
+    });
+    let mut clients = Vec::from_iter(open.map(|it| it.op.client));
+    clients.dedup();
+    clients
+}
+
+fn answered(world: &dyn World) -> String {
+    let (now, asked) = (world.now(), issued_requests(world).count());
+    let answered = issued_requests(world).filter(|it| it.answered.is_some_and(|it| it.0 <= now));
+    match asked {
+        0 => t!("No request was sent, so there was nothing to agree on.").into(),
+        _ => t!(
+            "{count} of {asked:# request|# requests} got a response.",
+            count = answered.count(),
+            asked
+        ),
+    }
+}
+
+/// What a node's claim means for leadership.
+#[must_use]
+pub const fn claimed_leadership(event: &Event) -> Option<Leadership> {
+    match event.what {
+        EventKind::Claimed(Claim::GaveUp { round, alone: true }) => {
+            Some(Leadership::TimedOut(round))
+        }
+        EventKind::Claimed(Claim::Entered {
+            round,
+            leader: Some(leader),
+        }) => Some(Leadership::Entered(round, leader)),
+        _ => None,
+    }
+}

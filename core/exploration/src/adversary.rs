@@ -1,0 +1,168 @@
+//! Exhaustive adversary search: whether a user-controlled Byzantine node can still violate a
+//! property.
+//!
+//! A depth-first search that backtracks by restoring snapshots. All it knows of a system is the
+//! names of the choices that are worth trying.
+
+use quorumscope_engine::world::{Snapshot, World};
+
+/// The search stops after this many executions.
+const MAX_EXECUTIONS: u64 = 100_000;
+
+/// A branch point: an intercepted message, and the choices for it that remain to be tried.
+struct BranchPoint {
+    before: Snapshot,
+    choices: Vec<&'static str>,
+    next: usize,
+}
+
+/// A resumable search over everything that the user-controlled Byzantine nodes could send.
+pub struct AdversarySearch {
+    world: Box<dyn World>,
+    /// The names of the alternative messages that the search tries.
+    candidates: &'static [&'static str],
+    /// How many properties were already violated when the search began.
+    violation_count: usize,
+    forks: Vec<BranchPoint>,
+    outcome: SearchOutcome,
+}
+
+/// The result of a search so far.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub struct SearchOutcome {
+    /// How many executions were run to the end.
+    pub tried: u64,
+    /// How many of them violate a further property.
+    #[doc(alias = "violating")]
+    pub won: u64,
+    /// The explored fraction of the search tree, from 0 to 1.
+    #[doc(alias = "explored_fraction")]
+    pub part: f64,
+    /// Whether the search has stopped; if `part` is below 1, it reached the execution limit.
+    #[doc(alias = "finished")]
+    pub over: bool,
+}
+
+impl AdversarySearch {
+    /// Starts from the current state of a run. `None` unless a message awaits a choice, the system
+    /// names choices to try, and the run can be forked.
+    #[must_use]
+    pub fn new(world: &dyn World) -> Option<Self> {
+        let scenario = world.scenario();
+        let candidates = (scenario.spec.tries)(&scenario.settings, &scenario.cast);
+        if candidates.is_empty() || world.awaited().is_empty() {
+            return None;
+        }
+        let mut world = world.fork(Vec::new())?;
+        world.record(false);
+        Some(Self {
+            violation_count: violation_count(&*world),
+            world,
+            candidates,
+            forks: Vec::new(),
+            outcome: SearchOutcome::default(),
+        })
+    }
+
+    /// The result so far.
+    #[must_use]
+    pub const fn outcome(&self) -> SearchOutcome {
+        self.outcome
+    }
+
+    #[doc(hidden)]
+    #[deprecated = "use `outcome`"]
+    pub const fn so_far(&self) -> SearchOutcome {
+        self.outcome()
+    }
+
+    /// Continues the search until it ends or `more` returns `false`.
+    pub fn resume(&mut self, more: &mut dyn FnMut() -> bool) {
+        while !self.outcome.over {
+            self.finish();
+            self.backtrack();
+            if !more() {
+                return;
+            }
+        }
+    }
+
+    #[doc(hidden)]
+    #[deprecated = "use `resume`"]
+    pub fn go_on(&mut self, more: &mut dyn FnMut() -> bool) {
+        self.resume(more);
+    }
+
+    /// Runs to the end, taking the first choice at each intercepted message.
+    fn finish(&mut self) {
+        loop {
+            if self.world.awaited().is_empty() {
+                if self.world.step() {
+                    continue;
+                }
+                break;
+            }
+            let choices = self.choices();
+            let before = self.world.save();
+            self.world.answer(choices[0]);
+            self.forks.push(BranchPoint {
+                before,
+                choices,
+                next: 1,
+            });
+        }
+        self.outcome.tried += 1;
+        self.outcome.won += u64::from(violation_count(&*self.world) > self.violation_count);
+    }
+
+    /// The choices worth trying for the first intercepted message.
+    fn choices(&self) -> Vec<&'static str> {
+        let mut choices = self.world.awaited().swap_remove(0).choices;
+        choices.retain(|choice| self.candidates.contains(choice));
+        if choices.is_empty() {
+            choices.push("genuine");
+        }
+        choices
+    }
+
+    /// Backtracks to the latest message that has an untried choice, and takes that choice.
+    fn backtrack(&mut self) {
+        while self
+            .forks
+            .last()
+            .is_some_and(|fork| fork.next == fork.choices.len())
+        {
+            self.forks.pop();
+        }
+        self.outcome.part = self.explored_fraction();
+        let Some(fork) = self.forks.last_mut() else {
+            self.outcome.over = true;
+            return;
+        };
+        self.outcome.over = self.outcome.tried >= MAX_EXECUTIONS;
+        self.world.load(&fork.before);
+        self.world.answer(fork.choices[fork.next]);
+        fork.next += 1;
+    }
+
+    /// The fraction of the search tree that precedes the current path.
+    fn explored_fraction(&self) -> f64 {
+        if self.forks.is_empty() {
+            return 1.0;
+        }
+        let (mut explored_fraction, mut each) = (0.0, 1.0);
+        for (depth, fork) in self.forks.iter().enumerate() {
+            each /= fork.choices.len() as f64;
+            let last = depth + 1 == self.forks.len();
+            let behind = if last { fork.next } else { fork.next - 1 };
+            explored_fraction += each * behind as f64;
+        }
+        explored_fraction
+    }
+}
+
+/// How many properties are violated.
+fn violation_count(world: &dyn World) -> usize {
+    let statuses = world.properties().iter();
+    statuses.filter(|status| !status.holds()).count()
+}

@@ -1,0 +1,98 @@
+//! Makes the runs of a chart that a system declares as a sweep.
+
+use crate::sweep::Execution;
+use quorumscope_engine::declarations::chart::Plot;
+use quorumscope_engine::declarations::chart::sweep::Sweep;
+use quorumscope_engine::registry;
+use quorumscope_engine::scenario::Scenario;
+
+/// A sweep in progress.
+pub struct Sweeping {
+    sweep: Sweep,
+    scenario: Scenario,
+    /// The number of loaded systems when `runs` was computed; loading another may change the runs.
+    systems: usize,
+    runs: Vec<Scenario>,
+    /// The current run.
+    current: Option<Execution>,
+    measurements: Vec<f64>,
+    /// How many measurements the last plot included.
+    shown: Option<usize>,
+}
+
+impl Sweeping {
+    /// Prepares the sweep without running anything.
+    #[must_use]
+    pub fn new(sweep: Sweep, scenario: &Scenario) -> Self {
+        Self {
+            runs: (sweep.runs)(scenario),
+            sweep,
+            scenario: scenario.clone(),
+            systems: registry::known().len(),
+            current: None,
+            measurements: Vec::new(),
+            shown: None,
+        }
+    }
+
+    /// Whether the sweep belongs to this scenario.
+    #[must_use]
+    pub fn is_of(&self, scenario: &Scenario) -> bool {
+        self.scenario == *scenario
+    }
+
+    /// Switches to another scenario if that needs the same runs, and returns whether it does.
+    pub fn follow(&mut self, scenario: &Scenario) -> bool {
+        let systems = registry::known().len();
+        let is_current = std::mem::replace(&mut self.systems, systems) == systems;
+        let same = is_current && self.is_of(scenario) || (self.sweep.runs)(scenario) == self.runs;
+        if same && !self.is_of(scenario) {
+            (self.scenario, self.shown) = (scenario.clone(), None);
+        }
+        same
+    }
+
+    /// Whether all runs have finished.
+    #[must_use]
+    pub fn is_over(&self) -> bool {
+        self.measurements.len() == self.runs.len()
+    }
+
+    /// Whether the last plot included all runs.
+    #[must_use]
+    pub fn is_shown(&self) -> bool {
+        self.shown == Some(self.runs.len())
+    }
+
+    /// Continues until all runs have finished or `more` returns `false`.
+    pub fn resume(&mut self, more: &mut dyn FnMut() -> bool) {
+        while !self.is_over() {
+            self.slice();
+            if !more() {
+                return;
+            }
+        }
+    }
+
+    #[doc(hidden)]
+    #[deprecated = "use `resume`"]
+    pub fn go_on(&mut self, more: &mut dyn FnMut() -> bool) {
+        self.resume(more);
+    }
+
+    fn slice(&mut self) {
+        let next = &self.runs[self.measurements.len()];
+        let mut run = self.current.take().unwrap_or_else(|| Execution::new(next));
+        if run.advance() || (self.sweep.enough)(run.world()) {
+            self.measurements.push((self.sweep.measure)(run.world()));
+        } else {
+            self.current = Some(run);
+        }
+    }
+
+    /// The plot of the measurements so far.
+    pub fn plot(&mut self) -> Plot {
+        self.shown = Some(self.measurements.len());
+        (self.sweep.plot)(&self.scenario, &self.runs, &self.measurements)
+    }
+}

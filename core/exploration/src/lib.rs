@@ -1,0 +1,12 @@
+//! Code that makes many runs: the counterexample search with its shrinker, parameter sweeps, the
+//! exhaustive adversary, and the tasks that divide such work into jobs.
+//!
+//! It names no system, and no system depends on it.
+//!
+//! This crate is internal: programs use it as part of `quorumscope_core::analysis`.
+
+pub mod adversary;
+pub mod chart;
+pub mod search;
+pub mod sweep;
+pub mod task;

@@ -1,0 +1,121 @@
+//! A trial that aims its faults at what a program's runs show, such as its busiest sender.
+//!
+//! The bugs of consensus protocols need several faults at the right nodes and moments, which random
+//! moves rarely hit. A run is deterministic, so a script that extends an earlier one meets the same
+//! leader at the same time.
+
+mod tactics;
+mod traffic;
+
+use super::{FaultClass, FaultModel, programs};
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::fault::Behaviour;
+use quorumscope_engine::model::knob::Value;
+use quorumscope_engine::model::workload::{KEYS, REQUESTS};
+use quorumscope_engine::scenario::{Scenario, action_from_value};
+use quorumscope_engine::world::World;
+use tactics::{Plan, Scale, Seen};
+use traffic::Traffic;
+
+/// The number of keys in every second aimed trial.
+const SEVERAL_KEYS: i64 = 12;
+
+/// How many of the first behaviours, which are the classic attacks, each aimed trial tries.
+const ATTACKS: usize = 3;
+
+/// The aimed runs of one trial.
+#[derive(Debug)]
+pub(super) struct Aimed {
+    base: Scenario,
+    faults: FaultModel,
+    scale: Scale,
+    /// The behaviours whose traitors are yet to be tried alone, before the tactics.
+    attacks: &'static [&'static Behaviour],
+    /// The run of each tactic so far; `None` if it did not apply.
+    seen: Vec<Option<Seen>>,
+}
+
+impl Aimed {
+    /// The aimed runs of the trial with this number, if it has any: the first, the third, and then
+    /// every fourth.
+    pub(super) fn of(mut base: Scenario, faults: FaultModel, trial: u64) -> Option<Self> {
+        let is_due = trial == 0 || trial % 4 == 2;
+        if !(is_due && base.spec.is_programmable() && base.script.is_empty()) {
+            return None;
+        }
+        let number = trial.div_ceil(4);
+        if number % 2 == 1 {
+            // On one key, requests race; on several, a wrong value lasts until it is read.
+            programs::set_workload(&mut base, KEYS.name, Value::Number(SEVERAL_KEYS));
+        }
+        let ms = |span: Span| span.0.div_ceil(1000);
+        let scale = Scale {
+            servers: base.servers(),
+            hop_ms: ms(base.latency.p999()).max(1),
+            fault_ms: ms(programs::settling_time(&base)) / 2 + ms(programs::PROBE_INTERVAL),
+            busy_ms: ms(programs::busy_period(&base)),
+            may_restart: faults.limit(FaultClass::Crashes) > 0,
+            has_several_keys: base.workload.number(KEYS.name) > Some(1),
+            choice: (number % u64::from(base.servers())) as u16,
+        };
+        let attacks = match faults.limit(FaultClass::Byzantine) {
+            0 => &[],
+            _ => &base.spec.behaviours[..ATTACKS.min(base.spec.behaviours.len())],
+        };
+        Some(Self {
+            attacks,
+            base,
+            faults,
+            scale,
+            seen: Vec::new(),
+        })
+    }
+
+    /// The scenario of the next attack, or tactic that applies, whose run [`Self::observe`] must then see.
+    pub(super) fn next(&mut self) -> Option<Scenario> {
+        if let Some(behaviour) = self.attacks.split_off_first() {
+            let mut scenario = self.base.clone();
+            programs::observe_all(&mut scenario);
+            programs::add_traitors(&mut scenario, &self.faults, (self.scale.choice, behaviour));
+            let quiet = Time::ZERO + programs::busy_period(&scenario);
+            scenario.until = (quiet + programs::settling_time(&scenario)).max(scenario.until);
+            return Some(scenario);
+        }
+        while let Some((earlier, build)) = tactics::ALL.get(self.seen.len()) {
+            let none = Seen::default();
+            let earlier = earlier.map_or(Some(&none), |index| self.seen[index].as_ref());
+            let plan = earlier.and_then(|seen| build(seen, self.scale));
+            let scenario = plan.as_ref().and_then(|plan| self.scenario(plan));
+            let seen = plan.filter(|_| scenario.is_some());
+            self.seen.push(seen.map(|plan| Seen { plan, ..none }));
+            if scenario.is_some() {
+                return scenario;
+            }
+        }
+        None
+    }
+
+    /// Notes the recorded run of the last scenario.
+    pub(super) fn observe(&mut self, world: &dyn World) {
+        if let Some(Some(seen)) = self.seen.last_mut() {
+            seen.traffic = Traffic::of(world);
+        }
+    }
+
+    /// The scenario of a plan, unless the system or the fault model rejects it.
+    fn scenario(&self, plan: &Plan) -> Option<Scenario> {
+        let mut scenario = self.base.clone();
+        programs::keep_updating(&mut scenario, !plan.updates_stop);
+        if !plan.updates_stop {
+            // A client that waits for a reply would wait out the fault. Probes go on regardless.
+            programs::set_workload(&mut scenario, REQUESTS.name, Value::Number(0));
+        }
+        let script = plan.script(self.scale);
+        let actions = script.iter().map(|it| action_from_value(it, &scenario, ""));
+        scenario.script = actions.collect::<Result<_, _>>().ok()?;
+        let ends = scenario.script.iter().map(|it| it.until.unwrap_or(it.at));
+        let quiet = ends.max().unwrap_or(Time::ZERO);
+        scenario.until = quiet + programs::settling_time(&scenario);
+        self.faults.admits(&scenario).then_some(scenario)
+    }
+}

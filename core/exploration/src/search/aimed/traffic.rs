@@ -1,0 +1,100 @@
+//! What a run shows of a program whose protocol is unknown: who sent to whom, and when.
+
+use quorumscope_engine::trace::{EventKind, Recipients};
+use quorumscope_engine::world::World;
+
+/// The time over which the busiest sender is determined, in milliseconds.
+const WINDOW_MS: u64 = 1500;
+
+/// One message of a server.
+#[derive(Clone, Copy, Debug)]
+struct Message {
+    at_ms: u64,
+    from: u16,
+}
+
+/// The messages of a run's servers, in the order of sending.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Traffic {
+    servers: u16,
+    between_servers: Vec<Message>,
+    /// The replies that acknowledge an update.
+    acknowledgements: Vec<Message>,
+    /// Each server that has a client, with that client.
+    clients: Vec<(u16, u16)>,
+}
+
+impl Traffic {
+    /// Reads the recorded events of a run.
+    pub(super) fn of(world: &dyn World) -> Self {
+        let scenario = world.scenario();
+        let mut traffic = Self {
+            servers: scenario.servers(),
+            ..Self::default()
+        };
+        for event in &world.event_log().events {
+            let EventKind::Sent {
+                kind,
+                to: Recipients::One(to),
+                ..
+            } = &event.what
+            else {
+                continue;
+            };
+            let (at_ms, from) = (event.at.0 / 1000, event.node.0);
+            let kind = scenario.spec.kinds.get(usize::from(*kind));
+            if from.max(to.0) >= scenario.total_nodes() {
+                // A service is no target, and no client.
+                continue;
+            }
+            if scenario.cast.is_client(event.node) {
+                if traffic.client_of(to.0).is_none() {
+                    traffic.clients.push((to.0, from));
+                }
+            } else if !scenario.cast.is_client(*to) {
+                traffic.between_servers.push(Message { at_ms, from });
+            } else if kind.is_some_and(|it| it.name.ends_with("_ok") && it.name != "read_ok") {
+                traffic.acknowledgements.push(Message { at_ms, from });
+            }
+        }
+        traffic
+    }
+
+    pub(super) fn client_of(&self, server: u16) -> Option<u16> {
+        let mut all = self.clients.iter();
+        all.find(|(it, _)| *it == server).map(|(_, client)| *client)
+    }
+
+    /// The millisecond after the first acknowledgement from `start_ms` on, by a server not in `except`.
+    pub(super) fn after_update(&self, start_ms: u64, except: &[u16]) -> Option<u64> {
+        let mut all = self.acknowledgements.iter();
+        let first = all.find(|it| it.at_ms >= start_ms && !except.contains(&it.from))?;
+        Some(first.at_ms + 1)
+    }
+
+    /// The server that sends the most from `start_ms` on, which is the leader if there is one.
+    pub(super) fn busiest(&self, start_ms: u64, except: &[u16]) -> Option<u16> {
+        let mut counts = vec![0_u32; self.servers.into()];
+        for message in &self.between_servers {
+            let is_within = (start_ms..start_ms + WINDOW_MS).contains(&message.at_ms);
+            counts[usize::from(message.from)] += u32::from(is_within);
+        }
+        let candidates = (0..self.servers).rev().filter(|it| !except.contains(it));
+        candidates.max_by_key(|it| counts[usize::from(*it)])
+    }
+
+    /// The server that was the last to send before `end_ms`.
+    pub(super) fn last_sender(&self, end_ms: u64, except: &[u16]) -> Option<u16> {
+        let mut all = self.between_servers.iter().rev();
+        let last = all.find(|it| it.at_ms < end_ms && !except.contains(&it.from))?;
+        Some(last.from)
+    }
+
+    /// The first two servers that send, each with the millisecond after its first message.
+    pub(super) fn first_senders(&self) -> Option<[(u16, u64); 2]> {
+        let first = self.between_servers.first()?;
+        let mut all = self.between_servers.iter();
+        let second = all.find(|it| it.from != first.from)?;
+        Some([first, second].map(|it| (it.from, it.at_ms + 1)))
+    }
+}

@@ -1,0 +1,136 @@
+//! Decides which violations are counterexamples.
+
+use super::{FaultModel, Search, execute};
+use quorumscope_engine::base::quorum::Quorums;
+use quorumscope_engine::check::assumptions::FaultAssumptions;
+use quorumscope_engine::check::property::Property;
+use quorumscope_engine::fault::FaultInjection;
+use quorumscope_engine::model::removable;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::world::World;
+use std::cmp::Reverse;
+
+/// Why a violation is a counterexample, the strongest reason first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Basis {
+    /// The correct protocol guarantees the property with these settings and faults.
+    Guaranteed,
+    /// The correct protocol guarantees the property with its default settings.
+    ByDefault,
+    /// The user asked for this property, or for more faults than the system tolerates; or the
+    /// system guarantees no property at all.
+    Requested,
+}
+
+/// What a system claims: the properties that it guarantees without faults, with a scenario's
+/// settings or with its default ones.
+#[derive(Clone, Debug)]
+pub(super) struct Claims {
+    /// The scenario with the default settings.
+    defaults: Scenario,
+    properties: Vec<&'static Property>,
+}
+
+impl Claims {
+    pub(super) fn of(scenario: &Scenario) -> Self {
+        let mut defaults = Scenario::of(scenario.spec);
+        defaults.cast = scenario.cast;
+        defaults.latency = scenario.latency.clone();
+        defaults.derive_timeouts(|_| true);
+        let mut claims = Self {
+            defaults,
+            properties: Vec::new(),
+        };
+        let fault_free = FaultAssumptions::with_byzantine(scenario, 0);
+        let all = scenario.properties();
+        let claimed = all.filter(|it| claims.basis(it, &fault_free).is_some());
+        claims.properties = claimed.collect();
+        claims
+    }
+
+    pub(super) fn default_quorums(&self) -> Option<Quorums> {
+        self.defaults.quorums()
+    }
+
+    pub(super) fn all_hold(&self, faults: &FaultAssumptions) -> bool {
+        let mut all = self.properties.iter();
+        !self.properties.is_empty() && all.all(|it| self.basis(it, faults).is_some())
+    }
+
+    pub(super) fn any_holds(&self, faults: &FaultAssumptions) -> bool {
+        let mut all = self.properties.iter();
+        all.any(|it| self.basis(it, faults).is_some())
+    }
+
+    /// Whether the correct protocol guarantees a property: `given` does not see removed rules.
+    fn basis(&self, property: &Property, faults: &FaultAssumptions) -> Option<Basis> {
+        if (property.given)(faults).is_guaranteed() {
+            return Some(Basis::Guaranteed);
+        }
+        let mut by_default = faults.clone();
+        (by_default.settings, by_default.quorums) =
+            (self.defaults.settings.clone(), self.defaults.votes());
+        let is_guaranteed = (property.given)(&by_default).is_guaranteed();
+        is_guaranteed.then_some(Basis::ByDefault)
+    }
+}
+
+/// The violated property of a finished run that has the strongest `Basis`. Ties go to the earliest
+/// violation, then to the most severe.
+pub(super) fn violation(search: &Search, world: &dyn World) -> Option<(&'static Property, Basis)> {
+    let violated = world.properties().iter().filter(|it| !it.holds());
+    let wanted = |name| search.property.is_none_or(|it| it.name == name);
+    let mut violated: Vec<_> = violated.filter(|it| wanted(it.promise.name)).collect();
+    violated.sort_by_key(|it| (it.witnesses[0].at, Reverse(it.promise.gravity)));
+    let properties = violated.into_iter().map(|it| it.promise);
+    let judged =
+        properties.filter_map(|property| Some((property, basis(search, world, property)?)));
+    judged.min_by_key(|(_, basis)| *basis)
+}
+
+/// Why the violation of this property in a finished run is a counterexample, if there is one.
+pub(super) fn basis(search: &Search, world: &dyn World, property: &Property) -> Option<Basis> {
+    if !violates(world, property) {
+        return None;
+    }
+    let scenario = world.scenario();
+    let claims = Claims::of(scenario);
+    let voids_guarantees = scenario
+        .script
+        .iter()
+        .any(FaultInjection::corrupts_all_messages);
+    let given = claims.basis(property, &FaultAssumptions::of(world));
+    let basis = given.filter(|_| !voids_guarantees).or_else(|| {
+        let is_claimed = claims.properties.iter().any(|it| it.name == property.name);
+        let is_beyond = || !FaultModel::tolerated(scenario).admits(scenario);
+        let claims_nothing = || {
+            Claims::of(&Scenario::of(scenario.spec))
+                .properties
+                .is_empty()
+        };
+        (search.property.is_some()
+            || claims.properties.is_empty() && claims_nothing()
+            || is_claimed && is_beyond())
+        .then_some(Basis::Requested)
+    })?;
+    let counts = || !search.guaranteed_only && !fails_with_rule(search, scenario, property);
+    (basis == Basis::Guaranteed || counts()).then_some(basis)
+}
+
+fn violates(world: &dyn World, property: &Property) -> bool {
+    let mut all = world.properties().iter();
+    all.any(|it| it.promise.name == property.name && !it.holds())
+}
+
+/// Whether the scenario removes a protocol rule, but violates the property even with the rule
+/// restored, possibly in a slightly longer run.
+fn fails_with_rule(search: &Search, scenario: &Scenario, property: &Property) -> bool {
+    removable::removed(&scenario.settings).is_some_and(|_| {
+        let mut correct = scenario.clone();
+        correct.settings = (scenario.spec).with(&scenario.settings, removable::SETTING, None);
+        let fails = |it: &Scenario| violates(&*execute(it, false), property);
+        let mut longer = correct.clone();
+        longer.until.0 += search.scenario.until.0 / 4;
+        fails(&correct) || fails(&longer)
+    })
+}

@@ -1,0 +1,147 @@
+//! Finds the step at which skipping a removed protocol rule (an `Omission`) causes a violation, by
+//! replaying the run with the rule restored at different points.
+
+use super::MAX_STEPS;
+use quorumscope_engine::analysis::causality::cone;
+use quorumscope_engine::analysis::operations::fact_value;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::check::property::{Property, Witness};
+use quorumscope_engine::model::omission::{Fact, Probe};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::text::template::{Fields, say};
+use quorumscope_engine::trace::{Event, EventId, event_index};
+use quorumscope_engine::world::World;
+use std::cell::{Cell, RefCell};
+use std::fmt;
+use std::rc::Rc;
+
+/// A step at which the removed rule would have acted.
+#[derive(Clone)]
+pub(super) struct Omission {
+    /// The event that begins the step, such as the delivery of a message.
+    pub(super) event: Event,
+    pub(super) node: NodeId,
+    pub(super) text: String,
+}
+
+/// The `Omission` of a finished, recorded run after which restoring the rule no longer prevents the
+/// violation. `violation` is the event of the violation; `None` for liveness.
+pub(super) fn omission(
+    run: &Rc<dyn World>,
+    template: &'static str,
+    (property, witness): (&Property, &Witness),
+    violation: Option<&Event>,
+) -> Option<Omission> {
+    let last = violation.map_or(EventId::MAX, |event| event.id);
+    let all = omissions(run, template, witness.at, last);
+    let counts: Vec<usize> = (0..all.len()).collect();
+    let needed = counts.partition_point(|count| !violates(run, *count, property, witness));
+    let decisive = match needed.checked_sub(1) {
+        Some(index) => &all[index],
+        None => latest_cause(&**run, &all, violation).or(all.last())?,
+    };
+    // A node that blocks progress repeats its omission; the first is the most informative.
+    let first = all.iter().find(|it| it.text == decisive.text);
+    let first = first.filter(|_| violation.is_none());
+    Some(first.unwrap_or(decisive).clone())
+}
+
+/// For a rule that cannot be restored during a run: the last omission that happened before the
+/// violation.
+fn latest_cause<'a>(
+    run: &dyn World,
+    all: &'a [Omission],
+    violation: Option<&Event>,
+) -> Option<&'a Omission> {
+    let past = cone(&run.event_log().events, violation?.cause, run.nodes())?.past;
+    all.iter()
+        .rfind(|it| past[it.node.index()].is_some_and(|(last, _)| it.event.id <= last))
+}
+
+/// The steps at which correct nodes skip the removed rule, up to time `until` and event `last`.
+fn omissions(
+    run: &Rc<dyn World>,
+    template: &'static str,
+    until: Time,
+    last: EventId,
+) -> Vec<Omission> {
+    let (probe, mut replay) = Replay::open(run, usize::MAX, Some(template));
+    let (events, mut all) = (&run.event_log().events, Vec::new());
+    for _ in 0..MAX_STEPS {
+        let first = replay.events();
+        if first > last || !replay.step() || replay.now() > until {
+            break;
+        }
+        let step = &events[event_index(events, first)..event_index(events, replay.events())];
+        for (node, text) in probe.sentences.take() {
+            let event = step.iter().find(|it| it.node == node).or(step.first());
+            all.extend(event.cloned().map(|event| Omission { event, node, text }));
+        }
+    }
+    all
+}
+
+/// Whether the violation remains if the rule is restored after this many omissions.
+fn violates(run: &Rc<dyn World>, count: usize, property: &Property, witness: &Witness) -> bool {
+    let (_, mut replay) = Replay::open(run, count, None);
+    replay.run_until(Time::NEVER, MAX_STEPS);
+    let statuses = replay.properties().iter();
+    let own = statuses.filter(|it| it.promise.name == property.name);
+    own.flat_map(|it| it.witnesses.iter())
+        .any(|it| it.sequence == witness.sequence)
+}
+
+/// Observes a replay, and restores the removed rule after it has been skipped a given number of
+/// times.
+struct Replay {
+    original: Rc<dyn World>,
+    /// How many more times the removed rule may be skipped.
+    left: Cell<usize>,
+    /// The template that describes an omission, if descriptions are wanted.
+    template: Option<&'static str>,
+    sentences: RefCell<Vec<(NodeId, String)>>,
+}
+
+impl Replay {
+    fn open(
+        original: &Rc<dyn World>,
+        allowed: usize,
+        template: Option<&'static str>,
+    ) -> (Rc<Self>, Box<dyn World>) {
+        let probe = Rc::new(Self {
+            original: Rc::clone(original),
+            left: Cell::new(allowed),
+            template,
+            sentences: RefCell::default(),
+        });
+        let scenario = original.scenario();
+        let shared: Rc<dyn Probe> = probe.clone();
+        let mut world = scenario.spec.start.probed(scenario, &shared);
+        world.record(false);
+        (probe, world)
+    }
+}
+
+impl Probe for Replay {
+    fn skips(&self, node: NodeId, names: &'static str, facts: &[Fact<'_>]) -> bool {
+        // A Byzantine node may always skip the rule.
+        if !self.original.node_status(node).honest {
+            return true;
+        }
+        if let Some(template) = self.template {
+            let mut fields = Fields::new(&self.original.scenario().cast).node("who", node);
+            for (name, fact) in names.split(' ').zip(facts) {
+                fields = fields.with(name, fact_value(&*self.original, *fact));
+            }
+            let text = say(template, &fields).text;
+            self.sentences.borrow_mut().push((node, text));
+        }
+        self.left.replace(self.left.get().saturating_sub(1)) > 0
+    }
+}
+
+impl fmt::Debug for Replay {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("Replay").finish_non_exhaustive()
+    }
+}

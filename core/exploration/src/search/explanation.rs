@@ -1,0 +1,367 @@
+//! Explains a counterexample: the few steps that lead to its violation, in order.
+
+use super::{decisive, execute};
+use quorumscope_engine::analysis::operations::Operations;
+use quorumscope_engine::base::json::Field;
+use quorumscope_engine::base::problem::Problem;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::check::assumptions::FaultAssumptions;
+use quorumscope_engine::check::property::{Property, Witness};
+use quorumscope_engine::fault::sentence;
+use quorumscope_engine::model::protocol::{About, Claim, Label, NodeId, Op, Rule, value_name};
+use quorumscope_engine::model::removable::{self, RemovableRule};
+use quorumscope_engine::scenario::{Commentary, Note, Scenario};
+use quorumscope_engine::t;
+use quorumscope_engine::text::template::{Fields, capital, say};
+use quorumscope_engine::trace::{Event, EventId, EventKind};
+use quorumscope_engine::world::{World, issued_requests};
+use std::rc::Rc;
+
+/// How many leader changes, and how many rules before the violation, are listed at most.
+const MAX_LEADERS: usize = 4;
+const MAX_RULES: usize = 2;
+
+/// A failing run with its explanation. Its texts are translated.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Counterexample {
+    /// The scenario. It has a title, and a note for each step.
+    pub scenario: Scenario,
+    /// The violated property.
+    pub property: &'static Property,
+    /// The time of the violation.
+    pub at: Time,
+    /// The decisive steps in order; the violation is the last.
+    pub steps: Vec<Step>,
+    /// Why theory does not guarantee the property in this run; `None` if it does, which is a bug
+    /// of the simulator.
+    pub reason: Option<String>,
+}
+
+/// A step of a counterexample.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Step {
+    /// When it happens.
+    pub at: Time,
+    /// What happens, in one sentence.
+    pub text: String,
+    /// Its event in the run; a violation that is decided at the end has none.
+    pub event: Option<EventId>,
+    /// The node that skips the removed rule, if this is the step at which it would have acted.
+    pub skipped_by: Option<NodeId>,
+}
+
+impl Step {
+    fn of(event: &Event, text: String) -> Self {
+        Self {
+            at: event.at,
+            text,
+            event: Some(event.id),
+            skipped_by: None,
+        }
+    }
+}
+
+impl Counterexample {
+    /// Replays and explains the stored counterexample of a rule.
+    ///
+    /// # Errors
+    /// Fails if the rule has no valid counterexample.
+    pub fn stored(rule: &RemovableRule) -> Result<Self, Problem> {
+        let scenario = Scenario::parse(rule.counterexample)?;
+        let name = rule.property.into();
+        let property = super::property(&Field::new(&name, "property"), &scenario)?;
+        Ok(explain_with(&scenario, property, Some(rule)))
+    }
+
+    /// Adds the step at which the removed rule would have acted; `rules` are those of the system.
+    #[must_use]
+    pub fn explained(self, rules: &[RemovableRule]) -> Self {
+        let removed = removable::removed(&self.scenario.settings);
+        match rules.iter().find(|rule| Some(rule.name) == removed) {
+            None => self,
+            rule => explain_with(&self.scenario, self.property, rule),
+        }
+    }
+
+    /// The step at which the removed rule would have acted.
+    #[must_use]
+    pub fn omission(&self) -> Option<&Step> {
+        self.steps.iter().find(|step| step.skipped_by.is_some())
+    }
+}
+
+pub(super) fn explain(scenario: &Scenario, property: &'static Property) -> Counterexample {
+    explain_with(scenario, property, None)
+}
+
+fn explain_with(
+    scenario: &Scenario,
+    property: &'static Property,
+    rule: Option<&RemovableRule>,
+) -> Counterexample {
+    explain_run(&execute(scenario, true).into(), scenario, property, rule)
+}
+
+/// Explains the finished and recorded run of a scenario.
+pub(super) fn explain_run(
+    world: &Rc<dyn World>,
+    scenario: &Scenario,
+    property: &'static Property,
+    rule: Option<&RemovableRule>,
+) -> Counterexample {
+    let mut statuses = world.properties().iter().enumerate();
+    let status = statuses.find(|(_, it)| it.promise.name == property.name);
+    let title = scenario.spec.property_title(property.name);
+    let violation = status.and_then(|(index, it)| Some((index, it.witnesses.first()?)));
+    let steps = violation.map_or(Vec::new(), |(index, it)| steps(world, index, it, rule));
+    let given = FaultAssumptions::of(&**world).guarantee(property);
+    let title = match removable::removed(&scenario.settings) {
+        Some(_) => t!(
+            "Counterexample to {some}, with a rule removed",
+            some = title
+        ),
+        None => t!("Counterexample to {some}", some = title),
+    };
+    Counterexample {
+        scenario: annotated(scenario, &title, &steps),
+        property,
+        at: violation.map_or(Time::ZERO, |(_, it)| it.at),
+        steps,
+        reason: given.why_not().map(String::from),
+    }
+}
+
+fn annotated(scenario: &Scenario, title: &str, steps: &[Step]) -> Scenario {
+    let clipped = |text: &str, most| text.chars().take(most).collect::<String>();
+    let mut notes: Vec<(Time, String, bool)> = Vec::new();
+    // Only one note is shown at a time.
+    for together in steps.chunk_by(|one, next| one.at == next.at) {
+        let texts: Vec<&str> = together.iter().map(|step| step.text.as_str()).collect();
+        notes.push((
+            together[0].at,
+            clipped(&texts.join(" "), Note::MAX_CHARACTERS),
+            together.iter().any(|step| step.skipped_by.is_some()),
+        ));
+    }
+    let title = clipped(title, Commentary::MAX_TITLE_CHARACTERS);
+    let mut commentary = Commentary::default();
+    commentary.title = &title;
+    let skipped = notes.len().saturating_sub(Commentary::MAX_NOTES);
+    for (index, (at, text, is_omission)) in notes.iter().enumerate().skip(skipped) {
+        commentary.add_note(Note::new(
+            *at,
+            text,
+            *is_omission || index + 1 == notes.len(),
+        ));
+    }
+    let mut annotated = scenario.clone();
+    annotated.set_commentary(&commentary);
+    annotated
+}
+
+/// The steps that lead to a violation of the property with this index.
+fn steps(
+    world: &Rc<dyn World>,
+    index: usize,
+    witness: &Witness,
+    rule: Option<&RemovableRule>,
+) -> Vec<Step> {
+    let property = world.properties()[index].promise;
+    let is_violation = |event: &&Event| matches!(event.what, EventKind::Broken { promise, .. } if usize::from(promise) == index);
+    let violation = world.event_log().events.iter().find(is_violation);
+    let mut steps = background(&**world, witness, violation);
+    steps.extend(state_changes(&**world, witness));
+    let template = rule.map(|it| it.omission).filter(|it| !it.is_empty());
+    let omission =
+        template.and_then(|it| decisive::omission(world, it, (property, witness), violation));
+    if let Some(it) = omission {
+        // The rules that nodes cite at this instant describe the correct protocol.
+        let misleads =
+            |event: &Event| matches!(event.what, EventKind::Because(..)) && event.at == it.event.at;
+        let event = |step: &Step| world.event_log().event(step.event?);
+        steps.retain(|step| !event(step).is_some_and(misleads));
+        let text = t!("The removed rule would act here. {some}", some = it.text);
+        steps.push(Step {
+            skipped_by: Some(it.node),
+            ..Step::of(&it.event, text)
+        });
+    }
+    steps.sort_by_key(|step| step.event);
+    let some = world.scenario().spec.property_title(property.name);
+    let by = Operations::of(&**world).witness(witness);
+    steps.push(Step {
+        at: witness.at,
+        text: t!("Violation of {some}: {by}.", some, by),
+        event: violation.map(|event| event.id),
+        skipped_by: None,
+    });
+    steps
+}
+
+/// What the servers of a user's program showed before a violation.
+fn state_changes(world: &dyn World, witness: &Witness) -> Vec<Step> {
+    let system = world.scenario().spec.extensions().programmable;
+    let changes = system.map_or(Vec::new(), |it| (it.story)(world, witness.at));
+    let events = &world.event_log().events;
+    let step = |(at, node, text)| {
+        let later = &events[events.partition_point(|event| event.at < at)..];
+        let now = later.iter().take_while(|event| event.at == at);
+        Some(Step::of(now.filter(|it| it.node == node).last()?, text))
+    };
+    changes.into_iter().filter_map(step).collect()
+}
+
+/// The context of a violation: the script's actions, the last leader changes, the requests
+/// involved, the contradicted decision, and the last protocol rules applied.
+fn background(world: &dyn World, witness: &Witness, violation: Option<&Event>) -> Vec<Step> {
+    let (log, scenario) = (world.event_log(), world.scenario());
+    let last = violation.map_or(u64::MAX, |event| event.id);
+    let before = log.events.iter();
+    let before = before.take_while(|event| event.at <= witness.at && event.id <= last);
+    // In a system without requests, rounds follow each other by the clock.
+    let elects = scenario.spec.roles.iter().any(|role| role.asks);
+    let (mut entries, mut leaders) = (Vec::new(), Vec::new());
+    for event in before {
+        let action = |index: u32, over| {
+            let action = scenario.script.get(index as usize)?;
+            Some(sentence(action, scenario, None, over).text)
+        };
+        let text = match event.what {
+            EventKind::Ordered(index) => action(index, false),
+            EventKind::Lifted(index) => action(index, true),
+            EventKind::Claimed(Claim::Entered { round, leader })
+                if elects && leader == Some(event.node) =>
+            {
+                let fields = Fields::new(&scenario.cast).node("who", event.node);
+                let fields = fields.node("leader", event.node).number("round", round);
+                let elected = scenario.spec.extensions().elected;
+                let template = elected.unwrap_or(scenario.spec.sentences.entered);
+                leaders.push((event, say(template, &fields).text));
+                None
+            }
+            EventKind::Claimed(Claim::Answered { op, result, .. }) if names(witness, op) => {
+                response(world, op, result)
+            }
+            _ => None,
+        };
+        entries.extend(text.map(|text| (event, text)));
+    }
+    entries.extend(leaders.into_iter().rev().take(MAX_LEADERS));
+    let causes = violation
+        .into_iter()
+        .flat_map(|event| log.causal_chain(event.id));
+    let rules = causes.filter_map(|event| match event.what {
+        EventKind::Because(rule, label) if rule.news => {
+            Some((event, applied(world, event.node, rule, label)))
+        }
+        _ => None,
+    });
+    entries.extend(rules.take(MAX_RULES));
+    entries.extend(violation.and_then(|it| contradicted(world, witness, it)));
+    entries.retain(|(_, text)| !text.is_empty());
+    entries
+        .into_iter()
+        .map(|(event, text)| Step::of(event, text))
+        .collect()
+}
+
+/// The earlier decision that a violation contradicts: the first execution of the same log slot, or
+/// else a final state, such as committed, that another involved node has reached.
+fn contradicted<'a>(
+    world: &'a dyn World,
+    witness: &Witness,
+    violation: &Event,
+) -> Option<(&'a Event, String)> {
+    let Scenario {
+        spec,
+        cast: membership,
+        ..
+    } = world.scenario();
+    let earlier = world
+        .event_log()
+        .events
+        .iter()
+        .take_while(|event| event.at < violation.at);
+    let mut earlier = earlier.filter(|event| world.node_status(event.node).honest);
+    earlier.find_map(|event| {
+        let fields = |label| {
+            spec.labelled(
+                Fields::new(membership).node("who", event.node),
+                About::Number,
+                label,
+            )
+        };
+        let said = match &event.what {
+            EventKind::Claimed(Claim::Applied { label, ops, .. })
+                if label.sequence == witness.sequence =>
+            {
+                let value = match ops.is_empty() {
+                    true => t(spec.sentences.null).into(),
+                    false => Operations::of(world).resolve(&value_name(ops)),
+                };
+                let no_op = spec.extensions().applied_no_op.filter(|_| ops.is_empty());
+                say(
+                    no_op.unwrap_or(spec.sentences.applied),
+                    &fields(*label).text("value", value),
+                )
+            }
+            EventKind::Claimed(Claim::Reached {
+                stage,
+                label,
+                votes,
+            }) if spec.words.slot.is_none()
+                && event.node != violation.node
+                && witness.nodes.contains(&event.node) =>
+            {
+                let stage = spec.stages.get(usize::from(*stage)).filter(|it| it.firm)?;
+                say(stage.says, &fields(*label).number("votes", *votes))
+            }
+            _ => return None,
+        };
+        Some((event, said.text))
+    })
+}
+
+fn names(witness: &Witness, op: Op) -> bool {
+    let op = op.to_string();
+    witness.values.contains(&op) || witness.says.split([' ', ',']).any(|word| word == op)
+}
+
+fn response(world: &dyn World, op: Op, result: u64) -> Option<String> {
+    let names = Operations::of(world);
+    let sent = issued_requests(world).find(|it| it.op == op)?.at;
+    let (client, some) = (world.scenario().cast.name(op.client), names.name(op));
+    let text = match names.result(op, result) {
+        Some(by) => t!(
+            "{client} gets {by} in response to {some}, which it sent at {sent}.",
+            client,
+            by,
+            some,
+            sent
+        ),
+        None => t!(
+            "{client} gets the response to {some}, which it sent at {sent}.",
+            client,
+            some,
+            sent
+        ),
+    };
+    Some(capital(&text))
+}
+
+fn applied(world: &dyn World, node: NodeId, rule: &Rule, label: Label) -> String {
+    let (scenario, names) = (world.scenario(), Operations::of(world));
+    let is_own_request = rule.about == About::Request && scenario.cast.role(node).asks;
+    let op = is_own_request.then(|| names.name(Op::plain(node, label.sequence as u32, false)));
+    let votes = scenario.votes();
+    let fields = Fields::new(&scenario.cast)
+        .node("who", node)
+        .maybe("op", op)
+        .number("quorum", votes.quorum)
+        .number("prepares", votes.prepares())
+        .number("weak", votes.weak());
+    let fields = scenario.spec.labelled(fields, rule.about, label);
+    say(rule.says, &fields).text
+}

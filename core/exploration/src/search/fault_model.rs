@@ -1,0 +1,351 @@
+//! The fault model of a search: which faults it may inject, and into how many nodes.
+
+use super::classify::Claims;
+use quorumscope_engine::base::json::Field;
+use quorumscope_engine::base::problem::Problem;
+use quorumscope_engine::base::time::Span;
+use quorumscope_engine::check::assumptions::{FaultAssumptions, FaultEffect};
+use quorumscope_engine::fault::{Family, FaultInjection};
+use quorumscope_engine::model::knob::NodeFilter;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::text::template::list;
+use quorumscope_engine::{t, text};
+use serde_json::Value;
+use std::collections::BTreeSet;
+
+/// A class of faults.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum FaultClass {
+    /// Nodes crash, and may restart from their disks.
+    Crashes,
+    /// Nodes are Byzantine.
+    Byzantine,
+    /// Nodes restart without some of their persistent state.
+    StateLoss,
+    /// Messages are lost.
+    Loss,
+    /// Messages are delayed or reordered, and timeouts expire early.
+    Delays,
+    /// Messages are duplicated.
+    Duplication,
+    /// The network is partitioned, or links fail.
+    Partitions,
+    /// Clocks drift or are set.
+    Clocks,
+    /// The cluster's membership or leader is changed by command.
+    Membership,
+}
+
+impl FaultClass {
+    /// All classes, in display order.
+    pub const ALL: &[Self] = &[
+        Self::Crashes,
+        Self::Byzantine,
+        Self::StateLoss,
+        Self::Loss,
+        Self::Delays,
+        Self::Duplication,
+        Self::Partitions,
+        Self::Clocks,
+        Self::Membership,
+    ];
+
+    const fn names(self) -> (&'static str, &'static str) {
+        match self {
+            Self::Crashes => ("crashes", text!("Nodes down at a time")),
+            Self::Byzantine => ("byzantine", text!("Byzantine nodes")),
+            Self::StateLoss => ("state-loss", text!("Nodes that lose persistent state")),
+            Self::Loss => ("loss", text!("Message loss")),
+            Self::Delays => ("delays", text!("Delays and reordering")),
+            Self::Duplication => ("duplication", text!("Message duplication")),
+            Self::Partitions => ("partitions", text!("Network partitions")),
+            // Not a system: a class of faults.
+            Self::Clocks => ("clocks", text!("Clock faults")),
+            Self::Membership => ("membership", text!("Membership changes")),
+        }
+    }
+
+    /// Its name in documents and on the command line.
+    #[must_use]
+    pub const fn name(self) -> &'static str {
+        self.names().0
+    }
+
+    /// Its translated label.
+    #[must_use]
+    pub fn title(self) -> &'static str {
+        t(self.names().1)
+    }
+
+    /// Its translated name within a sentence.
+    pub(super) fn noun(self) -> &'static str {
+        match self {
+            Self::Crashes => t!("crashes"),
+            Self::Byzantine => t!("Byzantine nodes"),
+            Self::StateLoss => t!("state loss"),
+            Self::Loss => t!("message loss"),
+            Self::Delays => t!("delays"),
+            Self::Duplication => t!("duplication"),
+            Self::Partitions => t!("partitions"),
+            Self::Clocks => t!("clock faults"),
+            Self::Membership => t!("membership changes"),
+        }
+    }
+
+    /// Whether its limit is a number of nodes; otherwise 1 allows it and 0 does not.
+    #[must_use]
+    pub const fn is_counted(self) -> bool {
+        matches!(self, Self::Crashes | Self::Byzantine | Self::StateLoss)
+    }
+
+    /// Whether it makes a counterexample hard to follow, so that a search tries it last.
+    pub(super) const fn is_complex(self) -> bool {
+        matches!(self, Self::Clocks | Self::Membership)
+    }
+
+    /// Its highest limit in a scenario; 0 if the system has no such fault.
+    #[must_use]
+    pub fn max_limit(self, scenario: &Scenario) -> u16 {
+        match self {
+            Self::Byzantine => scenario.cast.matching(NodeFilter::Serving).count() as u16,
+            Self::Crashes | Self::StateLoss => scenario.servers(),
+            Self::Clocks => (!scenario.spec.uses.untimed).into(),
+            Self::Membership => scenario.spec.uses.commands.into(),
+            _ => 1,
+        }
+    }
+
+    #[doc(hidden)]
+    #[deprecated = "use `max_limit`"]
+    pub fn most(self, scenario: &Scenario) -> u16 {
+        self.max_limit(scenario)
+    }
+
+    /// The class of a script action; `None` if it is no fault.
+    pub(super) fn of(action: &FaultInjection) -> Option<Self> {
+        let args = &action.args;
+        Some(match (action.fault.name, action.fault.family) {
+            ("restart", _) if args.name("keeps").is_some_and(|it| it != "everything") => {
+                Self::StateLoss
+            }
+            ("omit", _) if action.corrupts_messages() => Self::Byzantine,
+            ("tamper", _) if args.name("how") == Some("delay") => Self::Delays,
+            ("tamper", _) if args.name("how") == Some("duplicate") => Self::Duplication,
+            ("duplicate", _) => Self::Duplication,
+            ("drift" | "set-clock", _) => Self::Clocks,
+            ("members" | "hand-over", _) => Self::Membership,
+            ("reorder", _) | (_, Family::Timing) => Self::Delays,
+            ("silence", _) | (_, Family::Omission) => Self::Loss,
+            ("dictate", _) | (_, Family::Control) => return None,
+            (_, Family::Node) => Self::Crashes,
+            (_, Family::Partition) => Self::Partitions,
+            (_, Family::Byzantine) => Self::Byzantine,
+        })
+    }
+
+    /// Like `of`, but `None` for a `cut` in the millisecond before its sender crashes, which counts
+    /// as part of the crash.
+    pub(super) fn within(action: &FaultInjection, scenario: &Scenario) -> Option<Self> {
+        let end = action.at + Span::from_ms(1);
+        let crashes_sender = |it: &FaultInjection| {
+            (it.at, it.fault.name) == (end, "crash")
+                && it.args.node("node") == action.args.node("from")
+        };
+        let is_brief_cut =
+            action.fault.name == "cut" && action.until == Some(end) && !action.args.flag("hold");
+        Self::of(action).filter(|_| !(is_brief_cut && scenario.script.iter().any(crashes_sender)))
+    }
+}
+
+/// A limit for each class of faults.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct FaultModel {
+    limits: [u16; FaultClass::ALL.len()],
+}
+
+impl FaultModel {
+    /// What a system claims to tolerate, derived from the guarantees of its properties.
+    ///
+    /// The model allows as many Byzantine nodes as all guarantees tolerate, crashes of a minority,
+    /// and each other fault class under which some guarantee remains. No node loses persistent
+    /// state.
+    #[must_use]
+    pub fn tolerated(scenario: &Scenario) -> Self {
+        if scenario.spec.is_programmable() {
+            return super::programs::tolerated(scenario);
+        }
+        let claims = Claims::of(scenario);
+        let fault_free = FaultAssumptions::with_byzantine(scenario, 0);
+        let lies = scenario.spec.no_lies.is_empty();
+        let byzantine = (1..FaultClass::Byzantine.max_limit(scenario)).take_while(|liars| {
+            lies && claims.all_hold(&FaultAssumptions::with_byzantine(scenario, (*liars).into()))
+        });
+        let minority = match claims.default_quorums() {
+            Some(quorums) => quorums.f as u16,
+            None => (scenario.servers().saturating_sub(1) / 2).max(1),
+        };
+        let crashes = (1..=minority).take_while(|down| {
+            let mut faults = fault_free.clone();
+            faults.gone = (*down).into();
+            claims.any_holds(&faults)
+        });
+        let mut faults = fault_free.clone();
+        faults.disturbed = true;
+        let mut survives = |class| {
+            use FaultEffect::{
+                Delay, Duplication, Loss, LossAmongCorrect, LossWithoutCrash, Ongoing,
+            };
+            faults.adrift = u32::from(class == FaultClass::Clocks);
+            faults.assume(match class {
+                FaultClass::Loss => &[Loss, LossAmongCorrect, LossWithoutCrash, Ongoing],
+                FaultClass::Partitions => {
+                    &[Loss, LossAmongCorrect, LossWithoutCrash, Delay, Ongoing]
+                }
+                FaultClass::Duplication => &[Duplication, Ongoing],
+                _ => &[Delay, Ongoing],
+            });
+            claims.any_holds(&faults)
+        };
+        let (byzantine, crashes) = (byzantine.count() as u16, crashes.count() as u16);
+        let mut model = Self::default();
+        for &class in FaultClass::ALL {
+            let limit = match class {
+                FaultClass::Crashes => crashes,
+                FaultClass::Byzantine => byzantine,
+                FaultClass::StateLoss => 0,
+                _ => survives(class).into(),
+            };
+            model.set(class, limit.min(class.max_limit(scenario)));
+        }
+        model
+    }
+
+    /// The least model that admits a scenario's script.
+    #[must_use]
+    pub fn needed(scenario: &Scenario) -> Self {
+        let mut model = Self::default();
+        let mut script: Vec<&FaultInjection> = scenario.script.iter().collect();
+        script.sort_by_key(|action| action.at);
+        let mut affected: [BTreeSet<NodeId>; 3] = Default::default();
+        for action in script {
+            let Some(class) = FaultClass::within(action, scenario) else {
+                continue;
+            };
+            let node = action.args.node("node");
+            let count = match (class.is_counted(), node) {
+                (false, _) => 1,
+                (true, None) => scenario.servers(),
+                (true, Some(node)) => {
+                    affected[class as usize].insert(node);
+                    affected[class as usize].len() as u16
+                }
+            };
+            model.set(class, count.max(model.limit(class)));
+            if let Some(node) = node.filter(|_| action.fault.name == "restart") {
+                affected[FaultClass::Crashes as usize].remove(&node);
+            }
+        }
+        model
+    }
+
+    /// The limit of a class: a number of nodes, or 1 if it is allowed.
+    #[must_use]
+    pub const fn limit(&self, class: FaultClass) -> u16 {
+        self.limits[class as usize]
+    }
+
+    /// Sets the limit of a class.
+    pub const fn set(&mut self, class: FaultClass, limit: u16) {
+        self.limits[class as usize] = limit;
+    }
+
+    /// This model without clock faults and membership changes.
+    pub(super) fn simple(mut self) -> Self {
+        for &class in FaultClass::ALL.iter().filter(|it| it.is_complex()) {
+            self.set(class, 0);
+        }
+        self
+    }
+
+    /// Whether a scenario's script stays within this model.
+    #[must_use]
+    pub fn admits(&self, scenario: &Scenario) -> bool {
+        let needed = Self::needed(scenario).limits;
+        needed.iter().zip(self.limits).all(|(is, most)| *is <= most)
+    }
+
+    /// The allowed faults, as a translated list.
+    #[must_use]
+    pub fn describe(&self) -> String {
+        let allowed = FaultClass::ALL.iter().filter(|it| self.limit(**it) > 0);
+        let allowed: Vec<String> = allowed.map(|class| self.phrase(*class)).collect();
+        match allowed.is_empty() {
+            true => t!("no faults").into(),
+            false => list(&allowed),
+        }
+    }
+
+    /// A sentence for each allowed class that a search cannot inject into a scenario.
+    #[must_use]
+    pub fn warnings(&self, scenario: &Scenario) -> Vec<String> {
+        let is_idle = self.limit(FaultClass::Byzantine) > 0 && scenario.spec.behaviours.is_empty();
+        let why =
+            || t!("No Byzantine node is injected: this system has no Byzantine behaviours.").into();
+        let mut warnings = Vec::from_iter(is_idle.then(why));
+        let claims_traitors = super::programs::tolerates_traitors(scenario);
+        if claims_traitors && scenario.servers() < 4 && self.limit(FaultClass::Byzantine) == 0 {
+            warnings
+                .push(t!("No Byzantine node is injected: n ≥ 3f + 1 needs four servers.").into());
+        }
+        warnings
+    }
+
+    fn phrase(&self, class: FaultClass) -> String {
+        let count = self.limit(class);
+        match class {
+            FaultClass::Crashes => t!("up to {count:# node|# nodes} down at a time", count),
+            FaultClass::Byzantine => t!("up to {count:# Byzantine node|# Byzantine nodes}", count),
+            FaultClass::StateLoss => t!("state loss at up to {count:# node|# nodes}", count),
+            _ => class.noun().into(),
+        }
+    }
+
+    /// The model as a JSON object, with a number or a boolean for each class.
+    #[must_use]
+    pub fn to_value(&self) -> Value {
+        let entry = |class: &FaultClass| match class.is_counted() {
+            true => (class.name(), Value::from(self.limit(*class))),
+            false => (class.name(), Value::from(self.limit(*class) > 0)),
+        };
+        FaultClass::ALL.iter().map(entry).collect()
+    }
+
+    /// Changes the limits that a JSON object gives.
+    ///
+    /// # Errors
+    /// Rejects an unknown class, and a limit that the scenario cannot have.
+    pub fn read(&mut self, field: Field<'_>, scenario: &Scenario) -> Result<(), Problem> {
+        let from = field.object()?;
+        let names: Vec<_> = FaultClass::ALL.iter().map(|class| class.name()).collect();
+        from.only(&names)?;
+        for &class in FaultClass::ALL {
+            let Some(field) = from.get(class.name()) else {
+                continue;
+            };
+            let most = class.max_limit(scenario);
+            let limit = match field.value.as_bool() {
+                Some(allowed) => u16::from(allowed),
+                None if class.is_counted() => field.whole(0, most.max(1).into())? as u16,
+                None => field.whole(0, 1)? as u16,
+            };
+            if limit > most {
+                let system = scenario.spec.name;
+                return Err(field.refuse(t!("does not apply to {system}", system)));
+            }
+            self.set(class, limit);
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,146 @@
+//! The moments of a run at which a fault may be decisive, by kind of event.
+//!
+//! A trial draws the kind first, so a rare event, such as a vote or a change of leader, is as likely
+//! a target as a heartbeat.
+
+use super::rng::TrialRng;
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::check::property::ClaimFilter;
+use quorumscope_engine::model::protocol::{Claim, NodeId};
+use quorumscope_engine::trace::{EventKind, Recipients};
+use quorumscope_engine::world::World;
+
+/// The most events of one kind that are kept.
+const MAX_OF_A_KIND: usize = 128;
+/// The most lengths of timers that are kept.
+const MAX_TIMERS: usize = 8;
+
+/// An event that a fault can be placed at.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Trigger {
+    /// The index of its kind of event.
+    pub(super) kind_index: usize,
+    pub(super) at: Time,
+    pub(super) node: NodeId,
+    /// The other end of its message, or of the message that its node received last.
+    pub(super) peer: Option<NodeId>,
+    /// The kind of its message, if it is the sending of one.
+    pub(super) kind: Option<&'static str>,
+    /// The latest leader.
+    pub(super) leader: Option<NodeId>,
+}
+
+/// The events of a run at which faults can be placed.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Triggers {
+    /// The events of each kind in time order. The kinds are protocol rules, then message kinds,
+    /// then `Claim` variants.
+    by_kind: Vec<Vec<Trigger>>,
+    /// The length of one timer of each name.
+    timers: Vec<(&'static str, Span)>,
+    pub(super) leader_changes: u32,
+}
+
+impl Triggers {
+    pub(super) fn of(world: &dyn World) -> Self {
+        let spec = world.scenario().spec;
+        let (messages, claims) = (spec.rules.len(), spec.rules.len() + spec.kinds.len());
+        let mut all = Self {
+            by_kind: vec![Vec::new(); claims + ClaimFilter::Asked as usize],
+            ..Self::default()
+        };
+        let (mut leader, mut last_sender) = (None, vec![None; world.nodes()]);
+        let is_spared = |node| spec.is_programmable() && world.scenario().cast.is_client(node);
+        for event in world
+            .event_log()
+            .events
+            .iter()
+            .filter(|it| !is_spared(it.node))
+        {
+            let (mut peer, mut kind) = (last_sender[event.node.index()], None);
+            let kind_index = match &event.what {
+                EventKind::Because(rule, _) => {
+                    spec.rules.iter().position(|it| it.name == rule.name)
+                }
+                EventKind::Sent { kind: sent, to, .. } => {
+                    kind = spec.kinds.get(usize::from(*sent)).map(|it| it.name);
+                    peer = match to {
+                        Recipients::One(node) => Some(*node),
+                        _ => None,
+                    };
+                    Some(messages + usize::from(*sent))
+                }
+                EventKind::Claimed(claim) => {
+                    if let Claim::Entered { round, leader: new } = *claim
+                        && new == Some(event.node)
+                    {
+                        // The first election does not count as a leader change, unless the system
+                        // starts with a leader.
+                        let is_change = leader.is_some() || round > 0 && !spec.uses.commands;
+                        all.leader_changes += u32::from(is_change && new != leader);
+                        leader = new;
+                    }
+                    Some(claims + ClaimFilter::of(claim) as usize)
+                }
+                EventKind::Delivered(transit) => {
+                    last_sender[event.node.index()] = Some(transit.from);
+                    None
+                }
+                EventKind::TimerSet { timer, until } => {
+                    all.note_timer(timer, until.since(event.at));
+                    None
+                }
+                _ => None,
+            };
+            if peer.is_some_and(is_spared) {
+                (peer, kind) = (None, None);
+            }
+            if let Some(kind_index) = kind_index.filter(|it| all.by_kind[*it].len() < MAX_OF_A_KIND)
+            {
+                all.by_kind[kind_index].push(Trigger {
+                    kind_index,
+                    at: event.at,
+                    node: event.node,
+                    peer,
+                    kind,
+                    leader,
+                });
+            }
+        }
+        all
+    }
+
+    fn note_timer(&mut self, name: &'static str, length: Span) {
+        if self.timers.len() < MAX_TIMERS && self.timers.iter().all(|(it, _)| *it != name) {
+            self.timers.push((name, length));
+        }
+    }
+
+    /// How often each kind of event occurred, up to a limit; the system's rules come first.
+    pub(super) fn counts(&self) -> impl Iterator<Item = usize> {
+        self.by_kind.iter().map(Vec::len)
+    }
+
+    /// The length of one of the run's timers.
+    pub(super) fn timer(&self, rng: &mut TrialRng) -> Option<Span> {
+        rng.pick(&self.timers).map(|(_, length)| length)
+    }
+
+    /// The first event of the same kind as an earlier one, at another node.
+    pub(super) fn next_like(&self, earlier: &Trigger) -> Option<Trigger> {
+        let mut all = self.by_kind.get(earlier.kind_index)?.iter().copied();
+        all.find(|it| it.at > earlier.at && it.node != earlier.node)
+    }
+
+    /// An event from `start` to `end`: of any kind, and mostly one of the first of its kind.
+    pub(super) fn draw(&self, rng: &mut TrialRng, start: Time, end: Time) -> Option<Trigger> {
+        let within = self.by_kind.iter().map(|list| {
+            let list = &list[list.partition_point(|it| it.at < start)..];
+            &list[..list.partition_point(|it| it.at <= end)]
+        });
+        let within: Vec<&[Trigger]> = within.filter(|list| !list.is_empty()).collect();
+        let list = rng.pick(&within)?;
+        let first = rng.choose([1, 3, 8, MAX_OF_A_KIND]);
+        rng.pick(&list[..first.min(list.len())])
+    }
+}

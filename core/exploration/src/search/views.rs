@@ -1,0 +1,252 @@
+//! Draws a schedule view by view: who misses the leader, whose votes are lost, and what fails next.
+//!
+//! A lock matters only if a view ends with a quorum that few servers have seen, and some bugs need
+//! two such views in a row. Faults at random events rarely achieve that. Choosing the faults by view
+//! follows Bano et al., *Twins: BFT Systems Made Robust*, OPODIS 2021. Here each view's start and
+//! leader are read from the run before, which the next run repeats up to there.
+
+use super::rng::TrialRng;
+use super::{FaultClass, FaultModel};
+use quorumscope_engine::model::knob::{NodeFilter, Parameter};
+use quorumscope_engine::model::protocol::Claim;
+use quorumscope_engine::network::latency::Latency;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::trace::EventKind;
+use quorumscope_engine::world::World;
+use serde_json::{Value, json};
+
+/// The most views of one schedule.
+const MAX_VIEWS: usize = 3;
+/// Two clients give two leaders different requests to propose.
+const CLIENTS: u16 = 2;
+
+/// The start of a view.
+#[derive(Clone, Debug, Default)]
+struct View {
+    number: u32,
+    at_ms: u64,
+    leader: u16,
+    /// The faults of the views before it.
+    script: Vec<Value>,
+}
+
+/// How the first request is ordered without faults.
+#[derive(Debug)]
+struct NormalCase {
+    /// The kinds of message between servers.
+    kinds: Vec<&'static str>,
+    /// How long it takes, in milliseconds.
+    span: u64,
+}
+
+impl NormalCase {
+    fn of(world: &dyn World) -> Option<Self> {
+        let (scenario, mut kinds) = (world.scenario(), Vec::new());
+        let is_server = |node| !scenario.cast.is_client(node);
+        for event in &world.event_log().events {
+            match event.what {
+                EventKind::Delivered(it) if is_server(it.from) && is_server(event.node) => {
+                    let name = scenario.spec.kinds.get(usize::from(it.kind))?.name;
+                    kinds.extend(Some(name).filter(|it| !kinds.contains(it)));
+                }
+                EventKind::Claimed(Claim::Answered { .. }) => {
+                    let span = event.at.0.div_ceil(1000);
+                    return Some(Self { kinds, span });
+                }
+                _ => {}
+            }
+        }
+        None
+    }
+}
+
+/// The schedules of one trial.
+#[derive(Debug)]
+pub(super) struct Views {
+    /// The scenario, without its script.
+    document: Value,
+    faults: FaultModel,
+    /// What the first run, which has no faults, has shown.
+    normal: Option<NormalCase>,
+    /// The views that the runs so far have reached, each after faults in the one before.
+    reached: Vec<View>,
+    /// The script of the last run, unless it has ended with a crash.
+    last: Option<Vec<Value>>,
+}
+
+impl Views {
+    /// The schedules for a scenario, if its system takes them and links may fail.
+    pub(super) fn of(given: &Scenario, faults: FaultModel) -> Option<Self> {
+        let is_applicable = given.spec.extensions().view_schedules
+            && given.servers() > 1
+            && faults.limit(FaultClass::Partitions) > 0
+            && !matches!(given.latency, Latency::Regions(_));
+        is_applicable.then(|| {
+            let hop = given.latency.p999().0.div_ceil(3000).max(1);
+            let mut document = given.canonical();
+            document["latency"] = json!({ "model": "constant", "ms": hop });
+            document["workload"] = json!({ "requests": 1 });
+            document["clients"] = CLIENTS.into();
+            document["script"] = json!([]);
+            Self {
+                document,
+                faults,
+                normal: None,
+                reached: vec![View::default()],
+                last: None,
+            }
+        })
+    }
+
+    /// The scenario of the next run, which [`Self::observe`] must then see. It mostly adds faults to
+    /// the latest view that was reached.
+    pub(super) fn draw(&mut self, given: &Scenario, rng: &mut TrialRng) -> Option<Scenario> {
+        let Some(normal) = &self.normal else {
+            return Scenario::from_value(&self.document).ok();
+        };
+        if rng.one_in(4) {
+            self.reached.truncate(1 + rng.index(self.reached.len()));
+        }
+        let view = self.reached.last()?;
+        let mut draft = Draft {
+            rng,
+            given,
+            faults: &self.faults,
+            view,
+            end: view.at_ms + normal.span,
+            script: view.script.clone(),
+        };
+        let witness = draft.hide_quorum(&normal.kinds);
+        let goes_on = draft.add_sequel(witness);
+        let mut document = self.document.clone();
+        document["script"] = draft.script.clone().into();
+        self.last = goes_on.then_some(draft.script);
+        let scenario = Scenario::from_value(&document).ok();
+        let scenario = scenario.filter(|it| self.faults.admits(it));
+        if scenario.is_none() {
+            self.last = None;
+        }
+        scenario
+    }
+
+    /// Notes the view that followed the faults of the last run, if they made their view fail.
+    pub(super) fn observe(&mut self, world: &dyn World) {
+        if self.normal.is_none() {
+            self.normal = NormalCase::of(world);
+        }
+        let (Some(script), Some(failed)) = (self.last.take(), self.reached.last()) else {
+            return;
+        };
+        let mut events = world.event_log().events.iter();
+        let next = events.find_map(|event| match event.what {
+            EventKind::Claimed(Claim::Entered { round, leader }) if round > failed.number => {
+                Some((round, event.at.0 / 1000, leader?.0))
+            }
+            _ => None,
+        });
+        if let Some((number, at_ms, leader)) = next.filter(|_| self.reached.len() < MAX_VIEWS) {
+            self.reached.push(View {
+                number,
+                at_ms,
+                leader,
+                script,
+            });
+        }
+    }
+}
+
+/// The faults of one view in the making. Times are milliseconds.
+struct Draft<'a> {
+    rng: &'a mut TrialRng,
+    given: &'a Scenario,
+    faults: &'a FaultModel,
+    view: &'a View,
+    /// When the view's messages have been sent, unless a timer expires first.
+    end: u64,
+    script: Vec<Value>,
+}
+
+impl Draft<'_> {
+    /// Leaves a bare quorum in touch with the leader, and loses one kind of message of one member.
+    /// That member alone completes the phase, and is returned.
+    fn hide_quorum(&mut self, kinds: &[&str]) -> u16 {
+        let (leader, servers) = (self.view.leader, self.given.servers());
+        let spare = u32::from(servers).saturating_sub(self.given.votes().quorum) as usize;
+        // In a later view, a lock can take the place of a lost proposal.
+        let count = match self.view.script.is_empty() || self.rng.one_in(3) {
+            true => spare,
+            false => 0,
+        };
+        let successors = Vec::from_iter((1..servers).map(|it| (leader + it) % servers));
+        let absent = match self.rng.one_in(3) {
+            true => self.rng.sample(successors, count),
+            false => Vec::from_iter(successors.into_iter().take(count)),
+        };
+        for node in &absent {
+            self.cut(json!({ "from": leader, "to": node }));
+            if self.view.script.is_empty() {
+                // As the next leader, it then proposes the other client's request.
+                self.script
+                    .push(json!({ "do": "cut", "from": servers, "to": node, "until_ms": 1 }));
+            }
+        }
+        let present = Vec::from_iter((0..servers).filter(|it| !absent.contains(it)));
+        let any = self.rng.pick(&present).unwrap_or(leader);
+        let witness = self.rng.choose([leader, any]);
+        if let Some(kind) = self.rng.pick(kinds) {
+            self.cut(json!({ "from": witness, "kinds": [kind] }));
+        }
+        witness
+    }
+
+    fn cut(&mut self, mut action: Value) {
+        action["do"] = "cut".into();
+        action["at_ms"] = self.view.at_ms.into();
+        action["until_ms"] = self.end.into();
+        self.script.push(action);
+    }
+
+    /// Adds what follows the view, if anything. Returns false if a server is down for good.
+    fn add_sequel(&mut self, witness: u16) -> bool {
+        let (servers, at) = (self.given.servers(), self.end);
+        let allows = |class| self.faults.limit(class) > 0;
+        match self.rng.index(6) {
+            0 => {
+                let until = at + self.given.until.0.div_ceil(4000).max(1);
+                self.script.push(
+                    json!({ "at_ms": at, "do": "isolate", "node": witness, "until_ms": until }),
+                );
+            }
+            1 if allows(FaultClass::Crashes) => {
+                let count = 1 + self.rng.index(servers.into());
+                let nodes = self.rng.sample((0..servers).collect(), count).into_iter();
+                let restart = |node| json!({ "at_ms": at, "do": "restart", "node": node });
+                self.script.extend(nodes.map(restart));
+            }
+            2 if allows(FaultClass::Crashes) => {
+                let node = self.rng.index(servers.into());
+                self.script
+                    .push(json!({ "at_ms": at, "do": "crash", "node": node }));
+                return false;
+            }
+            3 if allows(FaultClass::Byzantine) => self.corrupt_next_leader(),
+            _ => {}
+        }
+        true
+    }
+
+    /// Makes the leader's successor Byzantine, with a behaviour that needs no argument.
+    fn corrupt_next_leader(&mut self) {
+        let all = self.given.spec.behaviours.iter().filter(|it| {
+            it.by != NodeFilter::Asking
+                && it.name != "puppet"
+                && !it.knobs.iter().any(Parameter::is_required)
+        });
+        let node = (self.view.leader + 1) % self.given.servers();
+        if let Some(name) = self.rng.pick(&Vec::from_iter(all.map(|it| it.name))) {
+            self.script.push(
+                json!({ "at_ms": self.end, "do": "corrupt", "node": node, "behaviour": name }),
+            );
+        }
+    }
+}

@@ -1,0 +1,332 @@
+//! Parameter sweeps: runs a scenario for every combination of some fields' values, with several
+//! seeds each, and measures the runs (see `docs/guides/sweeps.md`).
+//!
+//! A combination is a *cell*. Runs are numbered with the first field varying slowest and the seed
+//! fastest. A run is a pure function of the [`Sweep`] and its number, so threads, workers and
+//! machines can share the runs in any way.
+
+mod execution;
+mod field;
+mod parameter;
+mod results;
+mod row;
+mod values;
+
+#[allow(deprecated)]
+pub use execution::{Execution, MAX_EVENTS, MOST_EVENTS};
+pub use field::{SweepField, fields};
+#[doc(inline)]
+pub use quorumscope_engine::declarations::closed_form::ClosedForm;
+#[allow(deprecated)]
+pub use results::{MAX_PLOTTED_RUNS, MOST_PLOTTED_RUNS, Point, Results};
+pub use row::{Row, Status};
+#[allow(deprecated)]
+pub use values::{MAX_VALUES, MOST_VALUES, written};
+
+use quorumscope_engine::base::json::{Field, MAX_WHOLE, quoted};
+use quorumscope_engine::base::problem::Problem;
+use quorumscope_engine::declarations::metric::{Metric, Unit};
+use quorumscope_engine::registry::metrics_of;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::{t, text};
+use serde_json::{Value, json};
+
+/// The most fields that one sweep varies.
+pub const MAX_FIELDS: usize = 4;
+
+#[doc(hidden)]
+#[deprecated = "use `MAX_FIELDS`"]
+pub const MOST_FIELDS: usize = MAX_FIELDS;
+
+/// The most combinations of values.
+pub const MAX_CELLS: u64 = 100_000;
+
+#[doc(hidden)]
+#[deprecated = "use `MAX_CELLS`"]
+pub const MOST_CELLS: u64 = MAX_CELLS;
+
+/// The most seeds for each combination.
+pub const MAX_SEEDS: u64 = 1_000_000;
+
+#[doc(hidden)]
+#[deprecated = "use `MAX_SEEDS`"]
+pub const MOST_SEEDS: u64 = MAX_SEEDS;
+
+/// The most runs of one sweep.
+pub const MAX_RUNS: u64 = 100_000_000;
+
+#[doc(hidden)]
+#[deprecated = "use `MAX_RUNS`"]
+pub const MOST_RUNS: u64 = MAX_RUNS;
+
+/// The most characters of a title.
+const MAX_TITLE: usize = 120;
+/// The number of seeds if none is given.
+pub const DEFAULT_SEEDS: u64 = 20;
+
+#[doc(hidden)]
+#[deprecated = "use `DEFAULT_SEEDS`"]
+pub const USUAL_SEEDS: u64 = DEFAULT_SEEDS;
+
+/// Whether a run violates a property. A cell has the mean of its runs, not their median.
+pub const VIOLATIONS: Metric = Metric {
+    name: "violations",
+    title: "Runs with a violation",
+    says: "The fraction of runs that violate at least one property.",
+    unit: Unit::Share,
+    measure: |world| Some(world.properties().iter().any(|it| !it.holds()).into()),
+};
+
+/// A field, and the values that it takes.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Varied {
+    /// The field.
+    pub field: SweepField,
+    /// The values as they were written, such as `60..400:20`.
+    pub text: String,
+    /// The values, in that order.
+    pub values: Vec<Value>,
+}
+
+/// Which runs to make, and what to measure in each.
+#[derive(Clone, Debug)]
+pub struct Sweep {
+    scenario: Scenario,
+    /// The scenario's document without defaults, so that derived defaults follow a varied field.
+    base: Value,
+    varied: Vec<Varied>,
+    seeds: u64,
+    metrics: Vec<&'static Metric>,
+    title: String,
+}
+
+impl Sweep {
+    /// Reads the `vary`, `seeds`, `metrics` and `title` of a document, for a given scenario.
+    ///
+    /// A field without `values` gets its suggested range, and no `metrics` means all.
+    ///
+    /// # Errors
+    /// Rejects an invalid document, and one of which no combination is a valid scenario.
+    pub fn new(scenario: &Scenario, document: &Value) -> Result<Self, Problem> {
+        let known = metrics_of(scenario.spec.name);
+        let from = Field::new(document, "").object()?;
+        from.only(&["scenario", "vary", "seeds", "metrics", "heat_map", "title"])?;
+        let scenario = scenario.unannotated();
+        let mut base = scenario.canonical();
+        if base["latency"].is_null() {
+            base["latency"] = scenario.to_value()["latency"].take();
+        }
+        let seeds = |it: Field<'_>| Ok(it.whole(1, MAX_SEEDS as i64)?.unsigned_abs());
+        let sweep = Self {
+            varied: varied(from.need("vary", "a list")?, &scenario)?,
+            seeds: from.or("seeds", DEFAULT_SEEDS, seeds)?,
+            metrics: from.or("metrics", known.to_vec(), |it| metrics(it, known))?,
+            title: from.or("title", String::new(), |it| title(&it))?,
+            scenario,
+            base,
+        };
+        sweep.check()?;
+        Ok(sweep)
+    }
+
+    /// Reads what [`Self::to_value`] writes.
+    ///
+    /// # Errors
+    /// Fails as [`Self::new`] does, or because of the scenario.
+    pub fn from_value(document: &Value) -> Result<Self, Problem> {
+        Self::new(&Scenario::from_value(&document["scenario"])?, document)
+    }
+
+    fn check(&self) -> Result<(), Problem> {
+        let cells = self.cells();
+        if cells > MAX_CELLS {
+            let max = MAX_CELLS;
+            let message = t!(
+                "gives {cells} combinations; at most {most} are allowed",
+                cells,
+                most = max
+            );
+            return Err(Problem::new("vary", message));
+        }
+        self.limit_runs(MAX_RUNS)?;
+        match self.cell(0) {
+            Err(cause) if (1..cells).all(|cell| self.cell(cell).is_err()) => {
+                let message = t!("no combination is a valid scenario: {cause}", cause);
+                Err(Problem::new("vary", message))
+            }
+            _ => Ok(()),
+        }
+    }
+
+    fn limit_runs(&self, max: u64) -> Result<(), Problem> {
+        let runs = self.runs();
+        if runs <= max {
+            return Ok(());
+        }
+        let message = t!(
+            "gives {runs} runs; at most {most} are allowed",
+            runs,
+            most = max
+        );
+        Err(Problem::new("seeds", message))
+    }
+
+    /// The sweep as a JSON document: `scenario`, `vary`, `seeds` and `metrics`.
+    #[must_use]
+    pub fn to_value(&self) -> Value {
+        let one = |it: &Varied| json!({ "field": it.field.path, "values": it.text });
+        let vary: Value = self.varied.iter().map(one).collect();
+        let metrics: Value = self.metrics.iter().map(|it| it.name).collect();
+        json!({ "scenario": self.scenario.canonical(), "vary": vary, "seeds": self.seeds,
+            "metrics": metrics })
+    }
+
+    /// The title that was given for its chart.
+    #[must_use]
+    pub fn title(&self) -> Option<&str> {
+        Some(self.title.as_str()).filter(|it| !it.is_empty())
+    }
+
+    /// The scenario that is varied.
+    #[must_use]
+    pub const fn scenario(&self) -> &Scenario {
+        &self.scenario
+    }
+
+    /// The varied fields; there is at least one.
+    #[must_use]
+    pub fn varied(&self) -> &[Varied] {
+        &self.varied
+    }
+
+    /// The number of seeds for each cell.
+    #[must_use]
+    pub const fn seeds(&self) -> u64 {
+        self.seeds
+    }
+
+    /// What is measured in each run.
+    #[must_use]
+    pub fn metrics(&self) -> &[&'static Metric] {
+        &self.metrics
+    }
+
+    /// The number of combinations of values.
+    #[must_use]
+    pub fn cells(&self) -> u64 {
+        let counts = self.varied.iter().map(|it| it.values.len() as u64);
+        counts.product()
+    }
+
+    /// The number of runs.
+    #[must_use]
+    pub fn runs(&self) -> u64 {
+        self.cells() * self.seeds
+    }
+
+    /// The value of each varied field in a cell.
+    #[must_use]
+    pub fn values(&self, cell: u64) -> Vec<&Value> {
+        let mut stride = self.cells();
+        let mut values = Vec::new();
+        for varied in &self.varied {
+            let count = varied.values.len() as u64;
+            stride /= count;
+            values.push(&varied.values[(cell / stride % count) as usize]);
+        }
+        values
+    }
+
+    /// The seed of a run: the scenario's own, plus the number of the repetition.
+    #[must_use]
+    pub const fn seed(&self, run: u64) -> u64 {
+        (self.scenario.seed + run % self.seeds) & MAX_WHOLE.unsigned_abs()
+    }
+
+    /// The scenario of a cell, with the first seed.
+    ///
+    /// # Errors
+    /// Gives the reason why this combination is not a valid scenario.
+    pub fn cell(&self, cell: u64) -> Result<Scenario, Problem> {
+        let mut document = self.base.clone();
+        let mut changes: Vec<_> = self.varied.iter().zip(self.values(cell)).collect();
+        changes.sort_by_key(|(varied, _)| varied.field.parameter);
+        for (varied, value) in changes {
+            varied.field.set(&mut document, value)?;
+        }
+        Scenario::from_value(&document)
+    }
+
+    /// The scenario of a run.
+    ///
+    /// # Errors
+    /// Fails as [`Self::cell`] does.
+    pub fn scenario_of(&self, run: u64) -> Result<Scenario, Problem> {
+        let mut scenario = self.cell(run / self.seeds)?;
+        scenario.seed = self.seed(run);
+        Ok(scenario)
+    }
+
+    /// Executes a run to its end, and measures it.
+    #[must_use]
+    pub fn run(&self, run: u64) -> Row {
+        let Ok(scenario) = self.scenario_of(run) else {
+            return Row::rejected(self, run);
+        };
+        let mut execution = Execution::new(&scenario);
+        while !execution.advance() {}
+        Row::measured(self, run, &execution)
+    }
+}
+
+fn title(field: &Field<'_>) -> Result<String, Problem> {
+    let (title, max) = (field.text()?.trim(), MAX_TITLE);
+    match title.chars().count() > max || title.contains(char::is_control) {
+        true => Err(field.refuse(t!(
+            "must be one line of at most {most} characters",
+            most = max
+        ))),
+        false => Ok(title.into()),
+    }
+}
+
+fn varied(list: Field<'_>, scenario: &Scenario) -> Result<Vec<Varied>, Problem> {
+    let refuse = |message: String| Problem::new("vary", message);
+    let mut all: Vec<Varied> = Vec::new();
+    for entry in list.list(MAX_FIELDS)? {
+        let entry = entry.object()?;
+        entry.only(&["field", "values"])?;
+        let path = entry.need("field", text!("text"))?.text()?;
+        let field = SweepField::find(scenario, path).map_err(refuse)?;
+        if all.iter().any(|other| other.field.is_same(&field)) {
+            return Err(refuse(t!("{name} is varied twice", name = quoted(path))));
+        }
+        let text = entry.or("values", field.suggested.as_str(), |it| it.text())?;
+        let values = values::parse(text).map_err(|message| refuse(format!("{path}: {message}")))?;
+        let text = text.trim().to_owned();
+        all.push(Varied {
+            field,
+            text,
+            values,
+        });
+    }
+    match all.is_empty() {
+        true => Err(refuse(t!("needs at least one field").into())),
+        false => Ok(all),
+    }
+}
+
+fn metrics(list: Field<'_>, known: &[&'static Metric]) -> Result<Vec<&'static Metric>, Problem> {
+    const MAX_METRICS: usize = 100;
+    let known = || known.iter().copied().chain([&VIOLATIONS]);
+    let mut chosen: Vec<&'static Metric> = Vec::new();
+    for entry in list.list(MAX_METRICS)? {
+        let entry = Field::new(entry.value, "metrics");
+        let name = entry.name(text!("metric"), known().map(|it| it.name))?;
+        if chosen.iter().all(|it| it.name != name) {
+            chosen.extend(known().find(|it| it.name == name));
+        }
+    }
+    Ok(chosen)
+}

@@ -1,0 +1,289 @@
+//! The fields of a scenario that a sweep can vary, each with a title and a suggested range.
+
+use super::parameter::{self, LinkParameter};
+use super::values::number;
+use quorumscope_engine::base::json::{clipped, closest, quoted};
+use quorumscope_engine::base::problem::Problem;
+use quorumscope_engine::declarations::chart::step;
+use quorumscope_engine::model::knob::{Parameter, ParameterType};
+use quorumscope_engine::scenario::{Scenario, write_value};
+use quorumscope_engine::t;
+use serde_json::Value;
+
+/// A suggested range has about this many steps at most.
+const STEPS: u64 = 20;
+
+/// A field that can be varied.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct SweepField {
+    /// Its path in the scenario document, such as `settings.heartbeat_ms`, or its name in links.
+    pub path: String,
+    /// Its display name, in the active language.
+    pub title: String,
+    /// Its value in the scenario, if that is a number.
+    pub value: Option<f64>,
+    /// Values that suit a first sweep.
+    pub suggested: String,
+    /// Its canonical path in the document; differs from `path` if the user gave an alias.
+    pub(super) document_path: String,
+    pub(super) parameter: Option<LinkParameter>,
+}
+
+impl SweepField {
+    pub(super) fn new(path: String, title: String, value: &Value, suggested: String) -> Self {
+        Self {
+            document_path: path.clone(),
+            parameter: None,
+            path,
+            title,
+            value: value.as_f64(),
+            suggested,
+        }
+    }
+
+    /// The field with a path, or with the name of a link parameter.
+    ///
+    /// # Errors
+    /// Says that the scenario has no such field, and which one may be meant.
+    pub fn find(scenario: &Scenario, path: &str) -> Result<Self, String> {
+        let (all, parameters) = (fields(scenario), parameter::fields(scenario));
+        let mut roles = scenario.spec.roles.iter();
+        let role = roles.position(|it| path.strip_prefix("cast.") == Some(it.plural));
+        let at = |path: &str| all.iter().chain(&parameters).find(|it| it.path == path);
+        let name = path.to_ascii_lowercase();
+        let found = role
+            .map(|role| &all[role])
+            .or_else(|| at(&name))
+            .or_else(|| at(&parameter::path_of(scenario, &name)?));
+        let field = found.ok_or_else(|| unknown(&all, path))?.clone();
+        Ok(Self {
+            path: path.into(),
+            ..field
+        })
+    }
+
+    /// Its path, whichever of its names was used.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn standard_path(&self) -> &str {
+        &self.document_path
+    }
+
+    /// The symbol of its unit; may be empty.
+    #[must_use]
+    pub fn unit(&self) -> &'static str {
+        if self.parameter == Some(LinkParameter::Loss) {
+            return "%";
+        }
+        let units = [("ms", "ms"), ("per_mille", "‰"), ("per_s", "/s")];
+        let name = last(&self.document_path);
+        let has = |end: &str| name == end || name.ends_with(&format!("_{end}"));
+        units.iter().find(|(end, _)| has(end)).map_or("", |it| it.1)
+    }
+
+    /// Its title with its unit, for an axis or a column.
+    #[must_use]
+    pub fn label(&self) -> String {
+        match self.unit() {
+            "" => self.title.clone(),
+            unit => format!("{} ({unit})", self.title),
+        }
+    }
+
+    pub(super) fn is_same(&self, other: &Self) -> bool {
+        self.document_path == other.document_path
+    }
+
+    /// Writes a value into the document of the scenario that has this field.
+    pub(super) fn set(&self, document: &mut Value, value: &Value) -> Result<(), Problem> {
+        if let Some(parameter) = self.parameter {
+            return parameter.set(document, value);
+        }
+        let parts = self
+            .document_path
+            .split(['.', '[', ']'])
+            .filter(|it| !it.is_empty());
+        *parts.fold(document, |within, part| match part.parse::<usize>() {
+            Ok(index) => &mut within[index],
+            Err(_) => &mut within[part],
+        }) = value.clone();
+        Ok(())
+    }
+}
+
+/// Every field of a scenario that a sweep can vary.
+#[must_use]
+pub fn fields(scenario: &Scenario) -> Vec<SweepField> {
+    let (document, spec) = (scenario.to_value(), scenario.spec);
+    let mut all = counts(scenario, &document);
+    for (group, parameters) in [("settings", spec.knobs), ("workload", spec.workload)] {
+        let field = |parameter| setting(scenario, group, parameter);
+        all.extend(parameters.iter().filter_map(field));
+    }
+    for (name, value) in document["latency"].as_object().into_iter().flatten() {
+        if value.is_number() {
+            let (path, range) = (format!("latency.{name}"), range_around(name, value));
+            all.push(SweepField::new(path, latency_title(name), value, range));
+        }
+    }
+    let (title, both) = (t!("FIFO channels").into(), "false,true".into());
+    all.push(SweepField::new("fifo".into(), title, &Value::Null, both));
+    let actions = document["script"].as_array().into_iter().flatten();
+    for (index, action) in actions.enumerate() {
+        let mut values = action.as_object().cloned().unwrap_or_default();
+        values.entry("until_ms").or_insert(Value::Null);
+        for (name, value) in &values {
+            if name != "do" && !value.is_array() && !value.is_object() {
+                let path = format!("script[{index}].{name}");
+                let title = match action["do"] == "omit" && name == "per_mille" {
+                    true => t!("Message loss").into(),
+                    false => path.clone(),
+                };
+                all.push(SweepField::new(
+                    path,
+                    title,
+                    value,
+                    range_around(name, value),
+                ));
+            }
+        }
+    }
+    let (end, title) = (&document["until_ms"], t!("The run ends at").into());
+    all.push(SweepField::new(
+        "until_ms".into(),
+        title,
+        end,
+        range_around("until_ms", end),
+    ));
+    for field in parameter::fields(scenario) {
+        if !all.iter().any(|it| it.is_same(&field)) {
+            all.push(field);
+        }
+    }
+    all
+}
+
+/// The error message for an unknown field path, with a suggestion if one is close.
+fn unknown(all: &[SweepField], path: &str) -> String {
+    if path == "seed" {
+        return t!("the seed is not a varied field: give a number of seeds").into();
+    }
+    let paths: Vec<&str> = all.iter().map(|it| it.path.as_str()).collect();
+    let names: Vec<&str> = paths.iter().map(|it| last(it)).collect();
+    let by_name =
+        closest(last(path), &names).and_then(|name| paths.iter().find(|it| last(it) == name));
+    let name = quoted(&clipped(path));
+    match by_name.copied().or_else(|| closest(path, &paths)) {
+        Some(meant) => t!(
+            "unknown field {name}; did you mean {meant}?",
+            name,
+            meant = quoted(meant)
+        ),
+        None => {
+            let names = paths[..paths.len().min(60)].join(", ");
+            t!("unknown field {name}; known are {names}", name, names)
+        }
+    }
+}
+
+fn last(path: &str) -> &str {
+    path.rsplit('.').next().unwrap_or(path)
+}
+
+/// The number of nodes in each role, in the order of the roles.
+fn counts(scenario: &Scenario, document: &Value) -> Vec<SweepField> {
+    let roles = scenario.spec.roles.iter().enumerate();
+    let fields = roles.map(|(index, role)| {
+        let path = match document["cast"][role.plural].is_null() {
+            true if role.serves => "nodes".into(),
+            true => "clients".into(),
+            false => format!("cast.{}", role.plural),
+        };
+        let count = scenario.cast.count(index);
+        let min = role.bounds.0.max(if path == "nodes" { 3 } else { 1 });
+        let max = count.saturating_mul(2).max(12).min(role.bounds.1);
+        let range = integer_range(min.min(count.max(1)).into(), max.into());
+        SweepField::new(path, t(role.title).into(), &count.into(), range)
+    });
+    fields.collect()
+}
+
+fn setting(scenario: &Scenario, group: &str, parameter: &Parameter) -> Option<SweepField> {
+    let name = parameter.name;
+    let value = match group {
+        "workload" => scenario.workload.0.get(name).cloned(),
+        _ => (scenario.settings.0.get(name).cloned())
+            .or_else(|| (scenario.spec.meant)(name, &scenario.settings, &scenario.cast)),
+    };
+    let mut value = value.as_ref().map_or(Value::Null, write_value);
+    let range = match parameter.takes {
+        ParameterType::Span | ParameterType::Period => range_around("ms", &value),
+        ParameterType::Number { min, max } if name.ends_with("per_mille") => {
+            integer_range(min, max.min(2000))
+        }
+        ParameterType::Number { min, max } => {
+            let twice = value.as_i64().unwrap_or(0).saturating_mul(2);
+            let reach = if name.ends_with("per_s") { 200 } else { 10 };
+            integer_range(min, twice.max(min + reach - 1).min(max))
+        }
+        ParameterType::Votes => {
+            value = scenario.votes().quorum.into();
+            integer_range(1, scenario.servers().into())
+        }
+        ParameterType::Flag => "false,true".into(),
+        ParameterType::Choice(names) if !names.is_empty() => names.join(","),
+        _ => return None,
+    };
+    let path = match name {
+        "quorum" => name.into(),
+        _ => format!("{group}.{name}"),
+    };
+    let title = if parameter.title.is_empty() {
+        name
+    } else {
+        t(parameter.title)
+    };
+    Some(SweepField::new(path, title.into(), &value, range))
+}
+
+fn latency_title(name: &str) -> String {
+    match name {
+        "ms" => t!("One-way delay"),
+        "min_ms" => t!("Minimum delay"),
+        "max_ms" => t!("Maximum delay"),
+        "mean_ms" => t!("Mean delay"),
+        "sd_ms" => t!("Standard deviation of the delay"),
+        "jitter_ms" => t!("Maximum jitter"),
+        "shape" => t!("Shape of the delay distribution"),
+        other => other,
+    }
+    .into()
+}
+
+/// A range of whole numbers in round steps.
+fn integer_range(min: i64, max: i64) -> String {
+    let max = max.max(min);
+    match step((max - min).unsigned_abs(), STEPS) as i64 {
+        1 => format!("{min}..{max}"),
+        by => format!("{}..{max}:{by}", (min + by - 1) / by * by),
+    }
+}
+
+/// A range for a field whose bounds are not declared, by its name and its value.
+fn range_around(name: &str, value: &Value) -> String {
+    let given = value.as_f64().filter(|it| *it > 0.0);
+    match value {
+        Value::Bool(_) => "false,true".into(),
+        Value::String(name) => name.clone(),
+        _ if name.ends_with("per_mille") => {
+            integer_range(0, (given.unwrap_or(0.0) as i64 * 2).clamp(300, 1000))
+        }
+        _ if name.ends_with("ms") => {
+            let max = (given.unwrap_or(500.0) * 2000.0) as u64;
+            let by = number(step(max, STEPS) as i64);
+            format!("{by}..{}:{by}", number(max as i64))
+        }
+        _ => integer_range(1, (given.unwrap_or(0.0) as i64).saturating_mul(2).max(10)),
+    }
+}

@@ -1,0 +1,165 @@
+//! URL parameters, such as `loss`, as the fields of a sweep.
+
+use super::SweepField;
+use quorumscope_engine::base::json::Field;
+use quorumscope_engine::base::problem::Problem;
+use quorumscope_engine::model::knob::NodeFilter;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::t;
+use serde_json::{Value, json};
+
+/// The document path that a URL parameter abbreviates, if any.
+pub(super) fn path_of(scenario: &Scenario, name: &str) -> Option<String> {
+    let spec = scenario.spec;
+    let name = match name {
+        "n" => return Some("nodes".into()),
+        "until" => return Some("until_ms".into()),
+        "quorum" | "settings.quorum" => return Some("quorum".into()),
+        "gap" => "gap_ms",
+        "timeout" => spec
+            .knobs
+            .iter()
+            .map(|it| it.name)
+            .find(|it| it.ends_with("timeout_ms"))?,
+        other => other,
+    };
+    let mut groups = [("settings", spec.knobs), ("workload", spec.workload)].into_iter();
+    let (group, _) = groups.find(|(_, parameters)| parameters.iter().any(|it| it.name == name))?;
+    Some(format!("{group}.{name}"))
+}
+
+/// A URL parameter that does not map to a single value of the scenario document.
+///
+/// These are applied after the other fields and in this order, as the last can remove actions.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum LinkParameter {
+    Latency,
+    Loss,
+    Behaviour,
+    Byzantine,
+}
+
+/// The fields of the parameters that apply to a scenario.
+pub(super) fn fields(scenario: &Scenario) -> Vec<SweepField> {
+    let field = |parameter, name: &str, title: &str, range: &str| SweepField {
+        parameter: Some(parameter),
+        ..SweepField::new(name.into(), title.into(), &Value::Null, range.into())
+    };
+    let mut latency = field(
+        LinkParameter::Latency,
+        "latency",
+        t!("One-way delay"),
+        "10..100:10",
+    );
+    latency.document_path = "latency.ms".into();
+    let mut loss = field(LinkParameter::Loss, "loss", t!("Message loss"), "0..30:2");
+    let script = script_of(&scenario.canonical());
+    let index = script
+        .iter()
+        .position(is_uniform_loss)
+        .unwrap_or(script.len());
+    loss.document_path = format!("script[{index}].per_mille");
+    let mut all = vec![latency, loss];
+    let names: Vec<&str> = scenario.spec.behaviours.iter().map(|it| it.name).collect();
+    if !names.is_empty() {
+        let counts = format!("0..{}", scenario.servers().div_ceil(2));
+        all.extend([
+            field(
+                LinkParameter::Byzantine,
+                "f",
+                t!("Byzantine nodes"),
+                &counts,
+            ),
+            field(
+                LinkParameter::Behaviour,
+                "behaviour",
+                t!("Behaviour"),
+                &names.join(","),
+            ),
+        ]);
+    }
+    all
+}
+
+impl LinkParameter {
+    /// Sets this parameter in a scenario document, replacing any previous value.
+    pub(super) fn set(self, document: &mut Value, value: &Value) -> Result<(), Problem> {
+        let mut script = script_of(document);
+        match self {
+            Self::Latency => document["latency"] = json!({ "model": "constant", "ms": value }),
+            Self::Loss => {
+                let action = json!({ "do": "omit", "per_mille": per_mille(value)? });
+                match script.iter().position(is_uniform_loss) {
+                    Some(index) => script[index] = action,
+                    None => script.push(action),
+                }
+            }
+            Self::Behaviour => {
+                if !script.iter().any(is_byzantine) {
+                    script = with_byzantine(document, &1.into())?;
+                }
+                for action in script.iter_mut().filter(|it| is_byzantine(it)) {
+                    *action =
+                        json!({ "do": "corrupt", "node": action["node"], "behaviour": value });
+                }
+            }
+            Self::Byzantine => script = with_byzantine(document, value)?,
+        }
+        document["script"] = script.into();
+        Ok(())
+    }
+}
+
+fn script_of(document: &Value) -> Vec<Value> {
+    document["script"].as_array().cloned().unwrap_or_default()
+}
+
+fn is_byzantine(action: &Value) -> bool {
+    action["do"] == "corrupt"
+}
+
+/// Whether an action loses messages on every link, throughout the run.
+fn is_uniform_loss(action: &Value) -> bool {
+    let is_plain = |(name, value): (&String, &Value)| match name.as_str() {
+        "do" => value == "omit",
+        "at_ms" => value.as_f64() == Some(0.0),
+        other => other == "per_mille",
+    };
+    action.as_object().is_some_and(|it| it.iter().all(is_plain))
+}
+
+fn per_mille(value: &Value) -> Result<u16, Problem> {
+    let is_valid = |it: &f64| (0.0..=100.0).contains(it) && libm::round(it * 10.0) / 10.0 == *it;
+    let Some(percent) = value.as_f64().filter(is_valid) else {
+        let message = t!(
+            "must be a percentage from 0 to 100, with one decimal at most, not {value}",
+            value
+        );
+        return Err(Problem::new("loss", message));
+    };
+    Ok(libm::round(percent * 10.0) as u16)
+}
+
+/// The document's script, changed so that the first `count` servers are Byzantine. Each copies the
+/// script's first `corrupt` action, or gets a default behaviour if there is none.
+fn with_byzantine(document: &Value, count: &Value) -> Result<Vec<Value>, Problem> {
+    let (scenario, mut script) = (Scenario::from_value(document)?, script_of(document));
+    let spec = scenario.spec;
+    let default = spec
+        .behaviour("silent")
+        .or(spec.behaviours.first().copied());
+    let default = json!({ "do": "corrupt", "behaviour": default.map(|it| it.name) });
+    let mut action = script
+        .iter()
+        .find(|it| is_byzantine(it))
+        .cloned()
+        .unwrap_or(default);
+    let nodes: Vec<_> = scenario.cast.matching(NodeFilter::Serving).collect();
+    let count = Field::new(count, "f").whole(0, nodes.len() as i64)?;
+    script.retain(|it| !is_byzantine(it));
+    for node in &nodes[..count as usize] {
+        action["node"] = node.0.into();
+        script.push(action.clone());
+    }
+    Ok(script)
+}

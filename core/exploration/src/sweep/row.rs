@@ -1,0 +1,102 @@
+//! The measurements of one run of a sweep.
+
+use super::{Execution, Sweep};
+use quorumscope_engine::audit;
+use serde_json::{Value, json};
+
+/// How a run ended.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Status {
+    /// It ran to its end.
+    Complete,
+    /// It exceeded [`MAX_EVENTS`](super::MAX_EVENTS), and was measured there.
+    CutShort,
+    /// Its combination of values is not a valid scenario.
+    Rejected,
+}
+
+impl Status {
+    /// Its identifier in tables.
+    #[must_use]
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Complete => "complete",
+            Self::CutShort => "cut-short",
+            Self::Rejected => "rejected",
+        }
+    }
+}
+
+/// What was measured in one run.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Row {
+    /// The number of the run, from 0.
+    pub run: u64,
+    /// The value of each of the sweep's metrics; `None` where there was nothing to measure.
+    pub values: Vec<Option<f64>>,
+    /// The names of the violated properties.
+    pub violated: Vec<&'static str>,
+    /// How the run ended.
+    pub status: Status,
+}
+
+impl Row {
+    /// The row of a run whose scenario is not valid.
+    #[must_use]
+    pub fn rejected(sweep: &Sweep, run: u64) -> Self {
+        Self {
+            run,
+            values: vec![None; sweep.metrics.len()],
+            violated: Vec::new(),
+            status: Status::Rejected,
+        }
+    }
+
+    /// Measures a run that is over.
+    #[must_use]
+    pub fn measured(sweep: &Sweep, run: u64, execution: &Execution) -> Self {
+        let world = execution.world();
+        let values = sweep.metrics.iter().map(|it| (it.measure)(world));
+        // Adding zero turns the negative zero of an empty sum into a plain one.
+        let plain = |value: Option<f64>| value.filter(|it| it.is_finite()).map(|it| it + 0.0);
+        let violated = world.properties().iter().filter(|it| !it.holds());
+        Self {
+            run,
+            values: values.map(plain).collect(),
+            violated: violated.map(|it| it.promise.name).collect(),
+            status: match execution.is_cut_short() {
+                true => Status::CutShort,
+                false => Status::Complete,
+            },
+        }
+    }
+
+    /// The row as JSON, to pass it between workers. Numbers are texts, which keep every digit.
+    #[must_use]
+    pub fn to_value(&self) -> Value {
+        let text = |value: &Option<f64>| value.map(|it| it.to_string());
+        let values: Value = self.values.iter().map(text).collect();
+        json!([self.run, values, self.violated, self.status.name()])
+    }
+
+    /// Reads what [`Self::to_value`] writes; `None` if it is not a row of this sweep.
+    #[must_use]
+    pub fn from_value(sweep: &Sweep, row: &Value) -> Option<Self> {
+        let number = |index: usize| row[1][index].as_str()?.parse().ok();
+        let violated = row[2].as_array()?;
+        // The sweep may turn the audit on.
+        let audited = audit::enabled(&sweep.scenario).ok();
+        let properties = audited.as_ref().unwrap_or(&sweep.scenario).properties();
+        let names = properties.map(|it| it.name);
+        let known = |given: &Value| names.clone().find(|name| given == name);
+        let statuses = [Status::Complete, Status::CutShort, Status::Rejected];
+        Some(Self {
+            run: row[0].as_u64().filter(|run| *run < sweep.runs())?,
+            values: (0..sweep.metrics.len()).map(number).collect(),
+            violated: violated.iter().map(known).collect::<Option<_>>()?,
+            status: statuses.into_iter().find(|it| row[3] == it.name())?,
+        })
+    }
+}
