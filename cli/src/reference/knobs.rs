@@ -8,7 +8,7 @@ use quorumscope_core::engine::model::removable;
 use quorumscope_core::engine::model::spec::Spec;
 use quorumscope_core::engine::scenario::write_value;
 use quorumscope_core::engine::text::language::t;
-use quorumscope_core::systems::declared;
+use quorumscope_core::systems::declared::{self, Meaning};
 use serde_json::Value;
 
 /// The values that a parameter accepts.
@@ -32,7 +32,7 @@ pub fn type_of(spec: &Spec, parameter: &Parameter) -> String {
         ParameterType::Nodes => "list of nodes".into(),
         ParameterType::Members => "list of server nodes".into(),
         ParameterType::Groups => "list of disjoint lists of nodes".into(),
-        ParameterType::Paths if declared::quorum_lists(spec.name).contains(&parameter.name) => {
+        ParameterType::Paths if declared::means(spec.name, parameter.name, Meaning::Quorums) => {
             "list of lists of distinct nodes".into()
         }
         ParameterType::Paths => "list of paths, each a list of distinct nodes".into(),

@@ -9,7 +9,7 @@ use quorumscope_core::engine::model::membership::Membership;
 use quorumscope_core::engine::model::removable;
 use quorumscope_core::engine::model::spec::Spec;
 use quorumscope_core::engine::scenario::{Scenario, action_from_value};
-use quorumscope_core::systems::declared;
+use quorumscope_core::systems::declared::{self, Meaning};
 use rand::{RngExt, SeedableRng};
 use serde_json::{Value, json};
 
@@ -76,7 +76,7 @@ pub(super) fn parameters(
         // The default program serves only the default workload.
         spec.workload
             .iter()
-            .filter(|parameter| declared::problem_parameter(spec.name) != Some(parameter.name))
+            .filter(|parameter| !declared::means(spec.name, parameter.name, Meaning::Problem))
             .map(|parameter| ("workload", parameter)),
     )
 }
@@ -172,7 +172,7 @@ pub(super) fn value(
     membership: Membership,
 ) -> Value {
     let total = u64::from(membership.total());
-    let is_in = |names: &[&str]| names.contains(&parameter.name);
+    let is = |meaning| declared::means(spec.name, parameter.name, meaning);
     match parameter.takes {
         ParameterType::Node(among) => {
             let candidates: Vec<u16> = membership.matching(among).map(|node| node.0).collect();
@@ -191,15 +191,15 @@ pub(super) fn value(
             json!([one, other])
         }
         // Majorities always intersect.
-        ParameterType::Paths if is_in(declared::quorum_lists(spec.name)) => {
+        ParameterType::Paths if is(Meaning::Quorums) => {
             let majority =
                 |first| -> Value { (first..=first + total / 2).map(|it| it % total).collect() };
             (0..total).map(majority).collect()
         }
-        ParameterType::Numbers { .. } if is_in(declared::identifier_lists(spec.name)) => {
+        ParameterType::Numbers { .. } if is(Meaning::Identifiers) => {
             some(rng, total, total.max(64)).into()
         }
-        ParameterType::Numbers { .. } if is_in(declared::weight_lists(spec.name)) => {
+        ParameterType::Numbers { .. } if is(Meaning::Weights) => {
             (0..total).map(|_| rng.random_range(1..=9)).collect()
         }
         ParameterType::Paths => json!([random_subset(rng, total), random_subset(rng, total)]),

@@ -22,6 +22,8 @@ pub mod ignored;
 pub mod lesson;
 #[doc(hidden)]
 pub mod log_format;
+#[doc(hidden)]
+pub mod meaning;
 pub mod metric;
 #[doc(hidden)]
 pub mod needs;
@@ -29,3 +31,5 @@ pub mod opening;
 #[doc(hidden)]
 pub mod overview;
 pub mod preset;
+#[doc(hidden)]
+pub mod timeline;

@@ -13,7 +13,7 @@ use crate::link::{ENGINE, LinkExtras, fragment};
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::declarations::metric::Metric;
 use quorumscope_exploration::sweep::{Row, Sweep, VIOLATIONS, written};
-use quorumscope_systems::declared;
+use quorumscope_systems::declared::{self, Meaning};
 use serde_json::json;
 
 /// The metric that a chart shows unless one is chosen.
@@ -21,7 +21,7 @@ use serde_json::json;
 pub fn usual_metric(sweep: &Sweep) -> &'static Metric {
     let path = sweep.varied()[0].field.standard_path();
     let system = sweep.scenario().spec.name;
-    let mut failover = declared::failover_settings(system).iter();
+    let mut failover = declared::named(system, Meaning::FailoverTimeout);
     let is_fault = path.starts_with("script") || failover.any(|name| path.contains(name));
     let first: &[&str] = match path {
         "nodes" => &["messages_per_answer", "messages"],
@@ -29,7 +29,7 @@ pub fn usual_metric(sweep: &Sweep) -> &'static Metric {
         _ if is_fault && sweep.scenario().spec.decision.is_some() => &["availability"],
         _ => &[],
     };
-    let main = declared::main_metric(system);
+    let main = declared::named(system, Meaning::MainMetric).next();
     let named = |name: &&str| sweep.metrics().iter().find(|it| it.name == *name);
     let found = first
         .iter()

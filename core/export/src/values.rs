@@ -7,7 +7,7 @@ use quorumscope_engine::base::json::{clipped, quoted};
 use quorumscope_engine::model::knob::{Parameter, ParameterType};
 use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::t;
-use quorumscope_systems::declared;
+use quorumscope_systems::declared::{self, Meaning};
 use serde_json::Value;
 
 pub(crate) mod identifiers;
@@ -40,7 +40,7 @@ pub(crate) const fn is_list(takes: ParameterType) -> bool {
 
 /// Whether a setting lists weights, of which only the ratios count.
 pub(crate) fn is_weights(field: &str, spec: &Spec) -> bool {
-    declared::weight_lists(spec.name).contains(&field)
+    declared::means(spec.name, field, Meaning::Weights)
 }
 
 /// Reads a number for the field of this name, with one of its units or as a share.
@@ -127,6 +127,5 @@ pub(crate) fn latency(text: &str) -> Result<Value, String> {
 
 /// The number of nodes that a list among the settings implies; `length` gives a setting's length.
 pub(crate) fn node_count(spec: &Spec, length: &dyn Fn(&str) -> Option<usize>) -> Option<usize> {
-    let mut lists = declared::sizing_lists(spec.name).iter();
-    lists.find_map(|(name, least)| length(name).filter(|length| length >= least))
+    declared::per_node(spec.name).find_map(|(name, least)| length(name).filter(|it| *it >= least))
 }

@@ -5,7 +5,7 @@ use quorumscope_core::engine::base::quorum::Quorums;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::systems::attack::{leading, with_servers, with_traitors};
 use quorumscope_core::systems::bound_map::{BoundMap, Cell, Measurement, traitor_bound, worst};
-use quorumscope_core::systems::declared::{bound_settings, tolerance_setting};
+use quorumscope_core::systems::declared::{Meaning, named};
 use quorumscope_tests::systems;
 
 fn map_of(document: &str) -> BoundMap {
@@ -138,10 +138,7 @@ fn every_run_is_what_the_settings_give_and_opens_the_same_map() {
     assert!(mapped.len() >= 2);
     for start in mapped {
         let (spec, map) = (start.spec, BoundMap::new(&start));
-        let tolerance = tolerance_setting(spec.name);
-        for name in bound_settings(spec.name).iter().chain(&tolerance) {
-            assert!(spec.knobs.iter().any(|it| it.name == *name), "{name}");
-        }
+        let tolerance = named(spec.name, Meaning::Tolerance).next();
         assert!(leading(spec).len() >= 2, "{}", spec.name);
         for attempt in map.attempts() {
             let Ok(mut played) = map.scenario_of(*attempt) else {

@@ -1,7 +1,9 @@
 //! The list of systems agrees with the systems themselves.
 
 use quorumscope_core::analysis::lesson::Reason;
+use quorumscope_core::engine::model::knob::{Parameter, ParameterType};
 use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::systems::declared::{self, Meaning};
 use quorumscope_core::systems::{ALL, FIRST, LISTED, add, first, presets, reasons_of, unseen};
 use quorumscope_tests::systems;
 
@@ -43,5 +45,58 @@ fn every_preset_parses_and_has_a_unique_name() {
         }
         let first = all.iter().position(|other| other.name == preset.name);
         assert_eq!(first, Some(index), "{}", preset.name);
+    }
+}
+
+#[test]
+fn each_declared_meaning_names_something_of_the_right_type() {
+    for system in ALL {
+        let spec = system.spec;
+        for &(name, meaning) in declared::meanings(spec.name) {
+            let type_in = |all: &[Parameter]| Some(all.iter().find(|it| it.name == name)?.takes);
+            let setting = type_in(spec.knobs);
+            let is_numbers = matches!(setting, Some(ParameterType::Numbers { .. }));
+            let mut actions = spec.extensions().actions.iter();
+            let exists = match meaning {
+                Meaning::PerNode(_) | Meaning::MovesBound | Meaning::Tolerance => setting.is_some(),
+                Meaning::Identifiers | Meaning::Weights => is_numbers,
+                Meaning::Quorums => matches!(setting, Some(ParameterType::Paths)),
+                Meaning::FailoverTimeout => {
+                    matches!(setting, Some(ParameterType::Span | ParameterType::Period))
+                }
+                Meaning::Problem => type_in(spec.workload).is_some(),
+                Meaning::Cosmetic => actions.any(|it| type_in(it.knobs).is_some()),
+                Meaning::Termination | Meaning::AgreementOnMessages => {
+                    spec.promises.iter().any(|it| it.name == name)
+                }
+                Meaning::MainMetric => system.metrics.iter().any(|it| it.name == name),
+            };
+            assert!(exists, "{}: {name} as {meaning:?}", spec.name);
+        }
+        for single in [
+            Meaning::Tolerance,
+            Meaning::Problem,
+            Meaning::Termination,
+            Meaning::MainMetric,
+        ] {
+            let count = declared::named(spec.name, single).count();
+            assert!(count <= 1, "{}: {single:?}", spec.name);
+        }
+    }
+}
+
+#[test]
+fn each_timeline_names_its_systems_rules_stages_and_actions() {
+    for spec in systems() {
+        let (timeline, actions) = (declared::timeline(spec.name), spec.extensions().actions);
+        for name in timeline.rules {
+            assert!(spec.rules.iter().any(|it| it.name == *name), "{name}");
+        }
+        for name in timeline.step_actions {
+            assert!(actions.iter().any(|it| it.name == *name), "{name}");
+        }
+        for &stage in timeline.stages.iter().chain(timeline.scripted_stages) {
+            assert!(usize::from(stage) < spec.stages.len(), "{}", spec.name);
+        }
     }
 }

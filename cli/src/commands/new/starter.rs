@@ -11,7 +11,7 @@ use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::engine::text::language::t;
 use quorumscope_core::engine::text::template::capital;
 use quorumscope_core::engine::world::open;
-use quorumscope_core::systems::declared;
+use quorumscope_core::systems::declared::{self, Meaning};
 use serde_json::{Value, json};
 
 /// How many settings a starter shows. A system lists its most important ones first.
@@ -104,7 +104,7 @@ fn membership(spec: &Spec) -> Item {
 
 fn workload(spec: &Spec) -> Vec<Item> {
     let shown = |parameter: &&Parameter| {
-        declared::problem_parameter(spec.name) == Some(parameter.name)
+        declared::means(spec.name, parameter.name, Meaning::Problem)
             || [REQUESTS.name, GAP.name, READS.name].contains(&parameter.name)
     };
     let item = |parameter: &Parameter| {

@@ -143,7 +143,9 @@ impl Moments {
             }
             EventKind::Repaired => Some(Moment::Machine(event.node, true)),
             EventKind::Because(rule, label)
-                if declared::notable_rules(world.scenario().spec.name).contains(&rule.name) =>
+                if declared::timeline(world.scenario().spec.name)
+                    .rules
+                    .contains(&rule.name) =>
             {
                 Some(Moment::Applied(event.node, rule, *label))
             }
@@ -169,13 +171,16 @@ impl Moments {
             // Without clients, the nodes' decisions are the outcome of a run.
             Claim::Reached { stage, .. } => {
                 let spec = world.scenario().spec;
-                if declared::scripted_stages(spec.name).contains(&stage) {
+                if declared::timeline(spec.name)
+                    .scripted_stages
+                    .contains(&stage)
+                {
                     let (_, place) = self.action.filter(|(id, _)| *id == event.cause)?;
                     self.stored[place].1 = Moment::Scripted(by, claim.clone());
                     return None;
                 }
                 let is_final = spec.stages.get(usize::from(stage))?.firm;
-                declared::notable_stages(spec.name).contains(&stage)
+                declared::timeline(spec.name).stages.contains(&stage)
                     || is_final && !spec.roles.iter().any(|role| role.asks)
             }
             _ => false,

@@ -66,7 +66,7 @@ pub(super) fn summary(
 /// Whether a preset scripts each step on the way to a violation. Its timeline gets as
 /// much room as that of a user's script.
 fn is_worked_example(preset: &Preset, scenario: &Scenario) -> bool {
-    let steps = systems::declared::step_actions(scenario.spec.name);
+    let steps = systems::declared::timeline(scenario.spec.name).step_actions;
     let mut actions = scenario.script.iter();
     !preset.expects.breaks.is_empty() && actions.any(|it| steps.contains(&it.fault.name))
 }

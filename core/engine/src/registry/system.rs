@@ -11,11 +11,13 @@ use crate::declarations::facts::{Facts, Violation};
 use crate::declarations::failover::Failover;
 use crate::declarations::lesson::{Lesson, Reason};
 use crate::declarations::log_format::LogFormat;
+use crate::declarations::meaning::Meaning;
 use crate::declarations::metric::{self, Metric};
 use crate::declarations::needs::Need;
 use crate::declarations::opening::Opening;
 use crate::declarations::overview::{Overview, Topic};
 use crate::declarations::preset::Preset;
+use crate::declarations::timeline::Timeline;
 use crate::model::spec::Spec;
 use crate::outcome::explainer::Explainer;
 use crate::outcome::timeouts::Timeout;
@@ -92,54 +94,23 @@ pub struct Extras {
     /// Other names for it in links and files, separated by spaces, with the `setting=value` that
     /// they imply, if any.
     pub aliases: &'static [(&'static str, &'static str)],
-    /// The settings that list an entry for each node. From the given length on, such a list sets the
-    /// number of nodes in a link or file that leaves it out.
-    pub sizing_lists: &'static [(&'static str, usize)],
     /// What its settings, arguments and removable rules need in order to have an effect.
     pub needs: &'static [Need],
     /// Adapts the rest of a scenario after the page has changed the setting with this name.
     pub after_edit: fn(&mut Scenario, &str),
-    /// The settings that list distinct identifiers. Each gets a form field.
-    pub identifier_lists: &'static [&'static str],
-    /// Those of them with one entry for each node. Editing one sets the number of nodes.
-    pub per_node_lists: &'static [&'static str],
-    /// The settings that list one weight for all nodes, or one for each. Each gets a form field.
-    pub weight_lists: &'static [&'static str],
-    /// The settings that list a set of nodes for each node, any two of which must intersect.
-    pub quorum_lists: &'static [&'static str],
     /// Which of its Byzantine behaviours lead the menu, and the occasion that each needs.
     pub attacks: Attacks,
     /// The cases of the game "Find the traitor".
     pub cases: Cases,
     /// How the transcripts of its audit are laid out as tables.
     pub log_format: LogFormat,
-    /// The parameter of its workload that selects the problem which the user's program must solve.
-    pub problem_parameter: Option<&'static str>,
-    /// The parameters of its actions that only name something, so that menus omit their choices.
-    pub cosmetic_choices: &'static [&'static str],
-    /// The rules that the command line's timeline reports.
-    pub notable_rules: &'static [&'static str],
-    /// The indices of the stages that the timeline reports although they are not final.
-    pub notable_stages: &'static [u8],
-    /// The indices of the stages that the timeline reports in place of the action that caused them.
-    pub scripted_stages: &'static [u8],
-    /// The actions with which a preset scripts each step of a worked example.
-    pub step_actions: &'static [&'static str],
+    /// What some of its parameters, properties and metrics mean, by their names.
+    pub meanings: &'static [(&'static str, Meaning)],
+    /// What the command line's timeline reports of it.
+    pub timeline: Timeline,
     /// The fault in the scenario of `quorumscope new`, if the usual one does not suit it: `slow`,
     /// a `crash` without a restart, or `isolate` for the leader.
     pub starter_fault: Option<&'static str>,
-    /// The metric that a sweep shows first, if not the mean latency.
-    pub main_metric: Option<&'static str>,
-    /// The settings that decide how soon a leader is replaced. A sweep of one shows availability.
-    pub failover_settings: &'static [&'static str],
-    /// The settings that move its bound on traitors. The map of the bound offers them.
-    pub bound_settings: &'static [&'static str],
-    /// The setting that tells its algorithm how many traitors to tolerate, if n does not decide that.
-    pub tolerance_setting: Option<&'static str>,
-    /// The property that stays unchecked until the nodes have decided, if it has one of this name.
-    pub decision_property: &'static str,
-    /// Whether its property `agreement`, if any, concerns a decision and not a set of messages.
-    pub agrees_on_decision: bool,
 }
 
 impl Extras {
@@ -162,27 +133,12 @@ impl Extras {
         scenario_opening: |_| None,
         needs: &[],
         aliases: &[],
-        sizing_lists: &[],
         after_edit: |_, _| {},
-        identifier_lists: &[],
-        per_node_lists: &[],
-        weight_lists: &[],
-        quorum_lists: &[],
         attacks: Attacks::NONE,
         cases: Cases::NONE,
         log_format: LogFormat::PLAIN,
-        problem_parameter: None,
-        cosmetic_choices: &[],
-        notable_rules: &[],
-        notable_stages: &[],
-        scripted_stages: &[],
-        step_actions: &[],
+        meanings: &[],
+        timeline: Timeline::PLAIN,
         starter_fault: None,
-        main_metric: None,
-        failover_settings: &[],
-        bound_settings: &[],
-        tolerance_setting: None,
-        decision_property: "termination",
-        agrees_on_decision: true,
     };
 }

@@ -1,6 +1,6 @@
 //! The scenario edits behind the settings n, f and behaviour, for every system.
 
-use crate::declared::{attacks, weight_lists};
+use crate::declared::{Meaning, attacks, named};
 use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::scenario::Scenario;
 
@@ -21,7 +21,8 @@ pub fn with_servers(scenario: &Scenario, servers: u16) -> Scenario {
 #[must_use]
 pub fn with_count(scenario: &Scenario, role: usize, count: u16) -> Scenario {
     let system = scenario.spec.name;
-    attacks(system).with_count(scenario, (role, count), weight_lists(system))
+    let weights = Vec::from_iter(named(system, Meaning::Weights));
+    attacks(system).with_count(scenario, (role, count), &weights)
 }
 
 /// The few plain behaviours that lead the menu, the default first; none if the system has none.

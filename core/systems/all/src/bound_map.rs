@@ -5,7 +5,7 @@
 //! any way. Runs are numbered by f, then n, then attack, so that the costly ones come last.
 
 use crate::attack::{leading, with_servers, with_traitors};
-use crate::declared::tolerance_setting;
+use crate::declared::{Meaning, named};
 use crate::overview;
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::check::property::Property;
@@ -108,7 +108,7 @@ impl BoundMap {
     pub fn new(scenario: &Scenario) -> Self {
         let spec = scenario.spec;
         let mut base = with_traitors(&scenario.unannotated(), 0, "");
-        if let Some(name) = tolerance_setting(spec.name) {
+        if let Some(name) = named(spec.name, Meaning::Tolerance).next() {
             base.settings = spec.with(&base.settings, name, None);
         }
         let mut map = Self {
@@ -193,7 +193,7 @@ impl BoundMap {
     pub fn scenario_of(&self, attempt: Attempt) -> Result<Scenario, Problem> {
         let (spec, Cell { n, f }) = (self.base.spec, attempt.cell);
         let mut scenario = with_servers(&self.base, n);
-        if let Some(name) = tolerance_setting(spec.name)
+        if let Some(name) = named(spec.name, Meaning::Tolerance).next()
             && let Some(knob::Value::Number(default)) =
                 (spec.meant)(name, &scenario.settings, &scenario.cast)
             && default < f.into()

@@ -4,12 +4,17 @@
 //! The functions defined here answer whether or not the system is loaded; those of
 //! [`deferred`](crate::deferred) need the system.
 
+mod compat;
+
 pub use crate::deferred::{after_edit, attacks, facts, timeouts};
+pub use compat::*;
 use quorumscope_engine::declarations::case::Cases;
 use quorumscope_engine::declarations::closed_form::ClosedForm;
 use quorumscope_engine::declarations::failover::Failover;
 use quorumscope_engine::declarations::log_format::LogFormat;
+pub use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::declarations::overview::Topic;
+use quorumscope_engine::declarations::timeline::Timeline;
 use quorumscope_engine::registry::Extras;
 
 macro_rules! accessor {
@@ -57,32 +62,46 @@ macro_rules! tables {
             [$($system)*]
             closed_forms: &'static [ClosedForm],
             aliases: &'static [(&'static str, &'static str)],
-            sizing_lists: &'static [(&'static str, usize)],
-            identifier_lists: &'static [&'static str],
-            per_node_lists: &'static [&'static str],
-            weight_lists: &'static [&'static str],
-            quorum_lists: &'static [&'static str],
+            meanings: &'static [(&'static str, Meaning)],
+            timeline: Timeline,
             cases: Cases,
             log_format: LogFormat,
-            problem_parameter: Option<&'static str>,
-            cosmetic_choices: &'static [&'static str],
-            notable_rules: &'static [&'static str],
-            notable_stages: &'static [u8],
-            scripted_stages: &'static [u8],
-            step_actions: &'static [&'static str],
             starter_fault: Option<&'static str>,
-            main_metric: Option<&'static str>,
             failover: Option<Failover>,
-            failover_settings: &'static [&'static str],
-            bound_settings: &'static [&'static str],
-            tolerance_setting: Option<&'static str>,
-            decision_property: &'static str,
-            agrees_on_decision: bool,
         }
     };
 }
 
 crate::for_each_system!(tables);
+
+/// Whether a system gives this name this meaning.
+#[must_use]
+pub fn means(system: &str, name: &str, meaning: Meaning) -> bool {
+    meanings(system).contains(&(name, meaning))
+}
+
+/// The names to which a system gives this meaning.
+pub fn named(system: &str, meaning: Meaning) -> impl Iterator<Item = &'static str> + use<> {
+    let rows = meanings(system).iter().filter(move |it| it.1 == meaning);
+    rows.map(|it| it.0)
+}
+
+/// The settings that are [`Meaning::PerNode`], each with the length from which it sets the number
+/// of nodes.
+pub fn per_node(system: &str) -> impl Iterator<Item = (&'static str, usize)> + use<> {
+    meanings(system).iter().filter_map(|row| match *row {
+        (name, Meaning::PerNode(least)) => Some((name, least.into())),
+        _ => None,
+    })
+}
+
+/// The property that stays unchecked until the nodes have decided, if the system has one of this name.
+#[must_use]
+pub fn decision_property(system: &str) -> &'static str {
+    named(system, Meaning::Termination)
+        .next()
+        .unwrap_or("termination")
+}
 
 /// A system's row in each table. The last row holds the default, for a system that is not listed.
 fn row(system: &str) -> usize {

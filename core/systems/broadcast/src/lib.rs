@@ -22,6 +22,7 @@ mod stage;
 
 pub use message::{Broadcast, Msg};
 pub use node::Node;
+use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::registry::{Extras, System};
 pub use spec::SPEC;
 pub use spec::settings::Settings;
@@ -55,8 +56,10 @@ pub const EXTRAS: Extras = Extras {
         ("lamport-broadcast", "algorithm=lamport"),
     ],
     rule_terms: rules::TERMS,
-    cosmetic_choices: &["content"],
-    agrees_on_decision: false,
     facts: facts::of,
+    meanings: &[
+        ("content", Meaning::Cosmetic),
+        ("agreement", Meaning::AgreementOnMessages),
+    ],
     ..Extras::NONE
 };

@@ -36,6 +36,7 @@ pub use message::Msg;
 pub use node::{Cache, Timer};
 use node::{EDGES, NodeContext, ORIGIN, stages};
 pub use object::{How, Object};
+use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::registry::{Extras, System};
 pub use spec::{SPEC, Settings};
 
@@ -59,8 +60,8 @@ pub const EXTRAS: Extras = Extras {
     closed_forms: charts::CLOSED_FORMS,
     aliases: &[("caching cdn", "")],
     rule_terms: rules::TERMS,
-    main_metric: Some("hit"),
     facts: facts::of,
+    meanings: &[("hit", Meaning::MainMetric)],
     ..Extras::NONE
 };
 

@@ -24,6 +24,7 @@ mod spec;
 mod stage;
 
 pub use node::Node;
+use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::registry::{Extras, System};
 pub use spec::SPEC;
 
@@ -44,11 +45,13 @@ pub const EXTRAS: Extras = Extras {
     experiments: overview::EXPERIMENTS,
     closed_forms: spec::metrics::CLOSED_FORMS,
     aliases: &[("dht distributed-hash-table", "")],
-    sizing_lists: &[("ids", 2)],
     rule_terms: rules::TERMS,
-    identifier_lists: &["ids", "keys"],
-    per_node_lists: &["ids"],
     starter_fault: Some("crash"),
     facts: facts::of,
+    meanings: &[
+        ("ids", Meaning::PerNode(2)),
+        ("ids", Meaning::Identifiers),
+        ("keys", Meaning::Identifiers),
+    ],
     ..Extras::NONE
 };

@@ -34,6 +34,7 @@ pub use message::Msg;
 #[allow(deprecated)]
 pub use node::Timepiece;
 pub use node::{ClockNode, Timer};
+use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::registry::{Extras, System};
 pub use spec::{Config, Mode, SPEC, Settings};
 
@@ -61,8 +62,8 @@ pub const EXTRAS: Extras = Extras {
         ("berkeley", "mode=berkeley"),
     ],
     rule_terms: rules::TERMS,
-    main_metric: Some("error_ms"),
     facts: facts::of,
+    meanings: &[("error_ms", Meaning::MainMetric)],
     ..Extras::NONE
 };
 

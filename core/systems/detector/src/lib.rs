@@ -36,6 +36,7 @@ use labels::period_label;
 pub use message::Msg;
 use node::Algorithm;
 pub use node::{Monitor, Timer};
+use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::registry::{Extras, System};
 pub use spec::{Config, Mode, SPEC, Settings};
 
@@ -66,8 +67,8 @@ pub const EXTRAS: Extras = Extras {
     ],
     rule_terms: rules::TERMS,
     starter_fault: Some("crash"),
-    main_metric: Some("mistakes_per_hour"),
     facts: facts::of,
+    meanings: &[("mistakes_per_hour", Meaning::MainMetric)],
     ..Extras::NONE
 };
 

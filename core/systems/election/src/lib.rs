@@ -20,6 +20,7 @@ mod spec;
 mod stage;
 
 pub use node::Node;
+use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::registry::{Extras, System};
 pub use spec::SPEC;
 
@@ -45,11 +46,9 @@ pub const EXTRAS: Extras = Extras {
         ("chang-roberts ring-election lcr", "algorithm=chang-roberts"),
         ("ring-list", "algorithm=ring-list"),
     ],
-    sizing_lists: &[("ids", 2)],
     rule_terms: rules::TERMS,
-    identifier_lists: &["ids"],
-    per_node_lists: &["ids"],
     starter_fault: Some("crash"),
     facts: facts::of,
+    meanings: &[("ids", Meaning::PerNode(2)), ("ids", Meaning::Identifiers)],
     ..Extras::NONE
 };

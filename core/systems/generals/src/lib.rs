@@ -38,6 +38,7 @@ mod stage;
 use labels::label;
 use node::{AlgorithmState, NodeContext, Setup};
 pub use node::{General, Timer};
+use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::registry::{Extras, System};
 pub use spec::{Algorithm, SPEC, Settings, Tie, messages};
 
@@ -66,8 +67,6 @@ pub const EXTRAS: Extras = Extras {
     explainer: Some(&outcome::EXPLAINER),
     accountability: Some(&audit::ACCOUNTABILITY),
     timeouts: outcome::TIMEOUTS,
-    bound_settings: &["algorithm"],
-    tolerance_setting: Some("m"),
     aliases: &[
         ("byzantine-generals byzantine-agreement", ""),
         ("om oral-messages", "algorithm=om"),
@@ -76,8 +75,12 @@ pub const EXTRAS: Extras = Extras {
         ("king2", "algorithm=king2"),
     ],
     rule_terms: rules::TERMS,
-    decision_property: "IC1",
     facts: facts::of,
+    meanings: &[
+        ("algorithm", Meaning::MovesBound),
+        ("m", Meaning::Tolerance),
+        ("IC1", Meaning::Termination),
+    ],
     ..Extras::NONE
 };
 

@@ -22,6 +22,7 @@ mod state;
 mod value;
 
 pub use node::Node;
+use quorumscope_engine::declarations::timeline::Timeline;
 use quorumscope_engine::registry::{Extras, System};
 pub use spec::SPEC;
 
@@ -52,7 +53,10 @@ pub const EXTRAS: Extras = Extras {
     ],
     rule_terms: rules::TERMS,
     after_edit: spec::data_type::reconcile,
-    step_actions: &["gossip"],
     facts: facts::of,
+    timeline: Timeline {
+        step_actions: &["gossip"],
+        ..Timeline::PLAIN
+    },
     ..Extras::NONE
 };

@@ -34,6 +34,7 @@ mod word_counts;
 pub use message::Msg;
 use node::{DATANODES, NAMENODES, NodeContext, STANDBYS, stages};
 pub use node::{Hadoop, Timer};
+use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::registry::{Extras, System};
 pub use spec::{SPEC, Settings};
 
@@ -55,8 +56,8 @@ pub const EXTRAS: Extras = Extras {
     experiments: overview::EXPERIMENTS,
     aliases: &[("mapreduce hdfs", "")],
     rule_terms: rules::TERMS,
-    main_metric: Some("finished_ms"),
     facts: facts::of,
+    meanings: &[("finished_ms", Meaning::MainMetric)],
     ..Extras::NONE
 };
 

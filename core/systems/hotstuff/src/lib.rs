@@ -31,6 +31,7 @@ pub use message::Msg;
 pub use node::{Node, Timer};
 use quorumscope_engine::declarations::common_charts::COST;
 use quorumscope_engine::declarations::facts::common;
+use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::registry::{Extras, System};
 pub use spec::SPEC;
 pub use spec::settings::Settings;
@@ -60,8 +61,6 @@ pub const EXTRAS: Extras = Extras {
     explainer: Some(&outcome::EXPLAINER),
     accountability: Some(&audit::ACCOUNTABILITY),
     timeouts: outcome::TIMEOUTS,
-    bound_settings: &["quorum"],
-    failover_settings: &["view_timeout_ms"],
     starter_fault: Some("isolate"),
     aliases: &[
         ("chained-hotstuff", ""),
@@ -69,5 +68,9 @@ pub const EXTRAS: Extras = Extras {
     ],
     rule_terms: rules::TERMS,
     facts: common::facts,
+    meanings: &[
+        ("quorum", Meaning::MovesBound),
+        ("view_timeout_ms", Meaning::FailoverTimeout),
+    ],
     ..Extras::NONE
 };

@@ -22,6 +22,7 @@ mod voting_sets;
 
 pub use message::Msg;
 pub use node::{Node, Timer};
+use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::registry::{Extras, System};
 pub use spec::SPEC;
 pub use spec::settings::Settings;
@@ -51,10 +52,12 @@ pub const EXTRAS: Extras = Extras {
         ("maekawa", "algorithm=maekawa"),
         ("lease", "algorithm=lease"),
     ],
-    sizing_lists: &[(voting_sets::SETTING, 2)],
     rule_terms: rules::TERMS,
-    quorum_lists: &[voting_sets::SETTING],
     starter_fault: Some("slow"),
     facts: facts::of,
+    meanings: &[
+        (voting_sets::SETTING, Meaning::PerNode(2)),
+        (voting_sets::SETTING, Meaning::Quorums),
+    ],
     ..Extras::NONE
 };

@@ -23,6 +23,8 @@ mod stage;
 mod store;
 
 pub use node::Node;
+use quorumscope_engine::declarations::meaning::Meaning;
+use quorumscope_engine::declarations::timeline::Timeline;
 use quorumscope_engine::registry::{Extras, System};
 pub use spec::SPEC;
 
@@ -46,15 +48,16 @@ pub const EXTRAS: Extras = Extras {
         "bitcoin blockchain proof-of-work pow nakamoto-consensus",
         "",
     )],
-    sizing_lists: &[("power", 2)],
     rule_terms: rules::TERMS,
-    weight_lists: &["power"],
     attacks: overview::ATTACKS,
-    notable_rules: rules::ATTACKS,
-    notable_stages: &[spec::REORGANIZED],
-    scripted_stages: &[spec::FOUND],
-    step_actions: &["mine"],
     needs: needs::ALL,
     facts: facts::of,
+    meanings: &[("power", Meaning::PerNode(2)), ("power", Meaning::Weights)],
+    timeline: Timeline {
+        rules: rules::ATTACKS,
+        stages: &[spec::REORGANIZED],
+        scripted_stages: &[spec::FOUND],
+        step_actions: &["mine"],
+    },
     ..Extras::NONE
 };

@@ -24,6 +24,7 @@ mod stage;
 mod topology;
 mod traitor;
 
+use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::registry::{Extras, System};
 #[doc(hidden)]
 pub use quorumscope_sandbox::{folder, foreign, lacks_polyfills};
@@ -54,8 +55,8 @@ pub const EXTRAS: Extras = Extras {
     experiments: overview::EXPERIMENTS,
     attacks: overview::ATTACKS,
     scenario_opening: stage::byzantine_opening,
-    problem_parameter: Some("type"),
     aliases: &[("maelstrom", "")],
     facts: facts::of,
+    meanings: &[("type", Meaning::Problem)],
     ..Extras::NONE
 };

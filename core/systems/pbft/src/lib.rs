@@ -44,6 +44,7 @@ mod stage;
 pub use message::Msg;
 use node::NodeContext;
 pub use node::{Pbft, Timer};
+use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::registry::{Extras, System};
 pub use spec::{SPEC, Settings};
 
@@ -74,10 +75,10 @@ pub const EXTRAS: Extras = Extras {
     explainer: Some(&outcome::EXPLAINER),
     accountability: Some(&audit::ACCOUNTABILITY),
     timeouts: outcome::TIMEOUTS,
-    bound_settings: &["quorum"],
     aliases: &[("bft practical-bft practical-byzantine-fault-tolerance", "")],
     rule_terms: rules::TERMS,
     facts: facts::of,
+    meanings: &[("quorum", Meaning::MovesBound)],
     ..Extras::NONE
 };
 

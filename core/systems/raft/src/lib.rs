@@ -44,6 +44,7 @@ use labels::{label, term_label};
 pub use message::Msg;
 use node::NodeContext;
 pub use node::{Raft, Timer};
+use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::registry::{Extras, System};
 pub use spec::{SPEC, Settings};
 
@@ -70,10 +71,16 @@ pub const EXTRAS: Extras = Extras {
     explainer: Some(&outcome::EXPLAINER),
     timeouts: outcome::TIMEOUTS,
     // A shorter list leaves the other default servers as they are.
-    sizing_lists: &[("timeouts_ms", 6), ("logs", 6), ("terms", 6), ("votes", 6)],
     rule_terms: rules::TERMS,
-    failover_settings: &["election_min_ms", "election_max_ms"],
     facts: facts::of,
+    meanings: &[
+        ("timeouts_ms", Meaning::PerNode(6)),
+        ("logs", Meaning::PerNode(6)),
+        ("terms", Meaning::PerNode(6)),
+        ("votes", Meaning::PerNode(6)),
+        ("election_min_ms", Meaning::FailoverTimeout),
+        ("election_max_ms", Meaning::FailoverTimeout),
+    ],
     ..Extras::NONE
 };
 

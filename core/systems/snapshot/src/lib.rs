@@ -22,6 +22,7 @@ mod topology;
 
 pub use message::Msg;
 pub use node::{Node, Timer};
+use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::registry::{Extras, System};
 pub use spec::SPEC;
 pub use spec::settings::Settings;
@@ -45,8 +46,8 @@ pub const EXTRAS: Extras = Extras {
         ("snapshots", ""),
         ("chandy-lamport", "algorithm=chandy-lamport"),
     ],
-    sizing_lists: &[("balances", 2)],
     rule_terms: rules::TERMS,
     facts: facts::of,
+    meanings: &[("balances", Meaning::PerNode(2))],
     ..Extras::NONE
 };

@@ -32,6 +32,8 @@ pub use message::Msg;
 pub use node::{Node, Timer};
 use quorumscope_engine::declarations::common_charts::{COST, HISTORY};
 use quorumscope_engine::declarations::facts::common;
+use quorumscope_engine::declarations::meaning::Meaning;
+use quorumscope_engine::declarations::timeline::Timeline;
 use quorumscope_engine::registry::{Extras, System};
 pub use spec::SPEC;
 pub use spec::settings::Settings;
@@ -61,10 +63,13 @@ pub const EXTRAS: Extras = Extras {
     explainer: Some(&outcome::EXPLAINER),
     accountability: Some(&audit::ACCOUNTABILITY),
     timeouts: outcome::TIMEOUTS,
-    bound_settings: &["quorum"],
     aliases: &[("cometbft", "")],
     rule_terms: rules::TERMS,
-    notable_rules: &[rules::REFUSE.name, rules::UNLOCK.name],
     facts: common::facts,
+    meanings: &[("quorum", Meaning::MovesBound)],
+    timeline: Timeline {
+        rules: &[rules::REFUSE.name, rules::UNLOCK.name],
+        ..Timeline::PLAIN
+    },
     ..Extras::NONE
 };

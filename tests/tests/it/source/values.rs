@@ -4,6 +4,7 @@ use super::{assert_rejected, read, strict};
 use quorumscope_core::engine::model::knob::ParameterType;
 use quorumscope_core::engine::scenario::{Scenario, write_value};
 use quorumscope_core::export::{link, source, yaml};
+use quorumscope_core::systems::declared::Meaning;
 use quorumscope_core::systems::{self, declared, presets};
 use serde_json::{Value, json};
 
@@ -121,20 +122,20 @@ fn weights_may_be_shares_that_add_up() {
 #[test]
 fn a_list_for_each_node_gives_the_number_of_nodes() {
     for spec in systems::ALL.iter().map(|it| it.spec) {
-        let sizing = declared::sizing_lists(spec.name);
-        let tables = [
-            declared::per_node_lists,
-            declared::weight_lists,
-            declared::quorum_lists,
-        ];
-        for name in tables.iter().flat_map(|table| table(spec.name)) {
-            assert!(sizing.iter().any(|it| it.0 == *name), "{name}");
+        for name in [Meaning::Weights, Meaning::Quorums]
+            .into_iter()
+            .flat_map(|it| declared::named(spec.name, it))
+        {
+            assert!(
+                declared::per_node(spec.name).any(|it| it.0 == name),
+                "{name}"
+            );
         }
-        for (name, least) in sizing {
-            assert!(*least == 2 || *least == usize::from(Scenario::of(spec).servers()) + 1);
-            let list = match declared::quorum_lists(spec.name).contains(name) {
+        for (name, least) in declared::per_node(spec.name) {
+            assert!(least == 2 || least == usize::from(Scenario::of(spec).servers()) + 1);
+            let list = match declared::means(spec.name, name, Meaning::Quorums) {
                 true => ["0,1,2,3,4,5,6"; 7].join("|"),
-                false if *name == "votes" => ["-1"; 7].join(","),
+                false if name == "votes" => ["-1"; 7].join(","),
                 false => "1,2,3,4,5,6,7".into(),
             };
             let file = format!("protocol: {}\nsettings:\n  {name}: {list}", spec.name);
@@ -200,7 +201,7 @@ fn a_misspelt_algorithm_gets_a_suggestion() {
 #[test]
 fn a_number_that_is_another_nodes_identifier_gets_a_warning_or_a_suggestion() {
     let per_node = systems::ALL.iter().map(|it| it.spec);
-    for spec in per_node.filter(|it| declared::per_node_lists(it.name) == ["ids"]) {
+    for spec in per_node.filter(|it| declared::means(it.name, "ids", Meaning::Identifiers)) {
         let file = |node: &str| {
             let ids = "settings: { ids: [1, 2, 3, 4, 5, 6, 7] }";
             format!(

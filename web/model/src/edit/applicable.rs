@@ -6,7 +6,7 @@
 mod common;
 
 pub use common::{CommonFault, common};
-use quorumscope_core::systems::declared;
+use quorumscope_core::systems::declared::{self, Meaning};
 
 use crate::edit::forms::{Draft, entry, initial_draft, parameters};
 use crate::ui::Target;
@@ -165,7 +165,7 @@ fn directions(
 fn choices(fault: &'static Fault, draft: &Draft, spec: &Spec) -> Vec<(String, Draft)> {
     let mut offered = parameters(fault, draft, spec)
         .into_iter()
-        .filter(|parameter| !declared::cosmetic_choices(spec.name).contains(&parameter.name))
+        .filter(|parameter| !declared::means(spec.name, parameter.name, Meaning::Cosmetic))
         .filter_map(|parameter| match parameter.takes {
             ParameterType::Choice([_, ..]) | ParameterType::Disk => {
                 Some((parameter.name, spec.names(parameter.takes)))

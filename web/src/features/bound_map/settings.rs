@@ -6,7 +6,7 @@ use crate::widgets::fields::parameters::{Control, ParameterGroup, control};
 use crate::widgets::stepper::Stepper;
 use crate::widgets::{ChoiceProps, PageContext};
 use quorumscope_core::engine::model::knob::{Parameter, ParameterType};
-use quorumscope_core::systems::declared::{bound_settings, tolerance_setting};
+use quorumscope_core::systems::declared::{Meaning, means, named};
 use quorumscope_core::t;
 use quorumscope_model::edit::setup::latency;
 use yew::prelude::*;
@@ -29,9 +29,9 @@ pub(super) fn fields(context: &PageContext) -> Html {
             },
         )
     };
-    let names = bound_settings(scenario.spec.name);
     let parameters = scenario.spec.knobs.iter();
-    let parameters = parameters.filter(|it| names.contains(&it.name));
+    let parameters =
+        parameters.filter(|it| means(scenario.spec.name, it.name, Meaning::MovesBound));
     html! { <div class="map-settings">{ for parameters.filter_map(field) }</div> }
 }
 
@@ -72,7 +72,7 @@ pub(super) fn conditions(survey: &Survey) -> Html {
     if !scenario.script.is_empty() {
         sentences.push(t!("They include the other faults of the scenario.").into());
     }
-    if let Some(setting) = tolerance_setting(scenario.spec.name) {
+    if let Some(setting) = named(scenario.spec.name, Meaning::Tolerance).next() {
         sentences.push(t!(
             "The setting {setting} is raised to f where its default is lower.",
             setting

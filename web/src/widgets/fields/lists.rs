@@ -5,7 +5,7 @@ use crate::widgets::PageContext;
 use quorumscope_core::engine::model::knob::{Parameter, ParameterType, Value};
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::systems::declared;
+use quorumscope_core::systems::declared::{self, Meaning};
 use quorumscope_core::t;
 use quorumscope_model::action::UiAction;
 use quorumscope_model::edit::setup::with_nodes;
@@ -73,9 +73,10 @@ fn ListInput(props: &ListProps) -> Html {
 
 /// Sets a list. One that has an entry for each node also sets the number of nodes.
 fn with_list(scenario: &Scenario, name: &'static str, value: Option<Value>) -> Scenario {
-    let is_per_node = declared::per_node_lists(scenario.spec.name).contains(&name);
-    let is_weights = declared::weight_lists(scenario.spec.name).contains(&name);
-    let is_quorums = declared::quorum_lists(scenario.spec.name).contains(&name);
+    let system = scenario.spec.name;
+    let is = |meaning| declared::means(system, name, meaning);
+    let is_per_node = is(Meaning::Identifiers) && declared::per_node(system).any(|it| it.0 == name);
+    let (is_weights, is_quorums) = (is(Meaning::Weights), is(Meaning::Quorums));
     let nodes = match &value {
         Some(Value::Numbers(ids)) if is_per_node => ids.len(),
         Some(Value::Numbers(weights)) if is_weights && weights.len() > 1 => weights.len(),

@@ -5,6 +5,7 @@ use quorumscope_core::analysis::opening::Opening;
 use quorumscope_core::engine::model::knob::{self, Parameter, ParameterType};
 use quorumscope_core::engine::model::spec::Spec;
 use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::systems::declared::Meaning;
 use quorumscope_core::systems::{declared, opening};
 
 /// A field of the Settings tab, or several that belong together.
@@ -107,8 +108,8 @@ impl Field {
 
 /// Lists of numbers, other than identifiers and weights, are set in scenario files only.
 fn has_field(spec: &Spec, parameter: &Parameter) -> bool {
-    declared::identifier_lists(spec.name).contains(&parameter.name)
-        || declared::weight_lists(spec.name).contains(&parameter.name)
+    declared::means(spec.name, parameter.name, Meaning::Identifiers)
+        || declared::means(spec.name, parameter.name, Meaning::Weights)
         || matches!(
             parameter.takes,
             ParameterType::Votes

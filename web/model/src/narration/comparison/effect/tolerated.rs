@@ -10,7 +10,7 @@ use quorumscope_core::engine::model::protocol::{Claim, NodeId};
 use quorumscope_core::engine::model::workload::ARRIVALS;
 use quorumscope_core::engine::trace::{Event, EventKind};
 use quorumscope_core::engine::world::World;
-use quorumscope_core::systems::declared;
+use quorumscope_core::systems::declared::{self, Meaning};
 use quorumscope_core::t;
 
 /// Explains why the fault is tolerated; `None` if it does harm or is a recovery.
@@ -166,7 +166,7 @@ fn finishes_less(runs: &Runs<'_>) -> bool {
 fn deciders(run: &dyn World) -> Vec<NodeId> {
     let spec = run.scenario().spec;
     let decides = spec.promises.iter().any(|one| one.name == "agreement")
-        && declared::agrees_on_decision(spec.name);
+        && !declared::means(spec.name, "agreement", Meaning::AgreementOnMessages);
     finishers(run).filter(|_| decides).collect()
 }
 
