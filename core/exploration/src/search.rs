@@ -119,6 +119,26 @@ impl Search {
         self
     }
 
+    /// Makes up to `runs` runs on this thread, and shrinks the first that violates a property.
+    ///
+    /// # Errors
+    /// If none does, returns what the runs covered, which tells how much that result is worth.
+    pub fn run(&self, runs: u64) -> Result<Counterexample, Coverage> {
+        let mut coverage = Coverage::default();
+        let finding = self.first_finding(runs, &mut coverage).ok_or(coverage)?;
+        let mut shrinking = Shrinking::new(self, &finding);
+        while shrinking.step() {}
+        Ok(shrinking.counterexample())
+    }
+
+    /// [`Self::run`] without the shrinking.
+    #[doc(hidden)]
+    pub fn first_finding(&self, runs: u64, coverage: &mut Coverage) -> Option<Finding> {
+        let trial =
+            |number| Trial::new(self, number).finish(runs - number * RUNS_PER_TRIAL, coverage);
+        (0..runs.div_ceil(RUNS_PER_TRIAL)).find_map(trial)
+    }
+
     /// A translated sentence on the settings that [`Self::against`] has applied, if any.
     #[must_use]
     pub fn describe_setup(&self) -> Option<String> {

@@ -16,12 +16,7 @@ fn search(document: &Value) -> Search {
 }
 
 fn explore(search: &Search, trials: u64) -> Result<Counterexample, Coverage> {
-    let mut coverage = Coverage::default();
-    let mut trials = (0..trials).map(|number| Trial::new(search, number));
-    let finding = trials.find_map(|trial| trial.finish(RUNS_PER_TRIAL, &mut coverage));
-    let mut shrinking = Shrinking::new(search, &finding.ok_or(coverage)?);
-    while shrinking.step() {}
-    Ok(shrinking.counterexample())
+    search.run(trials * RUNS_PER_TRIAL)
 }
 
 fn found(document: &Value) -> Counterexample {

@@ -16,8 +16,10 @@ use std::any::Any;
 use std::fmt::{self, Debug};
 
 mod builder;
+mod closure;
 
 pub use builder::PropertyBuilder;
+pub use closure::checker_fn;
 
 /// A safety or liveness property that a system should satisfy.
 #[derive(Clone, Copy)]

@@ -218,10 +218,14 @@ pub trait Message: Clone + Debug + 'static {
     fn service(&self) -> Option<&str> {
         None
     }
-    /// Its view, sequence number and digest.
-    fn label(&self) -> Label;
-    /// Its full contents as JSON, for inspection.
-    fn contents(&self) -> serde_json::Value;
+    /// Its view, sequence number and digest; by default none.
+    fn label(&self) -> Label {
+        Label::default()
+    }
+    /// Its full contents as JSON, for inspection; by default its `Debug` text.
+    fn contents(&self) -> serde_json::Value {
+        format!("{self:?}").into()
+    }
     /// This message after undetected corruption, as on a link without checksums; `bits` are random.
     ///
     /// `None`, the default, if no corrupted form would parse as a message.
@@ -443,9 +447,14 @@ pub trait Protocol: Clone + Debug + 'static {
     #[must_use]
     fn rebooted(&self, kept: DiskState) -> Self;
 
-    /// The summary that the UI shows for all nodes at once.
+    /// The summary that the UI shows for all nodes at once; by default that of an idle node.
     #[doc(alias = "summary")]
-    fn sketch(&self) -> NodeSummary;
+    fn sketch(&self) -> NodeSummary {
+        NodeSummary {
+            phase: "idle",
+            ..NodeSummary::default()
+        }
+    }
 
     /// The node's full observable state; by default only its summary.
     #[doc(alias = "details")]
@@ -479,8 +488,10 @@ pub trait Protocol: Clone + Debug + 'static {
     #[doc(hidden)]
     fn observe_clock(&mut self, _now: Time, _ahead: i64) {}
 
-    /// The display name of a timer or a piece of work.
-    fn timer_name(timer: Self::Timer) -> &'static str;
+    /// The display name of a timer or a piece of work; by default `unnamed`.
+    fn timer_name(_timer: Self::Timer) -> &'static str {
+        "unnamed"
+    }
 
     /// Called when a `corrupt` action gives this node a behaviour, even while it is down. For a
     /// [`Behaviour::strategy`](crate::fault::Behaviour::strategy), the node switches to the

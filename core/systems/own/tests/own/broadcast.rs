@@ -1,6 +1,5 @@
 //! The checkers of `byzantine-broadcast` on scripted histories, and the faults of its search.
 
-use crate::search::first_finding;
 use crate::{SCRIPTED, call, document};
 use quorumscope_exploration::search::{Coverage, FaultClass, FaultModel, Search};
 use quorumscope_testkit::short_runs::{verdict, with};
@@ -171,7 +170,7 @@ fn on_reliable_links_no_delay_outlasts_the_settling_time() {
             "settings": { "tolerates": tolerates, "settle_ms": 400, "timeout_ms": 1000 } })));
         search.faults = FaultModel::default();
         search.faults.set(FaultClass::Delays, 1);
-        let finding = first_finding(&search, 128, &mut Coverage::default());
+        let finding = search.first_finding(128, &mut Coverage::default());
         assert_eq!(finding.is_some(), has_alarm, "{tolerates}");
     }
 }

@@ -1,6 +1,6 @@
 //! The search finds a planted bug for each property, and nothing in correct programs.
 
-use quorumscope_exploration::search::{Coverage, Finding, RUNS_PER_TRIAL, Search, Trial};
+use quorumscope_exploration::search::{Coverage, Search};
 use quorumscope_testkit::{read, run};
 use serde_json::json;
 
@@ -69,15 +69,6 @@ fn search(workload: &str, code: &str, tolerates: &str) -> Search {
     ))
 }
 
-pub(crate) fn first_finding(
-    search: &Search,
-    runs: u64,
-    coverage: &mut Coverage,
-) -> Option<Finding> {
-    (0..runs.div_ceil(RUNS_PER_TRIAL))
-        .find_map(|trial| Trial::new(search, trial).finish(runs - trial * RUNS_PER_TRIAL, coverage))
-}
-
 /// Searches the correct programs, or only that of the workload in the variable `WORKLOAD`.
 fn assert_no_alarm(runs: u64) {
     let only = std::env::var_os("WORKLOAD");
@@ -86,7 +77,7 @@ fn assert_no_alarm(runs: u64) {
             continue;
         }
         let (search, mut coverage) = (search(workload, code, tolerates), Coverage::default());
-        let finding = first_finding(&search, runs, &mut coverage);
+        let finding = search.first_finding(runs, &mut coverage);
         assert_eq!(
             finding.map(|finding| finding.to_value().to_string()),
             None,
@@ -123,7 +114,9 @@ fn the_search_finds_each_planted_bug() {
             .find(|entry| entry.0 == workload)
             .unwrap();
         let search = search(workload, &code.replace(correct, faulty), tolerates);
-        let finding = first_finding(&search, 512, &mut Coverage::default()).expect(property);
+        let finding = search
+            .first_finding(512, &mut Coverage::default())
+            .expect(property);
         let world = run(&finding.scenario);
         let status = world
             .properties()
