@@ -128,6 +128,10 @@ fn apt_install(shell: &Shell, packages: &[&str]) -> Result<()> {
 
 /// A `node` command that finds the project's downloaded browsers.
 pub fn node(shell: &Shell) -> Cmd<'_> {
-    let browsers = project::root().join(BROWSERS);
-    cmd!(shell, "node").env("PLAYWRIGHT_BROWSERS_PATH", browsers)
+    with_browsers(cmd!(shell, "node"))
+}
+
+/// Lets a command find the project's downloaded browsers.
+pub fn with_browsers(command: Cmd<'_>) -> Cmd<'_> {
+    command.env("PLAYWRIGHT_BROWSERS_PATH", project::root().join(BROWSERS))
 }

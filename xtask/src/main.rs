@@ -2,6 +2,7 @@
 
 mod browser_tests;
 mod compatibility;
+mod costs;
 mod draft;
 mod serve;
 mod steps;
@@ -74,6 +75,16 @@ enum Task {
         /// Run the slow tier instead of the quick one
         #[arg(long, conflicts_with = "names")]
         slow: bool,
+    },
+    /// Print the wall and CPU seconds of each check's last run, the longest first
+    Costs,
+    /// Run a command and record its cost; the steps of `test` run this
+    #[command(hide = true)]
+    Measure {
+        step: String,
+        name: Option<String>,
+        #[arg(last = true)]
+        command: Vec<String>,
     },
     /// Complete a page that Trunk has built; Trunk.toml runs this
     #[command(hide = true)]
@@ -150,6 +161,12 @@ fn run_task(task: Task) -> Result<()> {
         Task::Manual => xtask::manual::add(&project::dist()),
         Task::Release { url } => release_tools(["downloads"].into_iter().chain(url.as_deref())),
         Task::Test { names, slow } => steps::test(&names, slow),
+        Task::Costs => costs::print(&[]),
+        Task::Measure {
+            step,
+            name,
+            command,
+        } => costs::measure(&step, name, &command),
         Task::TrunkHook => trunk::post_build(),
         Task::Setup => {
             tools::install_for_quick_tier()?;

@@ -1,5 +1,6 @@
 //! `cargo xtask test`: the steps of both tiers, their order, and the table at the end.
 
+use crate::costs::{self, cargo_test};
 use crate::{browser_tests, compatibility, draft, subjects, trunk};
 use anyhow::{Result, ensure};
 use std::time::{Duration, Instant};
@@ -131,6 +132,7 @@ pub(crate) fn test(only: &[String], slow: bool) -> Result<()> {
         names => names.iter().map(String::as_str).collect(),
     };
     let results: Vec<_> = chosen.iter().map(|name| (name, run(name))).collect();
+    costs::print(&chosen)?;
     println!("\nstep          result  seconds");
     for (name, (result, elapsed)) in &results {
         let status = if result.is_ok() { "passed" } else { "FAILED" };
@@ -165,7 +167,7 @@ fn timed(
 ) -> (Result<()>, Duration) {
     println!("\n== {name}: {description}");
     let start = Instant::now();
-    let result = run();
+    let result = costs::step(name, run);
     let elapsed = start.elapsed();
     let seconds = elapsed.as_secs_f64();
     match &result {
@@ -186,7 +188,7 @@ fn fmt() -> Result<()> {
 
 fn tidy() -> Result<()> {
     let shell = project::shell()?;
-    cmd!(shell, "cargo test --package quorumscope-tidy --locked").run()?;
+    cargo_test(&shell, "--package quorumscope-tidy").run()?;
     Ok(())
 }
 
@@ -213,46 +215,26 @@ fn lint<'a>(selection: impl IntoIterator<Item = &'a str>) -> Result<()> {
 
 fn rust() -> Result<()> {
     let shell = project::shell()?;
-    cmd!(shell, "cargo test --locked --no-fail-fast").run()?;
+    cargo_test(&shell, "").run()?;
     // Test xtask with the profile that `cargo xtask` uses, so that its large dependencies are not
     // compiled again.
-    cmd!(shell, "cargo test --package xtask --profile dev --locked").run()?;
+    cargo_test(&shell, "--package xtask --profile dev").run()?;
     Ok(())
 }
 
 fn rust_slow() -> Result<()> {
     let shell = project::shell()?;
 
-    cmd!(
-        shell,
-        "cargo test --tests --locked --no-fail-fast -- --ignored {SKIP_WEEKLY}"
-    )
-    .run()?;
-    cmd!(
-        shell,
-        "cargo test --package xtask-release --profile dev --locked"
-    )
-    .run()?;
-    cmd!(
-        shell,
-        "cargo test --package xtask-manual --profile dev --locked"
-    )
-    .run()?;
+    cargo_test(&shell, &format!("--tests -- --ignored {SKIP_WEEKLY}")).run()?;
+    cargo_test(&shell, "--package xtask-release --profile dev").run()?;
+    cargo_test(&shell, "--package xtask-manual --profile dev").run()?;
     Ok(())
 }
 
 fn differential() -> Result<()> {
     let shell = project::shell()?;
     // Selecting the default members too keeps their features, so the core is not rebuilt.
-    let packages = [
-        "--workspace",
-        "--exclude=xtask*",
-        "--exclude=quorumscope-benches",
-    ];
-    cmd!(
-        shell,
-        "cargo test {packages...} --test differential --locked"
-    )
-    .run()?;
+    let packages = "--workspace --exclude=xtask* --exclude=quorumscope-benches";
+    cargo_test(&shell, &format!("{packages} --test differential")).run()?;
     Ok(())
 }

@@ -1,10 +1,10 @@
 //! `cargo xtask test NAME`: the tests of one system, or of one feature of the page.
 
 use crate::browser_tests;
+use crate::costs::cargo_test;
 use crate::steps::SKIP_WEEKLY;
 use anyhow::{Context, Result};
 use std::collections::BTreeMap;
-use xshell::cmd;
 use xtask::project;
 
 /// Lists the browser tests of each feature.
@@ -41,21 +41,17 @@ fn folders_with(parent: &str, file: &str) -> Vec<String> {
 /// Runs a system's own tests of both tiers, the contract tests, and its browser test if it has one.
 pub(crate) fn test_system(name: &str) -> Result<()> {
     let shell = project::shell()?;
-    cmd!(
-        shell,
-        "cargo test --locked --test {name} -- --include-ignored {SKIP_WEEKLY}"
+    cargo_test(
+        &shell,
+        &format!("--test {name} -- --include-ignored {SKIP_WEEKLY}"),
     )
     .run()?;
     let manifest = shell.read_file(format!("core/systems/{name}/Cargo.toml"))?;
     if !manifest.lines().any(|line| line == "test = false") {
-        cmd!(
-            shell,
-            "cargo test --locked --lib --package quorumscope-{name}"
-        )
-        .run()?;
+        cargo_test(&shell, &format!("--lib --package quorumscope-{name}")).run()?;
     }
-    let modules = CONTRACT.map(|module| format!("{module}::"));
-    cmd!(shell, "cargo test --locked --test it -- {modules...}").run()?;
+    let modules = CONTRACT.map(|module| format!("{module}::")).join(" ");
+    cargo_test(&shell, &format!("--test it -- {modules}")).run()?;
     let file = format!("{name}.test.mjs");
     if shell.path_exists(format!("tests/browser/{file}")) {
         browser_tests::on_draft(&[file])?;
@@ -66,9 +62,9 @@ pub(crate) fn test_system(name: &str) -> Result<()> {
 /// Runs a feature's unit tests, those of the page's state, and the feature's browser tests.
 pub(crate) fn test_feature(name: &str) -> Result<()> {
     let shell = project::shell()?;
-    cmd!(
-        shell,
-        "cargo test --locked --lib -- features::{name}:: state::tests::"
+    cargo_test(
+        &shell,
+        &format!("--lib -- features::{name}:: state::tests::"),
     )
     .run()?;
     browser_tests::on_draft(&browser_files(name)?)

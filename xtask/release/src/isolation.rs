@@ -13,10 +13,10 @@ const MAIN: &str = "main";
 /// The bytes of one system's code, before optimization, that every visitor may download. The
 /// counterparts of a comparison take up to half of this.
 const MAX_LEAK: usize = 4_000;
-/// The function that finds a system's deferred declarations, as it appears in a mangled name.
-const READER: &str = "8deferred10registered";
+/// The function that finds a system's deferred declarations.
+const READER: &str = "registry::deferred::registered";
 
-/// The mangled name and the size of each function, by the stem of its module.
+/// The path and the size of each function, by the stem of its module.
 type Functions = BTreeMap<String, Vec<(String, usize)>>;
 
 /// Checks the last build.
@@ -38,7 +38,7 @@ fn check_leaks(modules: &Needs, functions: &Functions) -> Result<()> {
     let common = visits::precached_features(modules).filter(|part| *part != "auditor");
     let common = linked(common, modules, functions);
     for system in visits::further_systems(modules) {
-        let prefix = format!("quorumscope_{system}");
+        let prefix = format!("quorumscope_{system}::");
         let own = common.iter().filter(|(name, _)| name.contains(&prefix));
         let size: usize = own.clone().map(|(_, size)| size).sum();
         ensure!(
@@ -80,7 +80,13 @@ fn linked<'a>(
     lists.flatten().collect()
 }
 
-/// The name and size of each function that a module defines.
+/// The Rust path in a symbol of either mangling scheme. It leaves out the crate that instantiated a
+/// generic function, which a v0 symbol also names.
+fn path_of(symbol: &str) -> String {
+    format!("{:#}", rustc_demangle::demangle(symbol))
+}
+
+/// The path and size of each function that a module defines.
 fn functions_of(wasm: &[u8]) -> Result<Vec<(String, usize)>> {
     let (mut sizes, mut functions) = (Vec::new(), Vec::new());
     for payload in Parser::new(0).parse_all(wasm) {
@@ -105,7 +111,7 @@ fn functions_of(wasm: &[u8]) -> Result<Vec<(String, usize)>> {
                         let naming = naming?;
                         let size = sizes.get(naming.index as usize);
                         let size = size.context("a name has no function")?;
-                        functions.extend(size.map(|size| (naming.name.into(), size)));
+                        functions.extend(size.map(|size| (path_of(naming.name), size)));
                     }
                 }
             }
@@ -132,7 +138,7 @@ mod tests {
     #[test]
     fn only_the_default_system_may_have_much_code_in_common_parts() {
         let passes = |stem, system, size| {
-            let (modules, functions) = build(stem, &format!("_ZN16quorumscope_{system}2of"), size);
+            let (modules, functions) = build(stem, &format!("quorumscope_{system}::of"), size);
             check_leaks(&modules, &functions).is_ok()
         };
         assert!(passes("player", "raft", MAX_LEAK) && passes("player", "pbft", MAX_LEAK + 1));
@@ -143,6 +149,22 @@ mod tests {
             ("raft", true),
         ] {
             assert_eq!(passes(stem, "raft", MAX_LEAK + 1), is_allowed, "{stem}");
+        }
+    }
+
+    #[test]
+    fn a_function_belongs_to_the_crate_in_its_path_under_both_manglings() {
+        for (symbol, is_leak) in [
+            ("_ZN16quorumscope_raft2of17h0123456789abcdefE", true),
+            ("_RNvCs1_16quorumscope_raft2of", true),
+            ("_RINvNtCs2_4core3mem4swaphECs1_16quorumscope_raft", false),
+        ] {
+            let (modules, functions) = build(MAIN, &path_of(symbol), MAX_LEAK + 1);
+            assert_eq!(
+                check_leaks(&modules, &functions).is_err(),
+                is_leak,
+                "{symbol}"
+            );
         }
     }
 
