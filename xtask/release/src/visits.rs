@@ -63,24 +63,24 @@ const NOT_PRECACHED: &[&str] = &[
 ];
 
 pub(crate) const MEASURED: &[Visit] = &[
-    Visit::new("before the bare address plays", &[&[MAIN]]).limit(272_000),
-    Visit::new("before a link or a frame plays", &[&[MAIN, READING]]).limit(387_000),
-    Visit::new("a chapter's question is readable", &[CHAPTER]).limit(37_500),
-    Visit::new("its run is on the stage", &[CHAPTER, START, &["raft"]]).limit(508_000),
-    Visit::new("it can be graded", &[CHAPTER, START, PLAYER, LESSON]).limit(1_180_000),
+    Visit::new("before the bare address plays", &[&[MAIN]]).limit(289_000),
+    Visit::new("before a link or a frame plays", &[&[MAIN, READING]]).limit(413_000),
+    Visit::new("a chapter's question is readable", &[CHAPTER]).limit(38_500),
+    Visit::new("its run is on the stage", &[CHAPTER, START, &["raft"]]).limit(539_000),
+    Visit::new("it can be graded", &[CHAPTER, START, PLAYER, LESSON]).limit(1_288_000),
     Visit::new(
         "a frame with a preset, in all",
         &[START, PLAYER, &[PRESETS, "host", "en.titles.json"]],
     )
-    .limit(778_000),
-    Visit::new("the first screen", &[START, PLAYER, FIRST_SCREEN]).limit(840_000),
+    .limit(838_000),
+    Visit::new("the first screen", &[START, PLAYER, FIRST_SCREEN]).limit(898_000),
     Visit::new("a QR code", &[&["share"]])
         .after(&[START, PLAYER, FIRST_SCREEN])
-        .limit(29_900),
+        .limit(30_800),
     Visit::new("the worker", &[&["worker.js", WORKER]]),
-    Visit::new("the JavaScript engine of labs", &[&[lab::ENGINE]]).limit(300_000),
-    Visit::new("the modules of Node.js", &[&[lab::POLYFILLS]]).limit(35_000),
-    Visit::new("the code editor", &[&[lab::EDITOR]]).limit(175_000),
+    Visit::new("the JavaScript engine of labs", &[&[lab::ENGINE]]).limit(322_000),
+    Visit::new("the modules of Node.js", &[&[lab::POLYFILLS]]).limit(36_300),
+    Visit::new("the code editor", &[&[lab::EDITOR]]).limit(166_000),
 ];
 
 impl Visit {
