@@ -1,4 +1,4 @@
-# Both tiers of checks, as `.ci/run` runs them on any machine, and lints for the workflows.
+# The quick tier and the gate, as `.ci/run` runs them on any machine, and lints for the workflows.
 name: checks
 on:
   push:
@@ -29,16 +29,14 @@ jobs:
           # The compatibility check compiles programs from earlier commits.
           fetch-depth: 0
       - uses: ./.github/actions/setup
-      - run: cargo xtask test rust rust-slow compatibility differential
+      - run: cargo xtask test rust rust-gate compatibility
   browsers:
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 60
     steps:
       - uses: actions/checkout@v6
       - uses: ./.github/actions/setup
-      # The tests install system packages only as root, which the runner is not.
-      - run: sudo apt-get update && sudo apt-get install --yes webkit2gtk-driver xvfb
-      - run: cargo xtask test tools wasm browser weight browser-slow trunk
+      - run: cargo xtask test tools wasm browser weight browser-gate
       - if: failure()
         uses: actions/upload-artifact@v7
         with:

@@ -23,11 +23,14 @@ jobs:
   checks:
     needs: ready
     uses: ./.github/workflows/ci.yml
+  slow:
+    needs: ready
+    uses: ./.github/workflows/slow.yml
   cli:
     needs: ready
     uses: ./.github/workflows/cli.yml
   release:
-    needs: [ready, checks, cli]
+    needs: [ready, checks, slow, cli]
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     permissions:

@@ -13,6 +13,8 @@ env:
   # Each run has its own ten million seeds, and a re-run repeats them.
   SEED: ${{ inputs.seed || format('{0}0000000', github.run_number) }}
 jobs:
+  slow:
+    uses: ./.github/workflows/slow.yml
   soak:
     runs-on: ubuntu-24.04
     timeout-minutes: 180
@@ -49,6 +51,15 @@ jobs:
       - uses: actions/checkout@v6
       - uses: ./.github/actions/setup
       - run: cargo xtask weekly oldest-rust
+  newest-rust:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v6
+      - uses: ./.github/actions/setup
+        with:
+          rust: stable
+      - run: cargo xtask test rust weight
   release:
     runs-on: ubuntu-24.04
     timeout-minutes: 90

@@ -1,8 +1,11 @@
 //! Runs the tests, screenshots and benchmarks in `tests/browser/`, and builds what they open.
 
-use crate::{costs, draft};
-use anyhow::{Result, ensure};
-use rayon::prelude::*;
+mod runner;
+
+pub(crate) use runner::{Selection, run_selected};
+
+use crate::draft;
+use anyhow::Result;
 use std::fmt::Display;
 use std::path::Path;
 use xshell::cmd;
@@ -47,32 +50,11 @@ pub(crate) fn slow_tests() -> Result<()> {
 
 /// Runs these files of `tests/browser/` on the page in the folder `page`.
 pub(crate) fn run(files: &[impl Display], page: &Path) -> Result<()> {
-    // Two files at a time: a browser often waits, and one alone would leave a core idle.
-    let pool = rayon::ThreadPoolBuilder::new().num_threads(2).build()?;
-    let names: Vec<String> = files.iter().map(ToString::to_string).collect();
-    let failures: Vec<String> = pool.install(|| {
-        let results = names.iter().par_bridge().map(|name| run_file(name, page));
-        results
-            .filter_map(|it| Some(format!("{:#}", it.err()?)))
-            .collect()
+    let whole = files.iter().map(|file| Selection {
+        file: file.to_string(),
+        titles: Vec::new(),
     });
-    ensure!(failures.is_empty(), failures.join("; "));
-    Ok(())
-}
-
-/// Runs one file, and prints its output in one piece.
-fn run_file(name: &str, page: &Path) -> Result<()> {
-    let (shell, runner) = (project::shell()?, costs::runner(Some(name)));
-    let output = browser::with_browsers(shell.cmd(&runner[0]).args(&runner[1..]))
-        .env("QUORUMSCOPE_PAGE", page)
-        .args(["node", "--test", "--test-reporter=spec"])
-        .arg(format!("tests/browser/{name}"))
-        .ignore_status()
-        .output()?;
-    let report = String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned();
-    print!("\n-- {name}\n{report}");
-    ensure!(output.status.success(), "{name} failed");
-    Ok(())
+    run_selected(&Vec::from_iter(whole), page)
 }
 
 /// Takes the screenshots for review.

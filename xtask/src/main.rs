@@ -4,6 +4,7 @@ mod browser_tests;
 mod compatibility;
 mod costs;
 mod draft;
+mod gate;
 mod serve;
 mod steps;
 mod subjects;
@@ -67,11 +68,14 @@ enum Task {
         #[arg(long, value_parser = url)]
         url: Option<String>,
     },
-    /// Run the quick tier of checks, the slow tier, or the named ones
+    /// Run the quick tier of checks, another tier, or the named ones
     Test {
         /// Steps, systems, or features of the page
         #[arg(value_parser = PossibleValuesParser::new(steps::names()))]
         names: Vec<String>,
+        /// Run what `.ci/run` adds to the quick tier: a part of the slow one
+        #[arg(long, conflicts_with_all = ["names", "slow"])]
+        gate: bool,
         /// Run the slow tier instead of the quick one
         #[arg(long, conflicts_with = "names")]
         slow: bool,
@@ -160,7 +164,10 @@ fn run_task(task: Task) -> Result<()> {
         Task::Build { .. } => release_tools(["build"]),
         Task::Manual => xtask::manual::add(&project::dist()),
         Task::Release { url } => release_tools(["downloads"].into_iter().chain(url.as_deref())),
-        Task::Test { names, slow } => steps::test(&names, slow),
+        Task::Test { gate: true, .. } => steps::test(&steps::GATE),
+        Task::Test { slow: true, .. } => steps::test(&steps::SLOW),
+        Task::Test { names, .. } if names.is_empty() => steps::test(&steps::QUICK),
+        Task::Test { names, .. } => steps::test(&Vec::from_iter(names.iter().map(String::as_str))),
         Task::Costs => costs::print(&[]),
         Task::Measure {
             step,
@@ -226,7 +233,7 @@ mod tests {
     fn test_accepts_steps_systems_and_features() {
         let all = steps::names();
         let task = parse(&format!("test {}", all.join(" ")));
-        assert!(matches!(task, Some(Task::Test { names, slow: false }) if names == all));
+        assert!(matches!(task, Some(Task::Test { names, .. }) if names == all));
         let distinct: std::collections::BTreeSet<_> = all.iter().collect();
         assert_eq!(distinct.len(), all.len(), "a name has two meanings");
         assert!(parse("test").is_some() && parse("test fmt share").is_some());
@@ -234,7 +241,7 @@ mod tests {
             parse("test --slow"),
             Some(Task::Test { slow: true, .. })
         ));
-        assert!(parse("test nonsense").is_none());
+        assert!(parse("test nonsense").is_none() && parse("test --gate --slow").is_none());
     }
 
     #[test]

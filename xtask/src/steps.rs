@@ -1,7 +1,7 @@
-//! `cargo xtask test`: the steps of both tiers, their order, and the table at the end.
+//! `cargo xtask test`: the steps of all tiers, their order, and the table at the end.
 
 use crate::costs::{self, cargo_test};
-use crate::{browser_tests, compatibility, draft, subjects, trunk};
+use crate::{browser_tests, compatibility, draft, gate, subjects, trunk};
 use anyhow::{Result, ensure};
 use std::time::{Duration, Instant};
 use xshell::cmd;
@@ -16,7 +16,29 @@ struct Step {
 }
 
 /// The quick tier. Fast steps come first, so that small mistakes show early.
-const QUICK_STEPS: [Step; 6] = [
+pub(crate) const QUICK: [&str; 6] = ["fmt", "tidy", "rust", "tools", "wasm", "browser"];
+/// What every change must pass after the quick tier, whose builds it reuses.
+pub(crate) const GATE: [&str; 6] = [
+    "js",
+    "clippy",
+    "compatibility",
+    "rust-gate",
+    "weight",
+    "browser-gate",
+];
+/// The slow tier, for a release and once a week. It includes every check of [`GATE`].
+pub(crate) const SLOW: [&str; 8] = [
+    "js",
+    "clippy",
+    "rust-slow",
+    "weight",
+    "compatibility",
+    "differential",
+    "browser-slow",
+    "trunk",
+];
+
+const STEPS: &[Step] = &[
     Step {
         name: "fmt",
         description: "formatting",
@@ -53,10 +75,6 @@ const QUICK_STEPS: [Step; 6] = [
         run: browser_tests::quick_tests,
         help: BROWSER_HELP,
     },
-];
-
-/// The slow tier. It reuses what the quick tier built.
-const SLOW_STEPS: [Step; 8] = [
     Step {
         name: "js",
         description: "JavaScript lints and types",
@@ -70,10 +88,16 @@ const SLOW_STEPS: [Step; 8] = [
         help: "fix what clippy reports above; each rule gives its reason",
     },
     Step {
+        name: "rust-gate",
+        description: "every system's property tests, and the other exhaustive tests but the longest",
+        run: gate::rust,
+        help: EXHAUSTIVE_HELP,
+    },
+    Step {
         name: "rust-slow",
         description: "the exhaustive Rust tests, and those of the release tools",
         run: rust_slow,
-        help: "the failing test is named above; rerun it with `cargo test NAME -- --ignored`",
+        help: EXHAUSTIVE_HELP,
     },
     Step {
         name: "weight",
@@ -94,6 +118,12 @@ const SLOW_STEPS: [Step; 8] = [
         help: "rerun it with `cargo xtask test differential`",
     },
     Step {
+        name: "browser-gate",
+        description: "one path through each feature on the shipped page, in Chromium",
+        run: gate::browser,
+        help: BROWSER_HELP,
+    },
+    Step {
         name: "browser-slow",
         description: "all browser tests on the shipped page, in Chromium, Firefox and WebKitGTK",
         run: browser_tests::slow_tests,
@@ -111,28 +141,21 @@ const SLOW_STEPS: [Step; 8] = [
 pub(crate) const SKIP_WEEKLY: &str = "--skip=weekly::";
 
 const RUST_HELP: &str = "the failing test is named above; rerun it with `cargo test NAME`";
+const EXHAUSTIVE_HELP: &str =
+    "the failing test is named above; rerun it with `cargo test NAME -- --ignored`";
 const BROWSER_HELP: &str =
     "run one file: `node --test tests/browser/NAME.test.mjs`; pictures are in tests/browser/shots";
 
-fn all() -> impl Iterator<Item = &'static Step> {
-    QUICK_STEPS.iter().chain(&SLOW_STEPS)
-}
-
 /// The names that `cargo xtask test NAME` knows: the steps, the systems and the features.
 pub(crate) fn names() -> Vec<String> {
-    let steps = all().map(|step| step.name.into()).collect();
+    let steps = STEPS.iter().map(|step| step.name.into()).collect();
     [steps, subjects::systems(), subjects::features()].concat()
 }
 
-/// Runs what is named, or else one tier, and prints a summary.
-pub(crate) fn test(only: &[String], slow: bool) -> Result<()> {
-    let tier: &[Step] = if slow { &SLOW_STEPS } else { &QUICK_STEPS };
-    let chosen: Vec<&str> = match only {
-        [] => tier.iter().map(|step| step.name).collect(),
-        names => names.iter().map(String::as_str).collect(),
-    };
+/// Runs these steps, systems or features, and prints their costs and a summary.
+pub(crate) fn test(chosen: &[&str]) -> Result<()> {
     let results: Vec<_> = chosen.iter().map(|name| (name, run(name))).collect();
-    costs::print(&chosen)?;
+    costs::print(chosen)?;
     println!("\nstep          result  seconds");
     for (name, (result, elapsed)) in &results {
         let status = if result.is_ok() { "passed" } else { "FAILED" };
@@ -148,7 +171,7 @@ pub(crate) fn test(only: &[String], slow: bool) -> Result<()> {
 }
 
 fn run(name: &str) -> (Result<()>, Duration) {
-    if let Some(step) = all().find(|step| step.name == name) {
+    if let Some(step) = STEPS.iter().find(|step| step.name == name) {
         timed(name, step.description, step.help, step.run)
     } else if subjects::systems().iter().any(|it| it == name) {
         timed(name, "a system", RUST_HELP, || subjects::test_system(name))
@@ -222,12 +245,20 @@ fn rust() -> Result<()> {
     Ok(())
 }
 
-fn rust_slow() -> Result<()> {
+/// Runs the tests that the quick tier ignores, except those with one of these texts in their path,
+/// and the tests of the release tools.
+pub(crate) fn exhaustive_tests(skipped: &[String]) -> Result<()> {
     let shell = project::shell()?;
-
-    cargo_test(&shell, &format!("--tests -- --ignored {SKIP_WEEKLY}")).run()?;
+    cargo_test(&shell, &format!("--tests -- --ignored {SKIP_WEEKLY}"))
+        .args(skipped.iter().map(|name| format!("--skip={name}")))
+        .run()?;
     cargo_test(&shell, "--package xtask-release --profile dev").run()?;
-    cargo_test(&shell, "--package xtask-manual --profile dev").run()?;
+    Ok(())
+}
+
+fn rust_slow() -> Result<()> {
+    exhaustive_tests(&[])?;
+    cargo_test(&project::shell()?, "--package xtask-manual --profile dev").run()?;
     Ok(())
 }
 

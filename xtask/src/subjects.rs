@@ -38,7 +38,7 @@ fn folders_with(parent: &str, file: &str) -> Vec<String> {
     names
 }
 
-/// Runs a system's own tests of both tiers, the contract tests, and its browser test if it has one.
+/// Runs a system's own tests of all tiers, the contract tests, and its browser test if it has one.
 pub(crate) fn test_system(name: &str) -> Result<()> {
     let shell = project::shell()?;
     cargo_test(
@@ -70,7 +70,8 @@ pub(crate) fn test_feature(name: &str) -> Result<()> {
     browser_tests::on_draft(&browser_files(name)?)
 }
 
-fn browser_files(feature: &str) -> Result<Vec<String>> {
+/// The files in `tests/browser/` that test a feature.
+pub(crate) fn browser_files(feature: &str) -> Result<Vec<String>> {
     let text = project::shell()?.read_file(FEATURE_TESTS)?;
     let all: BTreeMap<String, Vec<String>> = serde_json::from_str(&text).context(FEATURE_TESTS)?;
     let stems = all.get(feature).filter(|stems| !stems.is_empty());

@@ -1,6 +1,10 @@
 name: Set up
 description: Installs Node.js and Rust, and restores the compiled dependencies.
 inputs:
+  rust:
+    description: The toolchain.
+    # Pinned, because a new compiler brings new lints and other download sizes.
+    default: 1.95.0
   target:
     description: A target besides the runner's own.
     default: wasm32-unknown-unknown
@@ -16,8 +20,7 @@ runs:
         npm ci
       shell: bash
       env:
-        # Pinned, because a new compiler brings new lints and other download sizes.
-        RUST: 1.95.0
+        RUST: ${{ inputs.rust }}
         TARGET: ${{ inputs.target }}
     # One cache for each job, keyed by the compiler and the lock file, without this project's own crates.
     - uses: Swatinem/rust-cache@v2

@@ -12,6 +12,7 @@ use quorumscope_core::course::labs;
 use quorumscope_core::course::lesson::{Evaluation, Verdict};
 use rayon::prelude::*;
 use serde::Deserialize;
+use std::collections::BTreeSet;
 use std::fs;
 
 type Edit = (String, String, String);
@@ -124,6 +125,18 @@ fn each_lab_has_two_solutions_and_its_notes_name_the_bugs_that_pass() {
     }
 }
 
+/// The first mutant of each lab, which the gate tries, and the others.
+fn first_and_other_mutants() -> (Vec<Program>, Vec<Program>) {
+    let (all, mut labs) = (solutions(), BTreeSet::new());
+    let mutants = all.iter().flat_map(|it| it.mutants(&it.bugs));
+    mutants.partition(|it| labs.insert(it.lab.clone()))
+}
+
+/// An edit that merely breaks the syntax or a name would prove nothing.
+fn is_caught(why: Option<&str>) -> bool {
+    why.is_some_and(|why| !why.contains("SyntaxError") && !why.contains("ReferenceError"))
+}
+
 #[test]
 #[ignore = "slow tier"]
 fn each_lab_accepts_its_solutions() {
@@ -134,13 +147,15 @@ fn each_lab_accepts_its_solutions() {
 
 #[test]
 #[ignore = "slow tier"]
-fn each_lab_rejects_the_bugs() {
-    let all = solutions();
-    let programs = all.iter().flat_map(|it| it.mutants(&it.bugs)).collect();
-    // An edit that merely breaks the syntax or a name would prove nothing.
-    let is_caught = |why: Option<&str>| {
-        why.is_some_and(|why| !why.contains("SyntaxError") && !why.contains("ReferenceError"))
-    };
+fn each_lab_rejects_its_first_bug() {
+    let (programs, _) = first_and_other_mutants();
+    assert_eq!(surprises(programs, is_caught), [""; 0]);
+}
+
+#[test]
+#[ignore = "slow tier"]
+fn each_lab_rejects_its_other_bugs() {
+    let (_, programs) = first_and_other_mutants();
     assert_eq!(surprises(programs, is_caught), [""; 0]);
 }
 

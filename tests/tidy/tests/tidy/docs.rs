@@ -79,7 +79,9 @@ fn every_named_xtask_exists() {
             line.split_whitespace().collect::<Vec<_>>()
         });
         let known = |words: &Vec<&str>| match words.as_slice() {
-            ["test", "--slow"] => tasks.contains("slow: bool"),
+            ["test", flag @ ("--gate" | "--slow")] => {
+                tasks.contains(&format!("{}: bool", &flag[2..]))
+            }
             ["test", names @ ..] => names.iter().all(is_test),
             [name, ..] => tasks.contains(&format!("task::{name}")),
             [] => true,

@@ -36,15 +36,51 @@ fn workflows_only_install_packages_and_call_tasks_on_pinned_runners() {
 }
 
 #[test]
-fn the_checks_run_every_step_of_both_tiers() {
+fn every_push_runs_the_quick_tier_and_the_gate() {
     let (code, workflow) = (read("xtask/src/steps.rs"), read(".github/workflows/ci.yml"));
-    let steps = after(&code, "name: \"")
-        .into_iter()
-        .map(|name| name.trim_end_matches("\","));
     let called = after(&workflow, "run: cargo xtask test ")
         .into_iter()
         .flat_map(str::split_whitespace);
-    assert_eq!(BTreeSet::from_iter(called), BTreeSet::from_iter(steps));
+    let steps = &strings(&code, "QUICK") | &strings(&code, "GATE");
+    assert_eq!(BTreeSet::from_iter(called), steps);
+    assert_eq!(
+        after(&read(".ci/run"), "cargo xtask test"),
+        ["", " --gate"].into()
+    );
+}
+
+#[test]
+fn a_release_and_the_weekly_checks_run_all_other_steps_in_full() {
+    let code = read("xtask/src/steps.rs");
+    let run = &strings(&code, "QUICK") | &strings(&code, "SLOW");
+    for name in after(&code, "name: \"") {
+        let full = name.trim_end_matches("\",").replace("-gate", "-slow");
+        assert!(run.contains(full.as_str()), "{full}");
+    }
+    let workflow = |name| read(&format!(".github/workflows/{name}.yml"));
+    assert!(after(&workflow("slow"), "run: ").contains("cargo xtask test --slow"));
+    for name in ["release", "weekly"] {
+        assert!(
+            after(&workflow(name), "uses: ./.github/workflows/").contains("slow.yml"),
+            "{name}"
+        );
+    }
+}
+
+/// Cargo skips by a part of the name, so a short entry would silently leave out many tests.
+#[test]
+fn the_gate_skips_only_the_tests_that_it_names() {
+    let gate = read("tests/gate.json");
+    let (section, _) = gate.split_once("\"browser\"").unwrap();
+    let entries = after(section, "\"")
+        .into_iter()
+        .filter(|it| !it.contains("\": "));
+    let listed = BTreeSet::from_iter(entries.map(|it| it.trim_end_matches(['"', ','])));
+    let all = sources(&["cli", "core", "tests/tests", "web"]);
+    let ignored = all.iter().flat_map(|it| it.text.split("#[ignore").skip(1));
+    let names = ignored.filter_map(|it| it.split_once("fn ")?.1.split('(').next());
+    let skipped = names.filter(|name| listed.iter().any(|it| name.contains(it)));
+    assert_eq!(BTreeSet::from_iter(skipped), listed);
 }
 
 #[test]

@@ -1,0 +1,87 @@
+//! Runs files of `tests/browser/`, whole or in part, each in a measured process.
+
+use crate::costs;
+use anyhow::{Result, ensure};
+use rayon::prelude::*;
+use std::path::Path;
+use xtask::{browser, project};
+
+/// How Node.js 20 reports a test that was not selected.
+const UNSELECTED: &str = "# test name does not match pattern";
+
+/// Tests of one file.
+pub(crate) struct Selection {
+    pub(crate) file: String,
+    /// Their whole titles; empty for all tests of the file.
+    pub(crate) titles: Vec<String>,
+}
+
+/// Runs these tests on the page in the folder `page`.
+pub(crate) fn run_selected(files: &[Selection], page: &Path) -> Result<()> {
+    // Two files at a time: a browser often waits, and one alone would leave a core idle.
+    let pool = rayon::ThreadPoolBuilder::new().num_threads(2).build()?;
+    let failure = |it: &Selection| Some(format!("{}: {:#}", it.file, it.run(page).err()?));
+    let failures: Vec<_> = pool.install(|| files.iter().par_bridge().filter_map(failure).collect());
+    ensure!(failures.is_empty(), failures.join("; "));
+    Ok(())
+}
+
+impl Selection {
+    /// Runs the tests, and prints their report in one piece.
+    fn run(&self, page: &Path) -> Result<()> {
+        let (shell, runner) = (project::shell()?, costs::runner(Some(&self.file)));
+        let output = browser::with_browsers(shell.cmd(&runner[0]).args(&runner[1..]))
+            .env("QUORUMSCOPE_PAGE", page)
+            .env_remove("FORCE_COLOR")
+            .args(["node", "--test", "--test-reporter=spec"])
+            .args(self.titles.iter().map(|title| selector(title)))
+            .arg(format!("tests/browser/{}", self.file))
+            .ignore_status()
+            .output()?;
+        let bytes = [output.stdout, output.stderr].concat();
+        let report = String::from_utf8_lossy(&bytes);
+        let lines = report.lines().filter(|line| !line.ends_with(UNSELECTED));
+        println!("\n-- {}\n{}", self.file, Vec::from_iter(lines).join("\n"));
+        ensure!(output.status.success(), "a test failed");
+        // Node succeeds even if a pattern matches no test.
+        let missing = Vec::from_iter(self.titles.iter().filter(|it| !has_passed(&report, it)));
+        ensure!(missing.is_empty(), "selected, but not run: {missing:?}");
+        Ok(())
+    }
+}
+
+/// Node's argument that selects the test with exactly this title.
+fn selector(title: &str) -> String {
+    let escape = |sign| r"\^$.*+?()[]{}|/".contains(sign).then_some('\\');
+    let signs = title.chars().flat_map(|sign| [escape(sign), Some(sign)]);
+    format!(
+        "--test-name-pattern=^{}$",
+        String::from_iter(signs.flatten())
+    )
+}
+
+fn has_passed(report: &str, title: &str) -> bool {
+    let mut passed = report.lines().filter_map(|line| {
+        line.strip_prefix("✔ ")?
+            .strip_suffix("ms)")?
+            .rsplit_once(" (")
+    });
+    passed.any(|(it, _)| it == title)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_title_is_matched_literally() {
+        assert_eq!(selector("?n=3f+1"), r"--test-name-pattern=^\?n=3f\+1$");
+    }
+
+    #[test]
+    fn a_renamed_or_skipped_test_has_not_passed() {
+        let report = "✔ it plays (dark) (1.5ms)\n﹣ it stops (0.1ms) # SKIP\n";
+        assert!(has_passed(report, "it plays (dark)"));
+        assert!(!has_passed(report, "it plays") && !has_passed(report, "it stops"));
+    }
+}

@@ -1,0 +1,76 @@
+//! The gate's share of the slow tier's tests, which `tests/gate.json` selects.
+
+use crate::browser_tests::{self, Selection};
+use crate::steps;
+use anyhow::{Context, Result};
+use std::collections::BTreeMap;
+use xtask::browser::CHROMIUM;
+use xtask::project;
+
+const FILE: &str = "tests/gate.json";
+
+/// Lists of tests, each under a heading.
+type Section = BTreeMap<String, Vec<String>>;
+
+fn section(name: &str) -> Result<Section> {
+    let text = project::shell()?.read_file(FILE)?;
+    let mut all: BTreeMap<String, Section> = serde_json::from_str(&text).context(FILE)?;
+    all.remove(name)
+        .with_context(|| format!("{FILE} lacks {name}"))
+}
+
+/// Runs the exhaustive Rust tests that are not left to the slow tier. So a new one is in the gate.
+pub(crate) fn rust() -> Result<()> {
+    let skipped = section("rust_skipped")?.into_values().flatten();
+    steps::exhaustive_tests(&Vec::from_iter(skipped))
+}
+
+/// Runs the listed browser tests on the shipped page.
+pub(crate) fn browser() -> Result<()> {
+    let files = selections(&section("browser")?);
+    CHROMIUM.ensure_installed()?;
+    project::release_tools_in_tests("fresh")?;
+    browser_tests::run_selected(&files, &project::dist())
+}
+
+/// Groups entries by file. An entry is `STEM: TITLE` for one test, or `STEM` for a whole file.
+fn selections(section: &Section) -> Vec<Selection> {
+    let mut files = BTreeMap::<_, Vec<_>>::new();
+    for entry in section.values().flatten() {
+        let mut parts = entry.splitn(2, ": ");
+        let titles = files.entry(parts.next().unwrap_or_default()).or_default();
+        titles.push(parts.next().map(String::from));
+    }
+    let select = |(stem, titles)| Selection {
+        file: format!("{stem}.test.mjs"),
+        titles: Option::from_iter(titles).unwrap_or_default(),
+    };
+    files.into_iter().map(select).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::subjects;
+
+    #[test]
+    fn each_feature_has_one_of_its_own_tests_in_the_gate() {
+        let mut all = section("browser").unwrap();
+        for feature in subjects::features() {
+            let listed = selections(&Section::from_iter(all.remove_entry(&feature)));
+            let own = subjects::browser_files(&feature).unwrap();
+            assert!(
+                listed.iter().any(|it| own.contains(&it.file)),
+                "{FILE} needs a test of {feature}, from {own:?}"
+            );
+        }
+    }
+
+    #[test]
+    fn a_whole_file_includes_its_single_tests() {
+        let entries = ["a: one: two", "b: three", "b", "a: four"].map(String::from);
+        let files = selections(&[(String::new(), entries.into())].into());
+        let titles = Vec::from_iter(files.into_iter().map(|it| it.titles));
+        assert_eq!(titles, [vec!["one: two", "four"], vec![]]);
+    }
+}
