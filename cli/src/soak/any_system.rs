@@ -2,6 +2,7 @@
 
 use super::generator::latency;
 use crate::{SeededRng, pick, some};
+use quorumscope_core::engine::base::time::{Span, Time};
 use quorumscope_core::engine::fault::Fault;
 use quorumscope_core::engine::fault::actions;
 use quorumscope_core::engine::model::knob::{Parameter, ParameterType};
@@ -15,7 +16,7 @@ use serde_json::{Value, json};
 
 /// The maximum node count of a server role and of a client role.
 const MAX_NODES: (u16, u16) = (7, 3);
-/// Actions start before this time, and the run lasts twice as long.
+/// Actions start before this time, and most runs last twice as long.
 const FAULTS_END_MS: u64 = 4_000;
 
 /// Generates the scenario for a seed, skipping fields that would make it invalid.
@@ -60,7 +61,34 @@ pub(super) fn scenario(spec: &'static Spec, seed: u64) -> Scenario {
             scenario.script.push(action);
         }
     }
+    if seed % 3 == 2 && spec.quorums.is_some() {
+        fail_minority(&mut rng, &mut scenario);
+    }
     scenario
+}
+
+/// Heals the network, and then lets up to f servers fail for good in a run that is long enough for
+/// a stall to violate liveness.
+fn fail_minority(rng: &mut SeededRng, scenario: &mut Scenario) {
+    let (n, f) = (u64::from(scenario.servers()), u64::from(scenario.votes().f));
+    let count = rng.random_range(f.min(1)..=f);
+    let minority = some(rng, count, n);
+    let rest = Vec::from_iter((0..n).filter(|it| !minority.contains(it)));
+    let mut actions = vec![json!({ "do": "heal" }), json!({ "do": "request" })];
+    match rng.random_range(0..3) {
+        0 => actions.push(json!({ "do": "partition", "groups": [minority, rest] })),
+        1 => actions.extend(minority.iter().map(|node| json!({ "do": "isolate", "node": node }))),
+        _ => actions.extend(minority.iter().map(|node| {
+            json!({ "do": "wear", "node": node, "mttf_ms": rng.random_range(50..3000), "mttr_ms": rng.random_range(1..1000) })
+        })),
+    }
+    scenario.until = Time::ZERO + Span::from_ms(30 * FAULTS_END_MS);
+    for mut action in actions {
+        action["at_ms"] = FAULTS_END_MS.into();
+        scenario
+            .script
+            .extend(action_from_value(&action, scenario, ""));
+    }
 }
 
 /// The parameters to draw. A soak tests the correct protocol, so it removes no rule.

@@ -6,6 +6,7 @@ use quorumscope_core::engine::fault::Behaviour;
 use quorumscope_core::engine::model::knob::{NodeFilter, ParameterType};
 use quorumscope_core::engine::model::protocol::Op;
 use quorumscope_core::engine::model::spec::Spec;
+use quorumscope_core::engine::scenario::Scenario;
 use rand::RngExt;
 use serde_json::{Value, json};
 
@@ -22,6 +23,12 @@ pub(super) struct Cluster {
 }
 
 impl Cluster {
+    fn quorums(&self) -> Quorums {
+        let mut scenario = Scenario::of(self.spec);
+        scenario.cast = scenario.cast.with(0, self.nodes as u16);
+        scenario.votes()
+    }
+
     fn total(&self) -> u64 {
         self.nodes + self.clients
     }
@@ -93,9 +100,7 @@ pub(super) fn transient(rng: &mut SeededRng, cluster: &Cluster) -> Value {
 /// Enough equivocating replicas to fill a quorum intersection, or one more; at least two stay
 /// correct.
 pub(super) fn equivocators(rng: &mut SeededRng, cluster: &Cluster) -> Value {
-    let shared = Quorums::byzantine(cluster.nodes as u32)
-        .overlap()
-        .unsigned_abs();
+    let shared = cluster.quorums().overlap().unsigned_abs();
     let equivocators = (shared + rng.random_range(0..2)).min(cluster.nodes - 2);
     let byzantine_replica =
         |node| json!({ "do": "corrupt", "node": node, "behaviour": "two-faced" });
@@ -104,7 +109,7 @@ pub(super) fn equivocators(rng: &mut SeededRng, cluster: &Cluster) -> Value {
 
 /// Traitors at any positions, mostly as many as a fork needs, and other faults that lose no state.
 pub(super) fn coalition(rng: &mut SeededRng, cluster: &Cluster) -> Value {
-    let quorums = Quorums::byzantine(cluster.nodes as u32);
+    let quorums = cluster.quorums();
     let shared = quorums.overlap().unsigned_abs();
     let count = match rng.random_ratio(1, 6) {
         true => rng.random_range(0..=cluster.nodes),

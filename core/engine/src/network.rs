@@ -12,6 +12,7 @@ use std::ops::Range;
 
 mod byzantine;
 mod compat;
+mod connectivity;
 pub(crate) mod drop_reason;
 pub mod latency;
 mod links;
@@ -156,12 +157,7 @@ impl Network {
     /// Whether no network, clock, machine or load fault is active.
     #[must_use]
     pub fn quiet(&self) -> bool {
-        self.fault_free
-            && self.queues.is_empty()
-            && self.drifts.is_empty()
-            && self.cpu_slowdowns.is_empty()
-            && self.load_spikes.is_empty()
-            && self.random_crashes.is_empty()
+        self.fault_free && self.has_normal_timing() && self.random_crashes.is_empty()
     }
 
     /// Whether any node has a finite receive buffer; checked before every delivery.

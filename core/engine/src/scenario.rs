@@ -53,6 +53,7 @@ mod removed_rule;
 pub mod resize;
 mod seed;
 mod timeouts;
+mod workload_defaults;
 mod write;
 
 #[allow(deprecated)]

@@ -6,6 +6,7 @@ pub mod decisions;
 pub mod deduplication;
 pub mod disk;
 pub mod kinds;
+pub mod leader_search;
 pub mod liveness;
 pub mod numbers;
 pub mod rules;

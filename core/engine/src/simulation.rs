@@ -9,6 +9,7 @@
 
 mod counters;
 mod item;
+mod liveness;
 mod messages;
 mod nodes;
 mod observe;
@@ -86,6 +87,25 @@ impl Simulation {
             open,
         }
     }
+}
+
+/// The context of one node of a scenario, and a moment at its start, for tests of a single node.
+#[cfg(feature = "test-support")]
+#[doc(hidden)]
+pub fn single_node<P: crate::model::protocol::Protocol>(
+    scenario: &Scenario,
+    id: crate::model::protocol::NodeId,
+) -> (
+    crate::model::protocol::NodeContext<P::Settings>,
+    crate::model::protocol::Moment,
+) {
+    use crate::base::rng::{Rng, Stream};
+    use crate::model::protocol::{Moment, NodeContext};
+    let context = NodeContext::new(id, scenario, nodes::typed::settings::<P>(scenario));
+    (
+        context,
+        Moment::new((0, 0), Rng::new(scenario.seed, Stream::Nodes), id, 0),
+    )
 }
 
 /// The most timer slots that a run has in use until an instant.

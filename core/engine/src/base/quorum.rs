@@ -65,6 +65,14 @@ impl Quorums {
         }
     }
 
+    /// Quorums of more than two thirds: floor(2n / 3) + 1, which equals n - f. If 3 divides `n`,
+    /// that is one vote more than [`Self::byzantine`] needs.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn supermajority(n: u32) -> Self {
+        Self::byzantine(n).overridden(Some(2 * n / 3 + 1))
+    }
+
     /// Majority quorums for `n` nodes with crash faults only; the quorum is at least 1.
     ///
     /// f = ceil(n / 2) - 1 of them may be down (Lamport, *The part-time parliament*, TOCS 1998;
@@ -171,6 +179,15 @@ mod tests {
         ];
         for (n, f, quorum) in table {
             assert_eq!(Quorums::byzantine(n), Quorums { n, f, quorum });
+        }
+    }
+
+    #[test]
+    fn a_supermajority_is_all_but_f_and_just_over_two_thirds() {
+        for n in 1..300 {
+            let Quorums { f, quorum, .. } = Quorums::supermajority(n);
+            assert_eq!(quorum, n - f);
+            assert!(3 * quorum > 2 * n && 3 * (quorum - 1) <= 2 * n, "n = {n}");
         }
     }
 

@@ -7,7 +7,7 @@ use crate::base::time::{Span, Time};
 use crate::check::common_properties::MAX_WITNESSES;
 use crate::check::property::{
     CheckContext, Checker, ClaimFilter, EnvironmentChange, EvaluationContext, Property,
-    PropertyStatus, RunStatus, Witness,
+    PropertyStatus, Reachability, RunStatus, Witness,
 };
 use crate::model::membership::Membership;
 use crate::model::protocol::{Claim, NodeId, Op};
@@ -96,11 +96,16 @@ impl Monitor {
         }
     }
 
-    /// Notifies the checkers of an environment change; the liveness bound counts from it.
-    pub(crate) fn on_environment_change(&mut self, change: &EnvironmentChange<'_>) {
+    /// Notifies the checkers of an environment change.
+    pub(crate) fn on_environment_change(
+        &mut self,
+        change: &EnvironmentChange<'_>,
+        reach: &dyn Reachability,
+    ) {
         self.last_change = change.now;
         for checker in &mut self.checkers {
             checker.changed(change);
+            checker.reconnected(reach);
         }
     }
 
@@ -159,8 +164,8 @@ impl Monitor {
 
     /// Evaluates the properties that depend on the current state rather than on a reported `Claim`.
     ///
-    /// `asked` holds each node's number of requests, or 0 if it is down or Byzantine and so awaits
-    /// no response; `waiting` holds each node's queue length.
+    /// `asked` holds each node's number of requests, or 0 if it is down, Byzantine or cut off, so
+    /// that no response is due; `waiting` holds each node's queue length.
     pub(crate) fn evaluate(
         &mut self,
         (now, bound, status): (Time, Option<Span>, &RunStatus),

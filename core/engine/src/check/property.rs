@@ -14,6 +14,7 @@ use crate::scenario::Scenario;
 use crate::trace::event_log::{EventLog, Executed};
 use std::any::Any;
 use std::fmt::{self, Debug};
+use std::ops::Range;
 
 mod builder;
 mod closure;
@@ -239,6 +240,15 @@ pub struct EvaluationContext<'a> {
     pub chronicle: &'a EventLog,
 }
 
+/// Tells how long a node has been able to work with a quorum, whatever happens to the other nodes.
+#[doc(hidden)]
+pub trait Reachability {
+    /// Since when a node and `count` of its peers have been up, with no fault on its links to them,
+    /// and no script action but crashes and restarts of others. `None` if that is not so now, if a
+    /// node is Byzantine, or if a fault affects clocks, machines, queues or the load.
+    fn quorum_since(&self, node: NodeId, peers: Range<u16>, count: usize) -> Option<Time>;
+}
+
 /// How far a run has come, for properties that are checked at its end.
 #[derive(Clone, Copy, Debug, Default)]
 #[non_exhaustive]
@@ -253,6 +263,10 @@ pub struct RunStatus {
     pub in_flight: usize,
     /// A bit for each kind of message in flight at the end; kinds from 63 on share the last.
     pub(crate) kinds_cut_off: u64,
+    /// Since when a quorum has been up and connected, if responses have a time bound.
+    pub(crate) quorate_since: Option<Time>,
+    /// Whether a fault affects a link between a client and that quorum.
+    pub(crate) is_client_cut_off: bool,
 }
 
 impl RunStatus {
@@ -282,6 +296,10 @@ pub trait Checker {
 
     /// Called when a script action begins or ends, and on a random crash or repair.
     fn changed(&mut self, _change: &EnvironmentChange<'_>) {}
+
+    /// Called after [`Self::changed`], with the connections that the change has left.
+    #[doc(hidden)]
+    fn reconnected(&mut self, _reach: &dyn Reachability) {}
 
     /// Called when a node restarts from the state on its disk.
     fn restarted(&mut self, _node: NodeId) {}

@@ -61,7 +61,12 @@ pub struct Programmable {
     first_unanswered: fn(&dyn World) -> Option<(Time, String)>,
     account: fn(&dyn World) -> Option<(Time, String)>,
     pub story: Story,
+    pub(crate) workload_default: WorkloadDefault,
 }
+
+/// The default of a workload's parameter, if it depends on the scenario or on the major and minor
+/// number of the version that stored it. Without a version, the present default is meant.
+type WorkloadDefault = fn(&Scenario, &str, Option<(u32, u32)>) -> Option<knob::Value>;
 
 impl Programmable {
     /// A system with this default program. Its scenarios are rejected unless it is `available`.
@@ -89,6 +94,17 @@ impl Programmable {
             applies: |_, _| true,
             first_unanswered: |_| None,
             story: |_, _| Vec::new(),
+            workload_default: |_, _, _| None,
+        }
+    }
+
+    /// Lets defaults of the workload depend on the script, and on the version of stored data.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn with_workload_default(self, workload_default: WorkloadDefault) -> Self {
+        Self {
+            workload_default,
+            ..self
         }
     }
 

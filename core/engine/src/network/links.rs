@@ -126,7 +126,7 @@ impl LinkRule {
         happens(bits, self.per_mille).then_some(bits)
     }
 
-    fn joins(&self, from: NodeId, to: NodeId) -> bool {
+    pub(super) fn joins(&self, from: NodeId, to: NodeId) -> bool {
         self.from.is_none_or(|node| node == from) && self.to.is_none_or(|node| node == to)
     }
 

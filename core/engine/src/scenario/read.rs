@@ -78,6 +78,7 @@ pub(super) fn scenario(document: &Value) -> Result<Scenario, Problem> {
     };
     code::read(&mut scenario, &document[code::FIELD])?;
     scenario.derive_timeouts(|name| document["settings"][name].is_null());
+    scenario.derive_workload(document, None);
     scenario.set_fifo(from.or("fifo", scenario.is_fifo(), |f| f.flag())?);
     scenario.set_commentary(&Commentary::read(&from)?);
     (spec.extensions().check_scenario)(&scenario)?;

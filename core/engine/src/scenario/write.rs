@@ -112,6 +112,7 @@ fn parameters(of: &Scenario, parameters: &[Parameter], args: &Args, brief: bool)
         let is = args.0.get(parameter.name);
         let default = of
             .default_timeout(parameter.name)
+            .or_else(|| of.workload_default(parameter.name, None))
             .or_else(|| parameter.default(args));
         // A setting that takes away guarantees or services is written only if it is changed.
         let takes_away = !parameter.breaks.is_empty() || parameter.name == NO_SERVICES;

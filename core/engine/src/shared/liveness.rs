@@ -50,7 +50,16 @@ impl Deadline {
 
     /// Whether the run is over and the liveness bound has elapsed since the last fault.
     pub fn has_passed(&self, now: Time) -> bool {
-        let is_due = (self.bound).is_some_and(|bound| now.since(self.last_change) > bound);
-        self.is_over && is_due && !(self.is_quiet && self.first_delay <= now)
+        self.has_elapsed(self.last_change, now) && !(self.is_quiet && self.may_delay(now))
+    }
+
+    /// Whether the run is over and the liveness bound has elapsed since an instant.
+    pub fn has_elapsed(&self, since: Time, now: Time) -> bool {
+        self.is_over && self.bound.is_some_and(|bound| now.since(since) > bound)
+    }
+
+    /// Whether a fault has begun whose delays can outlast it.
+    pub fn may_delay(&self, now: Time) -> bool {
+        self.first_delay <= now
     }
 }

@@ -239,7 +239,10 @@ impl World for Simulation {
     fn why_unchecked(&self, property: usize) -> Option<String> {
         let own = self.run.state.monitor.why_unchecked(property);
         let general = self.properties().get(property)?.promise.says == PROGRESS.says;
-        let unbounded = general.then(|| self.run.progress_bound(&*self.nodes).err());
+        let unbounded = general.then(|| match self.run.progress_bound(&*self.nodes) {
+            Ok(bound) => (!bound.cut_off.is_empty()).then_some(Unbounded::Disturbed),
+            Err(why) => Some(why),
+        });
         unbounded
             .flatten()
             .map(|why| why.description().into())
@@ -291,7 +294,7 @@ impl dyn World {
     ///
     /// It equals the run that [`open`](crate::world::open) creates from its scenario.
     /// `None` if this run was not created that way, or an action does not lie between the present
-    /// and the end: the past would then differ.
+    /// and the end, or changes what the nodes start with: the past would then differ.
     #[must_use]
     pub fn fork(&self, actions: Vec<FaultInjection>) -> Option<Box<dyn World>> {
         (self as &dyn Any)
@@ -338,8 +341,13 @@ impl Simulation {
         if !actions.iter().all(follows) {
             return None;
         }
+        let run = self.run.fork(actions);
+        let settings = run.scenario.spec.extensions().node_settings;
+        if settings(&run.scenario) != settings(&self.run.scenario) {
+            return None;
+        }
         Some(Box::new(Self {
-            run: self.run.fork(actions),
+            run,
             nodes: self.nodes.boxed(),
             open: self.open,
         }))
@@ -375,7 +383,10 @@ impl Run {
     /// Evaluates the properties that depend on the current state rather than on reported `Claim`s.
     fn evaluate_properties(&mut self, open: &dyn Nodes) {
         let bound = self.progress_bound(open).ok();
+        let cut_off = bound.as_ref().map_or(&[][..], |it| &it.cut_off);
         let mut status = RunStatus {
+            quorate_since: bound.as_ref().map(|it| it.since),
+            is_client_cut_off: !cut_off.is_empty(),
             is_over: self.is_over(),
             in_flight: self.state.envelopes.copies(),
             is_drained: false,
@@ -407,47 +418,9 @@ impl Run {
         let asked = counters.requests.iter().zip(nodes);
         let waits = |node: &NodeState| node.up && node.byzantine.is_none();
         let asked = asked.map(|(&asked, node)| if waits(node) { asked } else { 0 });
-        let asked: Vec<u32> = asked.collect();
+        let mut asked: Vec<u32> = asked.collect();
+        cut_off.iter().for_each(|client| asked[client.index()] = 0);
+        let bound = bound.map(|it| it.within);
         monitor.evaluate((*now, bound, &status), (&asked, &waiting), &self.event_log);
-    }
-
-    /// The bound on a request's response time from now on, or why theory gives none.
-    ///
-    /// A bound exists if the network is fault-free, at most f replicas are crashed or Byzantine,
-    /// the rest form a quorum, and delays are short relative to the timeouts. Where membership
-    /// changes, each configuration in use needs its quorum. Timeouts double while nothing executes,
-    /// so they may have grown to the order of the time since the start. A slow clock stretches them.
-    fn progress_bound(&self, nodes: &dyn Nodes) -> Result<Span, Unbounded> {
-        // On a FIFO channel, a late message delays others after its fault has ended.
-        let backlog = self
-            .state
-            .channels
-            .as_ref()
-            .map_or(Span::ZERO, |it| it.longest);
-        let within = self.response_bound.ok_or(Unbounded::Timing)? + backlog;
-        let quorums = self.scenario.votes();
-        let fit = |node: &&NodeState| node.up && node.byzantine.is_none();
-        let servers = &self.state.nodes[..usize::from(self.scenario.servers())];
-        let missing = (servers.len() - servers.iter().filter(fit).count()) as u32;
-        let byzantine = servers.iter().filter(|node| node.byzantine.is_some());
-        let byzantine = byzantine.count() as u32;
-        let groups = nodes.configurations();
-        let (mut live, mut tolerated) = (true, byzantine == 0);
-        for (group, needed) in &groups {
-            let members = group.iter().map(|node| &servers[node.index()]);
-            live &= members.filter(fit).count() >= *needed;
-            tolerated &= 2 * needed > group.len();
-        }
-        if groups.is_empty() {
-            live = quorums.live_with(quorums.n.saturating_sub(missing));
-            tolerated = missing <= quorums.f && quorums.safe_with(byzantine);
-        }
-        let grown = self.state.monitor.last_change().since(Time::ZERO).times(4);
-        match (live, tolerated, self.state.network.is_fault_free()) {
-            (false, ..) => Err(Unbounded::NoQuorum),
-            (_, false, _) => Err(Unbounded::NotTolerated),
-            (.., false) => Err(Unbounded::Disturbed),
-            _ => Ok(self.state.network.by_slowest_clock(within + grown)),
-        }
     }
 }

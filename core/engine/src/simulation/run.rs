@@ -51,7 +51,7 @@ pub(super) struct Run {
     /// The source of the nodes' own random draws.
     node_rng: Rng,
     pub(super) workload: Workload,
-    /// The bound on response time once faults have ended, if theory guarantees one.
+    /// The bound on response time with a connected quorum, if theory guarantees one.
     pub(super) response_bound: Option<Span>,
 }
 
@@ -86,6 +86,8 @@ pub(super) struct State {
     pub(super) awaited: Vec<Intercepted>,
     pub(super) deviations: Deviations,
     pub(super) next_action: usize,
+    /// The last change of the environment other than a crash, or a server's restart with its disk.
+    pub(super) last_disturbance: Time,
     /// The end times and indices of script actions, soonest last.
     pub(super) endings: Vec<(Time, u32)>,
     /// The group of each node, once some Byzantine node equivocates.
@@ -351,6 +353,7 @@ impl State {
             awaited: Vec::new(),
             deviations: Deviations::default(),
             next_action: 0,
+            last_disturbance: Time::ZERO,
             endings: Vec::new(),
             groups: None,
             halved: None,

@@ -10,6 +10,7 @@ mod tamper;
 
 use super::counters::Tag;
 use super::item::Item;
+use super::liveness::Uptimes;
 use super::nodes::timers::Timer;
 use super::nodes::{Nodes, StepInput};
 use super::run::{EQUIVOCATOR, Held, NO_GROUP, Run, State};
@@ -99,6 +100,9 @@ impl Run {
             spec: self.state.spec,
         };
         let action = (injection.fault.apply)(&scope, &mut self.state.network);
+        if !matches!(action, Some(NodeAction::Crash(_) | NodeAction::Restart(..))) {
+            self.state.last_disturbance = self.state.now;
+        }
         if let Some(NodeAction::Corrupt(node, plan)) = &action {
             self.state.deviations.watch(index, *node, plan);
         }
@@ -132,6 +136,7 @@ impl Run {
             nodes: states,
             network,
             monitor,
+            last_disturbance,
             ..
         } = &mut self.state;
         let all = || (0..).map(NodeId).zip(states.iter());
@@ -142,17 +147,24 @@ impl Run {
         let work = all()
             .filter(|_| works)
             .map(|(node, _)| nodes.summary(node).work);
-        monitor.on_environment_change(&EnvironmentChange {
+        let change = EnvironmentChange {
             now: *now,
             quiet: (honest || self.scenario.spec.is_programmable()) && network.quiet(),
             down: &down.map(|(node, _)| node).collect::<Vec<_>>(),
             work: Span(work.map(|span| span.0).sum()),
-        });
+        };
+        let uptimes = Uptimes {
+            nodes: states,
+            network,
+            last_disturbance: *last_disturbance,
+        };
+        monitor.on_environment_change(&change, &uptimes);
     }
 
     /// Ends the faults of one script action.
     fn end_action(&mut self, nodes: &mut dyn Nodes, action: u32) {
         self.state.network.end_faults(action, self.state.now);
+        self.state.last_disturbance = self.state.now;
         if self.state.network.unused.remove(action) {
             self.event_log
                 .warnings
@@ -406,6 +418,9 @@ impl Run {
         self.state.monitor.on_restart(node);
         let now = self.state.now;
         self.state.change(node, |state| state.on_restart(now));
+        if kept != DiskState::Everything || self.scenario.cast.is_client(node) {
+            self.state.last_disturbance = now;
+        }
         let state = &mut self.state.nodes[node.index()];
         // State lost once stays lost, even if a later restart keeps the disk intact.
         state.stale |= kept != DiskState::Everything;

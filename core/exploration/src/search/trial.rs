@@ -409,7 +409,8 @@ impl Trial {
         scenario.script.iter_mut().for_each(FaultInjection::unbind);
         let bound = (scenario.spec.answers_within)(&scenario).unwrap_or(LONGEST_WAIT);
         // Timeouts may have grown to the order of the time since the start.
-        scenario.until = ceil_to_ms(Time(world.now().0.saturating_mul(5)) + bound);
+        scenario.until =
+            ceil_to_ms(Time(world.now().0.saturating_mul(5)) + bound).min(Time::ZERO + Span::MAX);
         let (mut longer, mut pause) = (open(&scenario), world.now());
         longer.record(false);
         loop {

@@ -51,6 +51,7 @@ pub(super) const EXTENSIONS: &Extensions = &Extensions::NONE
     .actions(&[&action::PROPOSE])
     .check_action(action::check)
     .forced_timeouts(true)
+    .assumptions(properties::note_reach)
     .default_timeout(settings::default_timeout)
     .value_name(|digest| Some(Value::in_digest(digest).name().into()))
     .mark(|stage, label| {

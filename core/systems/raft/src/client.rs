@@ -6,6 +6,7 @@ use super::{NodeContext, Raft, Timer, label, rules};
 use quorumscope_engine::model::protocol::{
     Claim, Input, NodeDetails, NodeId, NodeSummary, Op, Out, counted,
 };
+use quorumscope_engine::shared::leader_search::LeaderSearch;
 use quorumscope_engine::text;
 use std::collections::VecDeque;
 
@@ -13,8 +14,7 @@ use std::collections::VecDeque;
 #[derive(Clone, Debug)]
 pub struct Client {
     context: NodeContext,
-    /// The presumed leader.
-    leader: NodeId,
+    leader: LeaderSearch,
     pub(super) current: Option<Op>,
     queue: VecDeque<Op>,
     /// Redirects followed for this request since the last timeout.
@@ -26,10 +26,10 @@ pub struct Client {
 }
 
 impl Client {
-    pub(super) const fn new(context: NodeContext) -> Self {
+    pub(super) fn new(context: NodeContext) -> Self {
         Self {
             context,
-            leader: NodeId(0),
+            leader: LeaderSearch::default(),
             current: None,
             queue: VecDeque::new(),
             redirects: 0,
@@ -57,7 +57,7 @@ impl Client {
             }
             Input::Message { from, msg } => match *msg {
                 Msg::Reply(op, result) if self.current == Some(op) => {
-                    self.leader = from.sender();
+                    self.leader.confirm(from.sender());
                     self.on_reply(op, result, out);
                 }
                 Msg::Elsewhere(op, Some(leader)) if self.current == Some(op) => {
@@ -70,8 +70,7 @@ impl Client {
             // After a timeout or a restart, retry with the next server.
             Input::Start | Input::Timer(Timer::Retry) => {
                 if let Some(op) = self.current {
-                    let servers = self.context.cast.servers();
-                    self.leader = NodeId((self.leader.0 + 1) % servers.max(1));
+                    self.leader.try_next(self.context.cast.servers());
                     self.redirects = 0;
                     out.because(rules::RETRY_REQUEST, label(op));
                     self.send_request(op, out);
@@ -92,16 +91,17 @@ impl Client {
 
     fn send_request(&mut self, op: Op, out: &mut Out<Raft>) {
         self.requests_sent += 1;
-        out.send(self.leader, Msg::Request(op));
+        out.send(self.leader.presumed(), Msg::Request(op));
         out.set_timer(Timer::Retry, self.context.settings.client_timeout);
     }
 
     /// Follows a redirect from the presumed leader [30].
     fn on_redirect(&mut self, from: NodeId, leader: NodeId, out: &mut Out<Raft>) {
-        let should_follow =
-            from == self.leader && leader != from && self.redirects < self.context.cast.servers();
+        let should_follow = from == self.leader.presumed()
+            && leader != from
+            && self.redirects < self.context.cast.servers();
         if let Some(op) = self.current.filter(|_| should_follow) {
-            self.leader = leader;
+            self.leader.follow(leader);
             self.redirects += 1;
             self.send_request(op, out);
         }
@@ -129,7 +129,7 @@ impl Client {
             },
             done: self.answered,
             waiting: (self.queue.len() + usize::from(self.current.is_some())) as u32,
-            leader: Some(self.leader),
+            leader: Some(self.leader.presumed()),
             ..NodeSummary::default()
         }
     }

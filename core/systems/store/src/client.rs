@@ -15,6 +15,7 @@ use quorumscope_engine::model::protocol::{
 };
 use quorumscope_engine::shared::deadlines::Deadlines;
 use quorumscope_engine::shared::deduplication::Deduplicator;
+use quorumscope_engine::shared::leader_search::LeaderSearch;
 use quorumscope_engine::shared::table::Table;
 use quorumscope_engine::skips;
 use quorumscope_engine::text;
@@ -33,7 +34,7 @@ pub struct Client {
     /// By key, the vector clock of all versions that it has read or written [21].
     pub(super) contexts: Rc<LiteMap<u32, Clock>>,
     /// The presumed primary [24].
-    pub(super) primary: NodeId,
+    pub(super) primary: LeaderSearch,
     pub(super) pending: Table<u32, Pending>,
     deadlines: Deadlines<DeadlineKey>,
     dedup: Deduplicator,
@@ -102,7 +103,7 @@ impl Client {
             context,
             max_counter: 0,
             contexts: Rc::default(),
-            primary: NodeId(0),
+            primary: LeaderSearch::default(),
             pending: Table::new(),
             deadlines: Deadlines::new(),
             dedup: Deduplicator::default(),
@@ -466,7 +467,7 @@ impl Client {
         }
         if self.context.settings.primary {
             // The primary may have failed, so try another replica next [24].
-            self.primary = NodeId((self.primary.0 + 1) % self.context.settings.homes);
+            self.primary.try_next(self.context.settings.homes);
         }
         self.counters.failed += 1;
         out.because(rules::GIVE_UP, label(pending.op));
@@ -486,6 +487,7 @@ impl Client {
         if let Some(hint_deadline) = pending.hint_deadline {
             self.deadlines.cancel(hint_deadline, (op.number, true));
         }
+        self.primary.confirm(self.primary.presumed());
         self.counters.completed += 1;
         let siblings_flag = if pending.siblings.all().len() > 1 {
             SIBLINGS
@@ -549,7 +551,10 @@ impl Client {
             counted("replicas brought up to date", self.counters.repairs),
         ];
         if settings.primary {
-            facts.push((text!("asks"), self.context.cast.name(self.primary)));
+            facts.push((
+                text!("asks"),
+                self.context.cast.name(self.primary.presumed()),
+            ));
         }
         NodeDetails {
             sketch: self.summary(),

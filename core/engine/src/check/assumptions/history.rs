@@ -33,6 +33,9 @@ pub enum FaultEffect {
     ConcurrentJoin,
     /// A node left an overlay network of its own accord.
     Departure,
+    /// The faults have spared the nodes and links that the system needs for progress.
+    #[doc(hidden)]
+    SparesProgress,
 }
 
 impl FaultAssumptions {
@@ -42,6 +45,13 @@ impl FaultAssumptions {
     pub fn may_have(&self, effect: FaultEffect) -> bool {
         let known = EFFECTS.get(&self.workload);
         known.map_or(self.disturbed, |bits| bits >> effect as u8 & 1 == 1)
+    }
+
+    /// Whether the history records [`FaultEffect::SparesProgress`].
+    #[doc(hidden)]
+    #[must_use]
+    pub fn has_spared_progress(&self) -> bool {
+        EFFECTS.is_set(&self.workload) && self.may_have(FaultEffect::SparesProgress)
     }
 
     /// Whether a node that passes `test` has ever crashed. Without a history, any node may have.

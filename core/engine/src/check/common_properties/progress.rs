@@ -3,7 +3,9 @@
 use super::MAX_WITNESSES;
 use crate::base::time::{Span, Time};
 use crate::check::assumptions::FaultAssumptions;
-use crate::check::property::{Checker, Evaluation, EvaluationContext, Property, Witness};
+use crate::check::property::{
+    Checker, Evaluation, EvaluationContext, Property, RunStatus, Witness,
+};
 use crate::model::protocol::{NodeId, Op};
 use crate::text::template::{Fields, say};
 use crate::trace::event_log::RequestRecord;
@@ -13,7 +15,7 @@ use crate::{t, text};
 /// [`Spec::answers_within`](crate::model::spec::Spec::answers_within).
 pub const PROGRESS: Property = Property {
     name: text!("progress"),
-    says: "Once faults end and a quorum of correct nodes can communicate, every request gets a \
+    says: "While a quorum of correct nodes and a client stay connected, each of its requests gets a \
         response within a bounded time.",
     source: "Dwork, Lynch & Stockmeyer, Consensus in the presence of partial synchrony, JACM 1988",
     gravity: 3,
@@ -22,6 +24,7 @@ pub const PROGRESS: Property = Property {
     judge: |scenario| {
         Box::new(Progress {
             end: scenario.until,
+            status: RunStatus::default(),
             undecided: false,
         })
     },
@@ -36,8 +39,10 @@ pub(crate) enum Unbounded {
     NoQuorum,
     /// Quorums need not share a correct node, or more nodes are faulty than the design allows.
     NotTolerated,
-    /// A fault has not ended.
+    /// A fault affects the links of the quorum, or of a client.
     Disturbed,
+    /// A client has lost its disk.
+    Forgotten,
 }
 
 impl Unbounded {
@@ -51,8 +56,11 @@ impl Unbounded {
             Self::NotTolerated => {
                 t!("The quorum size does not tolerate the faults of this run.")
             }
+            Self::Forgotten => t!("A client may have forgotten its request in a restart."),
             Self::Disturbed => {
-                t!("A fault is still in effect, and responses are due only after faults end.")
+                t!(
+                    "A fault is still in effect on links of the quorum or of a client, so no response is due."
+                )
             }
         }
     }
@@ -80,6 +88,7 @@ fn describe_wait(
 struct Progress {
     /// When the run ends.
     end: Time,
+    status: RunStatus,
     /// Whether the run ended before the time bound, with a client unanswered since the last fault
     /// or recovery.
     undecided: bool,
@@ -100,17 +109,22 @@ impl Checker for Progress {
         Box::new(self.clone())
     }
 
+    fn observe(&mut self, status: &RunStatus) {
+        self.status = *status;
+    }
+
     fn settle(&mut self, context: &EvaluationContext<'_>) -> Option<Evaluation> {
         let Some(bound) = context.bound else {
             return Some(Evaluation::default());
         };
+        let quorate_since = self.status.quorate_since.unwrap_or(context.last_change);
         let nodes = (0..).map(NodeId).zip(context.asked);
         let late = nodes.filter_map(|(node, &asked)| {
             let list = &context.chronicle.asked[node.index()][..asked as usize];
             let open =
                 |asked: &&RequestRecord| asked.answered.is_none_or(|(at, _)| at > context.now);
             let asked = list.iter().find(open)?;
-            let since = asked.at.max(context.last_change);
+            let since = asked.at.max(quorate_since);
             (context.now > since + bound).then(|| Witness {
                 at: since + bound,
                 nodes: vec![node],
@@ -125,7 +139,7 @@ impl Checker for Progress {
             && context.now >= self.end
             && clients.any(|(all, &asked)| unserved(&all[..asked as usize], context));
         Some(Evaluation {
-            judged: !self.undecided,
+            judged: !violations.is_empty() || !(self.undecided || self.status.is_client_cut_off),
             breaks: violations,
         })
     }

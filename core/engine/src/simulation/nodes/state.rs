@@ -26,6 +26,8 @@ pub(crate) struct NodeState {
     /// The time of its last crash, and the number of crashes.
     pub(crate) down_since: Time,
     pub(crate) crashes: u32,
+    /// The time of its last restart.
+    pub(crate) up_since: Time,
     /// Its total downtime up to its last restart.
     pub(crate) past_downtime: Span,
     /// Messages sent to it before this event are lost. While it is down, this is its last crash.
@@ -53,6 +55,7 @@ impl NodeState {
             twins: 1,
             down_since: Time::ZERO,
             crashes: 0,
+            up_since: Time::ZERO,
             past_downtime: Span::ZERO,
             crashed: 0,
             lossy_step: None,
@@ -93,7 +96,7 @@ impl NodeState {
     /// Records a restart.
     pub(crate) fn on_restart(&mut self, now: Time) {
         self.past_downtime = self.downtime(now);
-        self.up = true;
+        (self.up, self.up_since) = (true, now);
     }
 
     /// Its total downtime so far.

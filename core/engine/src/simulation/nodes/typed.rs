@@ -32,12 +32,18 @@ pub(crate) struct TypedNodes<P: Protocol> {
     clock_errors: Vec<Span>,
 }
 
+/// The settings that all nodes of a scenario start with.
+pub(crate) fn settings<P: Protocol>(scenario: &Scenario) -> P::Settings {
+    let mut settings = P::settings(&(P::EXTENSIONS.node_settings)(scenario), &scenario.cast);
+    P::read_workload(&mut settings, &scenario.workload);
+    P::read_seed(&mut settings, scenario.seed);
+    settings
+}
+
 impl<P: Protocol> TypedNodes<P> {
     /// The nodes of a scenario in their initial state.
     pub(crate) fn open(scenario: &Scenario, probe: Option<&Rc<dyn Probe>>) -> Box<dyn Nodes> {
-        let mut settings = P::settings(&(P::EXTENSIONS.node_settings)(scenario), &scenario.cast);
-        P::read_workload(&mut settings, &scenario.workload);
-        P::read_seed(&mut settings, scenario.seed);
+        let settings = settings::<P>(scenario);
         let state = |id| {
             let mut context = NodeContext::new(NodeId(id), scenario, settings.clone());
             context.probe = probe.cloned();

@@ -14,13 +14,14 @@ use quorumscope_engine::check::assumptions::{FaultAssumptions, FaultEffect};
 use quorumscope_engine::check::common_properties::always;
 use quorumscope_engine::check::property::{
     CheckContext, Checker, ClaimFilter, EnvironmentChange, Evaluation, EvaluationContext,
-    Guarantee, Property, RunStatus, Witness,
+    Guarantee, Property, Reachability, RunStatus, Witness,
 };
 use quorumscope_engine::model::protocol::{Claim, NodeId};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::shared::liveness::Deadline;
 use quorumscope_engine::shared::stages::{claimed, witness};
 use quorumscope_engine::text::template::{Fields, say};
+use quorumscope_engine::world::World;
 use quorumscope_engine::{t, text};
 use std::any::Any;
 
@@ -90,13 +91,25 @@ fn agrees(faults: &FaultAssumptions) -> Guarantee {
     }
 }
 
+/// The proposers that have proposed; one may occur twice.
+fn proposers(faults: &FaultAssumptions) -> impl Iterator<Item = NodeId> {
+    let starters = settings::read(&faults.settings, &faults.cast).starters;
+    let starters = faults.cast.nodes_of(PROPOSERS).take(starters.into());
+    starters.map(NodeId).chain(faults.actors().iter().copied())
+}
+
+/// Notes whether every such proposer reaches a quorum, despite the faults that are in effect.
+pub(super) fn note_reach(world: &dyn World, faults: &mut FaultAssumptions) {
+    if let Some(checker) = world.checker::<Progress>()
+        && proposers(faults).all(|it| checker.quorate_since(it, world.now()).is_some())
+    {
+        faults.add_effect(FaultEffect::SparesProgress);
+    }
+}
+
 fn progresses(faults: &FaultAssumptions) -> Guarantee {
     let (own, membership) = (settings::read(&faults.settings, &faults.cast), &faults.cast);
-    let starters = membership
-        .nodes_of(PROPOSERS)
-        .take(own.starters.into())
-        .map(NodeId);
-    let mut proposers = starters.chain(faults.actors().iter().copied());
+    let mut proposers = proposers(faults);
     let competes = proposers
         .next()
         .is_some_and(|first| proposers.any(|other| other != first));
@@ -112,7 +125,7 @@ fn progresses(faults: &FaultAssumptions) -> Guarantee {
     } else if competes {
         Guarantee::NotNow(t!("Several proposers can preempt each other forever. Random backoff only makes that unlikely.").into())
     } else if down + own.quorums.larger() > own.quorums.acceptors
-        || faults.may_have(FaultEffect::Ongoing)
+        || faults.may_have(FaultEffect::Ongoing) && !faults.has_spared_progress()
     {
         Guarantee::NotNow(
             t!("Progress needs a proposer that reaches a quorum of the acceptors in time.").into(),
@@ -275,6 +288,9 @@ impl Checker for LearnedChosen {
 #[derive(Clone)]
 struct Progress {
     deadline: Deadline,
+    quorums: Quorums,
+    /// For each proposer, since when it has reached a quorum for either phase.
+    quorate: Vec<(NodeId, Option<Time>)>,
     multi: bool,
     retries: bool,
     /// By node and value: how many of its proposals wait for a decision.
@@ -289,6 +305,12 @@ impl Progress {
         let attempt = own.retry.unwrap_or_default() + own.backoff;
         Self {
             deadline: Deadline::new(scenario, attempt.times(3), 8),
+            quorums: own.quorums,
+            quorate: (scenario
+                .cast
+                .nodes_of(PROPOSERS)
+                .map(|it| (NodeId(it), None)))
+            .collect(),
             multi: own.multi,
             retries: own.retry.is_some(),
             waiting: vec![LiteMap::new(); scenario.cast.nodes_of(PROPOSERS).end.into()],
@@ -296,9 +318,24 @@ impl Progress {
             is_waiting: false,
         }
     }
+
+    /// Since when a proposer has reached its quorums in time.
+    fn quorate_since(&self, proposer: NodeId, now: Time) -> Option<Time> {
+        let (_, since) = self.quorate.iter().find(|it| it.0 == proposer)?;
+        since.filter(|_| !self.deadline.may_delay(now))
+    }
+
+    fn is_overdue(&self, proposer: NodeId, now: Time) -> bool {
+        let since = self.quorate_since(proposer, now);
+        self.deadline.has_passed(now) || since.is_some_and(|it| self.deadline.has_elapsed(it, now))
+    }
 }
 
 impl Checker for Progress {
+    fn as_any(&self) -> Option<&dyn Any> {
+        Some(self)
+    }
+
     fn boxed(&self) -> Box<dyn Checker> {
         Box::new(self.clone())
     }
@@ -331,6 +368,16 @@ impl Checker for Progress {
         self.deadline.changed(change);
     }
 
+    fn reconnected(&mut self, reach: &dyn Reachability) {
+        let (acceptors, needed) = (
+            self.quorums.acceptors as u16,
+            self.quorums.larger() as usize,
+        );
+        for (proposer, since) in &mut self.quorate {
+            *since = reach.quorum_since(*proposer, 0..acceptors, needed);
+        }
+    }
+
     fn observe(&mut self, status: &RunStatus) {
         self.deadline.observe(status);
     }
@@ -346,7 +393,8 @@ impl Checker for Progress {
             .filter(waits)
             .collect();
         self.is_waiting = !waiting.is_empty();
-        let is_violated = self.is_waiting && self.retries && self.deadline.has_passed(present.now);
+        let is_violated =
+            self.retries && waiting.iter().any(|it| self.is_overdue(*it, present.now));
         let violation = is_violated.then(|| {
             let fields = Fields::new(&present.cast).nodes("who", &waiting);
             let says = say(

@@ -49,8 +49,9 @@ pub(crate) struct FollowerProgress {
     pub(crate) next_index: u64,
     /// The highest index known to be replicated on the follower.
     pub(crate) match_index: u64,
-    /// The sequence number of the last RPC sent to the follower.
-    last_rpc: u32,
+    /// The sequence number of the last RPC before nextIndex changed. Replies to later ones are about
+    /// the present nextIndex, even if further heartbeats have left meanwhile.
+    outdated_rpc: u32,
     pub(crate) acked_rpc: u32,
     last_sent_at: i64,
     pub(crate) last_reply_at: i64,
@@ -59,6 +60,13 @@ pub(crate) struct FollowerProgress {
 }
 
 impl FollowerProgress {
+    /// Sets nextIndex; if that changes it, the RPCs so far are outdated.
+    const fn move_to(&mut self, next_index: u64, last_rpc: u32) {
+        if next_index != self.next_index {
+            (self.next_index, self.outdated_rpc) = (next_index, last_rpc);
+        }
+    }
+
     /// When unacknowledged entries are due for retransmission; `i64::MAX` if there are none.
     fn retransmit_at(&self, settings: &Settings) -> i64 {
         let after = |sent: i64| sent.saturating_add_unsigned(settings.repeat.0);
@@ -109,7 +117,7 @@ impl Server {
         let peer = FollowerProgress {
             next_index: self.log.last_index() + 1,
             match_index: 0,
-            last_rpc: 0,
+            outdated_rpc: 0,
             acked_rpc: 0,
             last_sent_at: now,
             last_reply_at: now,
@@ -251,7 +259,6 @@ impl Server {
                 (1..=last + 1).contains(&peer.next_index),
                 "nextIndex is at most one past the leader's log"
             );
-            peer.last_rpc = leader_state.last_rpc;
             peer.last_sent_at = moment.monotonic();
             if with_entries && peer.next_index <= last {
                 peer.unacked_since = Some(moment.monotonic());
@@ -363,31 +370,32 @@ impl Server {
         if !reply.rejects_sender() {
             peer.acked_rpc = peer.acked_rpc.max(reply.number);
         }
+        let is_current = reply.number > peer.outdated_rpc && !reply.rejects_sender();
         match reply.upto {
             Some(upto) => {
                 let upto = upto.min(last);
                 let advanced = upto > peer.match_index;
                 // nextIndex falls to matchIndex or below only if the follower lost acknowledged
                 // entries from its disk. Replication then resumes from the index in its reply.
-                let rewound = peer.next_index <= peer.match_index && reply.number == peer.last_rpc;
+                let rewound = peer.next_index <= peer.match_index && is_current;
                 peer.match_index = peer.match_index.max(upto);
                 if upto == peer.match_index || rewound {
-                    peer.next_index = upto + 1;
+                    peer.move_to(upto + 1, leader_state.last_rpc);
                     peer.unacked_since = peer.unacked_since.filter(|_| peer.next_index <= last);
                 }
                 if advanced || !leader_state.reads.is_empty() || leader_state.transferee.is_some() {
                     self.advance_commit_index(moment, out);
                 }
             }
-            None if reply.number == peer.last_rpc => {
+            None if is_current => {
                 let (term, index) = reply.instead;
                 let last_of_term = by_term.then(|| self.log.last_of_term(term));
                 let next = match last_of_term {
                     Some(last_of_term) => last_of_term.map_or(index, |last| last + 1),
                     None => peer.next_index - 1,
                 };
-                peer.next_index = next.clamp(1, (peer.next_index - 1).max(1));
-                let next_index = peer.next_index;
+                let next_index = next.clamp(1, (peer.next_index - 1).max(1));
+                (peer.next_index, peer.outdated_rpc) = (next_index, leader_state.last_rpc);
                 out.because(rules::LOWER_NEXT_INDEX, self.log.label(next_index - 1));
                 self.send_append(Rc::new([from]), true, moment, out);
             }

@@ -8,7 +8,7 @@ use std::rc::Rc;
 impl Client {
     /// Sends an operation to the presumed primary [24].
     pub(super) fn send_to_primary(&mut self, op: Op, out: &mut Out<Store>) {
-        let to = self.primary;
+        let to = self.primary.presumed();
         let stored = Stored {
             version: Version::default(),
             write: (op.client, op.number),
@@ -50,7 +50,7 @@ impl Client {
             return;
         };
         pending.redirects += 1;
-        self.primary = primary;
+        self.primary.follow(primary);
         self.send_to_primary(op, out);
     }
 }

@@ -101,7 +101,7 @@ fn client_state(run: &Run<'_>, client: &Client) -> Value {
         fields["contexts"] = client.contexts.iter().map(context).collect();
     }
     if settings(run).primary {
-        fields["primary"] = client.primary.0.into();
+        fields["primary"] = client.primary.presumed().0.into();
     }
     fields
 }

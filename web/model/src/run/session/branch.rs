@@ -93,7 +93,7 @@ impl Branch {
 
     /// Forks at the current state with extra actions, without replaying.
     ///
-    /// Returns `None` if an action lies outside the remaining run.
+    /// Returns `None` if an action lies outside the remaining run, or would change its past.
     pub(super) fn fork(&self, actions: Vec<FaultInjection>) -> Option<Self> {
         let world = self.world.borrow().fork(actions)?;
         let snapshots = self.snapshots.until(world.events());

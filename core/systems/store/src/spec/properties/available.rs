@@ -7,9 +7,9 @@ use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::check::assumptions::FaultAssumptions;
 use quorumscope_engine::check::property::{
     CheckContext, Checker, ClaimFilter, EnvironmentChange, Evaluation, EvaluationContext,
-    Guarantee, Property, Witness,
+    Guarantee, Property, Reachability, Witness,
 };
-use quorumscope_engine::model::protocol::{Claim, Op};
+use quorumscope_engine::model::protocol::{Claim, NodeId, Op};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::text::template::{Fields, say};
 use quorumscope_engine::{t, text};
@@ -92,6 +92,9 @@ struct AvailabilityChecker {
     settings: Rc<Setup>,
     /// Since when no fault other than crashes has been active.
     stable_since: Option<Time>,
+    /// For each client, since when it has reached both its quorums, whatever else has failed. Empty
+    /// if that is not enough: with a primary, or with requests to exactly a quorum.
+    quorate_since: Vec<(NodeId, Option<Time>)>,
     /// How many replicas that store keys are up.
     up: u16,
     /// Whether all fallback replicas are up.
@@ -113,8 +116,11 @@ impl AvailabilityChecker {
         let recovery = settings.timeout + failover.times(4 * u64::from(settings.homes));
         let recovery =
             recovery + settings.beat.times(10) + settings.timeout.times(settings.homes.into());
+        let clients = (scenario.servers()..scenario.total_nodes()).map(NodeId);
+        let coordinators = clients.filter(|_| !settings.primary && !settings.exact);
         Self {
             stable_since: Some(Time::ZERO),
+            quorate_since: coordinators.map(|it| (it, None)).collect(),
             up: settings.homes,
             fallbacks_up: true,
             max_latency: scenario.latency.p999().times(10),
@@ -151,9 +157,9 @@ impl AvailabilityChecker {
         }
         let recent =
             |stable_since: Time| stable_since > Time::ZERO && began <= stable_since + self.recovery;
-        self.stable_since
-            .is_none_or(recent)
-            .then_some(Exemption::Fault)
+        let own = self.quorate_since.iter().find(|it| it.0 == op.client);
+        let is_quorate = !own.and_then(|it| it.1).is_none_or(recent);
+        (self.stable_since.is_none_or(recent) && !is_quorate).then_some(Exemption::Fault)
     }
 }
 
@@ -168,6 +174,13 @@ impl Checker for AvailabilityChecker {
         self.stable_since = change.quiet.then_some(change.now);
         self.up = replicas - down as u16;
         self.fallbacks_up = down == change.down.len();
+    }
+
+    fn reconnected(&mut self, reach: &dyn Reachability) {
+        let needed = self.settings.r.max(self.settings.w).into();
+        for (client, since) in &mut self.quorate_since {
+            *since = reach.quorum_since(*client, 0..self.settings.homes, needed);
+        }
     }
 
     fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {

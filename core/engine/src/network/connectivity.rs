@@ -1,0 +1,61 @@
+//! Which nodes the active faults leave connected, for the checks of liveness.
+
+use super::{LinkRule, Network, QueueAt};
+use crate::model::protocol::NodeId;
+
+impl Network {
+    /// Whether no fault affects a packet that either of two nodes sends to the other.
+    pub(crate) fn connects(&self, one: NodeId, other: NodeId) -> bool {
+        let is_intact = |from, to| {
+            !self.silent(from)
+                && !self.queues.iter().any(|it| it.is_at(from, QueueAt::Exit))
+                && !self.partitions.iter().any(|it| it.separates(from, to))
+                && !self.rules.iter().any(|it| it.joins(from, to))
+        };
+        self.fault_free || one == other || is_intact(one, other) && is_intact(other, one)
+    }
+
+    /// Whether clocks, machines, queues and the load are as they would be without faults.
+    pub(crate) const fn has_normal_timing(&self) -> bool {
+        self.queues.is_empty()
+            && self.drifts.is_empty()
+            && self.cpu_slowdowns.is_empty()
+            && self.load_spikes.is_empty()
+    }
+
+    /// A group of the first `count` nodes that are all connected, and hear nothing from the rest, as
+    /// if those had crashed. If a majority is such a group, it is the one found.
+    pub(crate) fn closed_group(&self, count: u16) -> Option<Vec<NodeId>> {
+        let all = || (0..count).map(NodeId);
+        // Boyer and Moore's majority vote finds a member.
+        let (member, _) = all().fold((NodeId(0), 0), |(member, lead), node| match lead {
+            0 => (node, 1),
+            _ if self.connects(member, node) => (member, lead + 1),
+            _ => (member, lead - 1),
+        });
+        let is_inside = |node: &NodeId| self.connects(member, *node);
+        let group = Vec::from_iter(all().filter(is_inside));
+        let is_closed = |node: NodeId| {
+            all().all(|other| match is_inside(&other) {
+                true => self.connects(node, other),
+                false => self.blocks(other, node),
+            })
+        };
+        let mut distinct = group.chunk_by(|one, other| self.treats_alike(*one, *other));
+        distinct.all(|it| is_closed(it[0])).then_some(group)
+    }
+
+    /// Whether no packet of any kind gets from one node to another.
+    fn blocks(&self, from: NodeId, to: NodeId) -> bool {
+        self.silent(from)
+            || self.partitions.iter().any(|it| it.separates(from, to))
+            || (self.rules.iter()).any(|it| it.kinds == u64::MAX && it.severs(from, to))
+    }
+
+    /// Whether no partition and no link rule tells two nodes apart.
+    fn treats_alike(&self, one: NodeId, other: NodeId) -> bool {
+        let names = |rule: &LinkRule, node| rule.from == Some(node) || rule.to == Some(node);
+        (self.partitions.iter()).all(|it| it.side(one) == it.side(other))
+            && !(self.rules.iter()).any(|it| names(it, one) || names(it, other))
+    }
+}

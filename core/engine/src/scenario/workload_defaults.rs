@@ -1,0 +1,35 @@
+//! Defaults of the workload that depend on the script, or differed in an earlier version.
+
+use super::Scenario;
+use crate::model::knob;
+use serde_json::Value;
+
+impl Scenario {
+    /// Gives what a stored document omits the default of the version that wrote it, such as `0.8.0`.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_defaults_of(mut self, version: &str, document: &Value) -> Self {
+        let mut numbers = version.split('.').map_while(|it| it.parse().ok());
+        self.derive_workload(document, numbers.next().zip(numbers.next()));
+        self
+    }
+
+    /// Sets the derived defaults that a document leaves open.
+    pub(super) fn derive_workload(&mut self, document: &Value, version: Option<(u32, u32)>) {
+        for name in self.spec.workload.iter().map(|it| it.name) {
+            if let Some(value) = self.workload_default(name, version)
+                && document["workload"][name].is_null()
+            {
+                self.workload.0.insert(name, value);
+            }
+        }
+    }
+
+    pub(crate) fn workload_default(
+        &self,
+        name: &str,
+        version: Option<(u32, u32)>,
+    ) -> Option<knob::Value> {
+        (self.spec.extensions().programmable?.workload_default)(self, name, version)
+    }
+}

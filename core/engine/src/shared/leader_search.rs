@@ -1,0 +1,42 @@
+//! How a client finds the leader: it follows redirects, and tries all servers in turn.
+
+use crate::model::protocol::NodeId;
+
+/// A client's search for the leader, which begins at server 0.
+///
+/// A redirect does not change whose turn is next. If it did, a server that is cut off together with
+/// an old leader could send the client back there after every timeout.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct LeaderSearch {
+    presumed: NodeId,
+    /// The last server that replied, or whose turn it was.
+    turn: NodeId,
+}
+
+impl LeaderSearch {
+    /// The presumed leader.
+    pub const fn presumed(self) -> NodeId {
+        self.presumed
+    }
+
+    /// Follows a redirect.
+    pub const fn follow(&mut self, leader: NodeId) {
+        self.presumed = leader;
+    }
+
+    /// Stays with a server that has served a request.
+    pub const fn confirm(&mut self, leader: NodeId) {
+        (self.presumed, self.turn) = (leader, leader);
+    }
+
+    /// After a timeout: turns to the next of the servers, but not to the one that has just failed.
+    pub fn try_next(&mut self, servers: u16) {
+        let after = |node: NodeId| NodeId((node.0 + 1) % servers.max(1));
+        let next = after(self.turn);
+        self.confirm(if next == self.presumed {
+            after(next)
+        } else {
+            next
+        });
+    }
+}

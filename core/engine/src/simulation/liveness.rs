@@ -1,0 +1,133 @@
+//! When responses are due: while a quorum of correct servers stays up and connected.
+
+use super::nodes::Nodes;
+use super::run::{Run, State};
+use crate::base::sorted;
+use crate::base::time::{Span, Time};
+use crate::check::common_properties::Unbounded;
+use crate::check::property::Reachability;
+use crate::model::knob::ParameterType;
+use crate::model::protocol::NodeId;
+use crate::network::Network;
+use crate::simulation::nodes::state::NodeState;
+use std::ops::Range;
+
+/// The bound on the time to a response.
+pub(super) struct ProgressBound {
+    /// Since when a quorum has been up and connected.
+    pub(super) since: Time,
+    /// How long a request may wait from then on.
+    pub(super) within: Span,
+    /// The clients to which it does not apply, because a fault affects a link to those servers.
+    pub(super) cut_off: Vec<NodeId>,
+}
+
+/// The part of a run's state that tells how long nodes have been able to work together.
+pub(super) struct Uptimes<'a> {
+    pub(super) nodes: &'a [NodeState],
+    pub(super) network: &'a Network,
+    pub(super) last_disturbance: Time,
+}
+
+impl Uptimes<'_> {
+    /// Since when `count` of these nodes have been correct, up and undisturbed, if they are.
+    fn since(&self, nodes: &mut dyn Iterator<Item = NodeId>, count: usize) -> Option<Time> {
+        let states = nodes.map(|node| &self.nodes[node.index()]);
+        let working = states.filter(|it| it.up && it.byzantine.is_none());
+        let times = sorted::few_ascending(working.map(|it| it.up_since.0));
+        Some(Time(*times.get(count.saturating_sub(1))?).max(self.last_disturbance))
+    }
+}
+
+impl Reachability for Uptimes<'_> {
+    fn quorum_since(&self, node: NodeId, peers: Range<u16>, count: usize) -> Option<Time> {
+        let is_honest = self.nodes.iter().all(|it| it.byzantine.is_none());
+        let mut reached = (peers.map(NodeId)).filter(|peer| self.network.connects(node, *peer));
+        let since = self.since(&mut reached, count)?;
+        let own = &self.nodes[node.index()];
+        (is_honest && own.up && self.network.has_normal_timing()).then(|| since.max(own.up_since))
+    }
+}
+
+impl Run {
+    /// The bound on a request's response time, or why theory gives none.
+    ///
+    /// A bound exists if delays are short relative to the timeouts, and all but f servers are correct,
+    /// up and connected, and form a quorum. The rest may be Byzantine, cut off, down or restarting.
+    /// Timeouts double while nothing executes, so they may have grown to the order of the time at
+    /// which that began. A slow clock stretches them.
+    pub(super) fn progress_bound(&self, nodes: &dyn Nodes) -> Result<ProgressBound, Unbounded> {
+        let State {
+            network, channels, ..
+        } = &self.state;
+        // On a FIFO channel, a late message delays others after its fault has ended.
+        let backlog = channels.as_ref().map_or(Span::ZERO, |it| it.longest);
+        let within = self.response_bound.ok_or(Unbounded::Timing)? + backlog;
+        let servers = self.scenario.servers();
+        let mut since = self.quorate_since(nodes, &|_| true)?;
+        if self.state.nodes[servers.into()..].iter().any(|it| it.stale) {
+            return Err(Unbounded::Forgotten);
+        }
+        let mut cut_off = Vec::new();
+        if !network.is_fault_free() {
+            let group = network.closed_group(servers).ok_or(Unbounded::Disturbed)?;
+            let inside = self.quorate_since(nodes, &|node| group.binary_search(node).is_ok());
+            since = inside.map_err(|_| Unbounded::Disturbed)?;
+            let is_cut_off = |node: &NodeId| !group.iter().all(|it| network.connects(*node, *it));
+            cut_off.extend(
+                (servers..self.scenario.total_nodes())
+                    .map(NodeId)
+                    .filter(is_cut_off),
+            );
+        }
+        let within = network.by_slowest_clock(within + since.since(Time::ZERO).times(4));
+        Ok(ProgressBound {
+            since,
+            within,
+            cut_off,
+        })
+    }
+
+    /// Since when enough of the servers that pass a test have worked. Where membership changes, each
+    /// configuration in use needs its quorum.
+    fn quorate_since(
+        &self,
+        nodes: &dyn Nodes,
+        counts: &dyn Fn(&NodeId) -> bool,
+    ) -> Result<Time, Unbounded> {
+        let (state, quorums) = (&self.state, self.scenario.votes());
+        let mut parameters = self.scenario.script.iter().flat_map(|it| it.fault.knobs);
+        let uptimes = Uptimes {
+            nodes: &state.nodes,
+            network: &state.network,
+            // An earlier configuration may have needed a server that the present ones do not.
+            last_disturbance: match parameters.any(|it| it.takes == ParameterType::Members) {
+                true => state.monitor.last_change(),
+                false => state.last_disturbance,
+            },
+        };
+        let servers = Vec::from_iter((0..self.scenario.servers()).map(NodeId));
+        let since = |group: &[NodeId], count| {
+            uptimes.since(&mut group.iter().copied().filter(counts), count)
+        };
+        let states = state.nodes[..servers.len()].iter();
+        let byzantine = states.filter(|it| it.byzantine.is_some()).count() as u32;
+        let groups = nodes.configurations();
+        if groups.is_empty() {
+            let all_but =
+                |missing: u32| since(&servers, servers.len().saturating_sub(missing as usize));
+            let quorate =
+                all_but(quorums.n.saturating_sub(quorums.quorum)).ok_or(Unbounded::NoQuorum)?;
+            let tolerant = all_but(quorums.f).filter(|_| quorums.safe_with(byzantine));
+            return Ok(tolerant.ok_or(Unbounded::NotTolerated)?.max(quorate));
+        }
+        let (mut latest, mut is_tolerated) = (Time::ZERO, byzantine == 0);
+        for (group, needed) in &groups {
+            latest = latest.max(since(group, *needed).ok_or(Unbounded::NoQuorum)?);
+            is_tolerated &= 2 * needed > group.len();
+        }
+        is_tolerated
+            .then_some(latest)
+            .ok_or(Unbounded::NotTolerated)
+    }
+}
