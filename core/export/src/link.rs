@@ -74,6 +74,10 @@ pub struct LinkExtras {
 #[must_use]
 pub fn encode(scenario: &Scenario, extras: &LinkExtras) -> String {
     let mut document = scenario.canonical();
+    // Another version's defaults would apply to what the link omits.
+    if scenario.spec.is_programmable() && extras.engine.as_ref().is_some_and(|it| it != ENGINE) {
+        document["workload"] = scenario.to_value()["workload"].take();
+    }
     if let Some(fields) = document.as_object_mut() {
         extras.write(fields);
     }
@@ -138,7 +142,9 @@ pub fn decode(code: &str) -> Result<(Scenario, LinkExtras), Problem> {
         Some(fields) => LinkExtras::take(fields)?,
         None => LinkExtras::default(),
     };
-    Ok((Scenario::from_value(&document)?, extras))
+    let version = extras.engine.as_deref().unwrap_or(ENGINE);
+    let scenario = Scenario::from_value(&document)?.with_defaults_of(version, &document);
+    Ok((scenario, extras))
 }
 
 /// Decodes a link payload into JSON; rejects corrupted payloads and those of a newer version.

@@ -140,6 +140,10 @@ fn against_report(recorded: &Value, scenario: &Scenario) -> Result<ReplayCompari
     for pointer in ["/scenario/settings", "/metrics"] {
         drop_additions(recorded.pointer(pointer), here.pointer_mut(pointer));
     }
+    // The workload's newer parameters are set to what that version did.
+    if let Some(Value::Object(now)) = here.pointer_mut("/scenario/workload") {
+        now.retain(|name, _| recorded["scenario"]["workload"].get(name).is_some());
+    }
     drop_unchecked_additions(recorded, &mut here);
     let differs = difference(recorded, &here, "");
     Ok(ReplayComparison {
@@ -174,7 +178,7 @@ fn drop_unchecked_additions(recorded: &Value, here: &mut Value) {
 
 fn trace(head: Option<&Value>, text: &str, present: &Scenario) -> Result<Recorded, Problem> {
     let scenario = match head {
-        Some(head) => inside(head.get("scenario").unwrap_or(&Value::Null))?,
+        Some(head) => source::as_recorded(inside(&head["scenario"])?, head),
         None => present.clone(),
     };
     let world = replay(&scenario, true, last_instant(text))?;

@@ -217,7 +217,17 @@ pub(super) fn document(text: &str) -> Result<(Scenario, Option<Value>), SourceEr
         error.problem.path = path.trim_end_matches('.').into();
         error
     })?;
-    Ok((scenario, Some(root.to_value())))
+    let recording = root.to_value();
+    Ok((as_recorded(scenario, &recording), Some(recording)))
+}
+
+/// The scenario of a report or a trace's header, with the defaults of the version that recorded it.
+///
+/// A report names no version, but it lists every parameter that its version had.
+pub(super) fn as_recorded(scenario: Scenario, recording: &Value) -> Scenario {
+    let oldest = recording.get("trace_hash").map(|_| "0.1.0");
+    let version = recording["engine"].as_str().or(oldest);
+    scenario.with_defaults_of(version.unwrap_or(link::ENGINE), &recording["scenario"])
 }
 
 fn validated(root: &mut Node) -> Result<Scenario, SourceError> {

@@ -45,7 +45,14 @@ fn every_stored_link_decodes_to_the_same_scenario() {
     {
         let (scenario, extras) = link::open(&link)
             .unwrap_or_else(|problem| panic!("a link of {engine} is refused: {problem}: {link}"));
-        let means = scenario.canonical().to_string();
+        // The document omits the defaults of its version, which `stored_verdicts` tests.
+        let mut means = scenario.canonical().to_string();
+        if scenario.spec.is_programmable() {
+            let stored = serde_json::from_str(&document).unwrap();
+            let today = quorumscope_tests::read(&stored);
+            means = today.canonical().to_string();
+            assert_eq!(scenario, today.with_defaults_of(&engine, &stored));
+        }
         assert_eq!(
             means, document,
             "a link of {engine} has another meaning: {link}"

@@ -177,3 +177,25 @@ fn what_is_uncertain_is_refused() {
     let joined = opened(&format!("> {PAGE}&n=7&se\n> ed=5"));
     assert_eq!(joined.map(|it| (it.servers(), it.seed)), Ok((7, 5)));
 }
+
+#[test]
+fn the_address_of_another_site_is_no_link() {
+    for text in [
+        "09:14:07 worker GET http://localhost:9000/items?n=12 200\n09:14:09 worker is idle",
+        "10.0.0.1 - - [30/Dec/2026] \"GET http://localhost:9000/?n=12 HTTP/1.1\" 200",
+        "INFO fetched https://shop.example/api/items?n=12&timeout=5 in 3 ms",
+        "curl https://shop.example/list.php?seed=4",
+    ] {
+        assert_eq!(source::link_in(text), Ok(None), "{text}");
+        assert!(source::scenario(text).is_err(), "{text}");
+    }
+    for address in [
+        "sim/?n=12",
+        "sim/index.html?n=12",
+        "Quorumscope?n=12",
+        "sim?protocol=raft&n=12",
+    ] {
+        let found = opened(&format!("Open https://school.example/{address} today."));
+        assert_eq!(found.map(|it| it.servers()), Ok(12), "{address}");
+    }
+}

@@ -20,6 +20,8 @@ const FREE_TEXTS: [&str; 6] = [
     "student_id",
     "instance",
 ];
+/// What precedes an address in a server's log.
+const HTTP_METHODS: [&str; 7] = ["GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS"];
 /// A mail filter encodes a link once more when it wraps it in its own.
 const MAX_ENCODINGS: usize = 3;
 /// Only this many marks in a text are examined.
@@ -209,10 +211,8 @@ fn readable_links(text: &str) -> Result<Vec<String>, Problem> {
     }
     let mut links = Vec::new();
     for (at, _) in text.match_indices('?').take(MAX_MARKS) {
-        let word = text[..at].rsplit(is_end).next().unwrap_or_default();
         let (query, is_certain) = in_prose(&text[at..]);
-        let is_run = query_of(&query).iter().any(|(name, _)| is_parameter(name));
-        match is_run && (word.is_empty() || word.contains("://")) {
+        match is_run(&text[..at], &query) {
             true if is_certain => links.push(query),
             true => {
                 let message = t!(
@@ -224,6 +224,25 @@ fn readable_links(text: &str) -> Result<Vec<String>, Problem> {
         }
     }
     Ok(links)
+}
+
+/// Whether a query that follows this text names a run. Other sites have parameters such as `n` too,
+/// so it needs a distinctive one, or else its address must be that of a page. A request in a
+/// server's log is never a link.
+fn is_run(before: &str, query: &str) -> bool {
+    let mut words = before.rsplit(is_end);
+    let (address, pairs) = (words.next().unwrap_or_default(), query_of(query));
+    let has = |test: fn(&str) -> bool| pairs.iter().any(|(name, _)| test(name));
+    let is_page = address.split_once("://").is_some_and(|(_, rest)| {
+        let rest = rest.to_ascii_lowercase();
+        let file = rest.rsplit_once('/').map_or("", |(_, it)| it);
+        file.is_empty()
+            || file.contains(".htm")
+            || rest.contains("quorumscope")
+            || has(|name| matches!(name, "protocol" | "preset" | "behaviour" | "embed"))
+    });
+    let is_logged = words.next().is_some_and(|it| HTTP_METHODS.contains(&it));
+    has(is_parameter) && (address.is_empty() || is_page) && !is_logged
 }
 
 /// Repairs a query that is all of its text, such as that of the page's address.

@@ -3,8 +3,8 @@
 use crate::history::{Event, Operation, Outcome};
 use crate::message::{Msg, address, parsed};
 use crate::node::{self, Context, Node};
-use crate::spec::COMPLETED;
 use crate::spec::workload::{Choices, Workload};
+use crate::spec::{COMPLETED, scripted};
 use quorumscope_engine::base::persistent_list::PersistentList;
 use quorumscope_engine::base::rng::below;
 use quorumscope_engine::base::time::{Span, Time};
@@ -275,6 +275,9 @@ impl Client {
     }
 
     fn send(&mut self, context: &Context, mut body: Value, origin: Origin, out: &mut Out<Node>) {
+        if origin != Origin::Call {
+            scripted::avoid(&context.settings.reserved, &mut body);
+        }
         let index = self.history.len();
         body["msg_id"] = (index + 1).into();
         let operation = Operation {

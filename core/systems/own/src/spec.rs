@@ -5,6 +5,7 @@ pub(crate) mod behaviours;
 pub(crate) mod metrics;
 pub(crate) mod no_errors;
 pub(crate) mod properties;
+pub(crate) mod scripted;
 pub(crate) mod settings;
 pub(crate) mod workload;
 
@@ -50,6 +51,7 @@ pub const SPEC: &Spec = &Spec {
 pub(crate) const EXTENSIONS: &Extensions = &Extensions::NONE
     .actions(&[&CALL])
     .check_scenario(behaviours::check_files)
+    .node_settings(scripted::node_settings)
     .summary_rows(|card| card.rows.len())
     .programmable(Some(
         &Programmable::new(settings::ECHO, quorumscope_sandbox::available)
@@ -57,6 +59,7 @@ pub(crate) const EXTENSIONS: &Extensions = &Extensions::NONE
             .with_traitors(settings::tolerates_traitors, behaviours::with_default_file)
             .with_reliable_links(settings::reliable_links)
             .tested(properties::applies, first_unanswered)
+            .with_workload_default(scripted::workload_default)
             .with_account(account::of)
             .with_story(crate::stage::story::changes),
     ));

@@ -1,5 +1,6 @@
 //! The settings and the workload's parameters: their definitions and their parsed values.
 
+use crate::spec::scripted::{RESERVED, REUSE_VALUES};
 use crate::spec::workload::Workload;
 use crate::topology;
 use quorumscope_engine::base::time::Span;
@@ -35,6 +36,8 @@ pub(crate) struct Settings {
     pub(crate) keys: u32,
     /// Whether probes also update, in a workload that has reads.
     pub(crate) probes_update: bool,
+    /// The values of the script, which no generated request has.
+    pub(crate) reserved: Rc<[i64]>,
 }
 
 pub(crate) const WORKLOAD: &[Parameter] = &[
@@ -63,9 +66,16 @@ pub(crate) const WORKLOAD: &[Parameter] = &[
     Parameter::setting(
         "probes",
         "Probes",
-        "What clients go on sending after their requests: reads and updates, or only reads.",
+        "What clients go on sending after their requests: reads and updates, or only reads. If all requests are scripted, the default is only reads.",
         ParameterType::Choice(&["all", "reads"]),
         DefaultValue::Name("all"),
+    ),
+    Parameter::setting(
+        REUSE_VALUES,
+        "Reuse values",
+        "A generated update may have the same value as a scripted call, and so hide its loss.",
+        ParameterType::Flag,
+        DefaultValue::Flag(false),
     ),
 ];
 
@@ -140,6 +150,7 @@ impl Settings {
             requests: 0,
             keys: 1,
             probes_update: false,
+            reserved: args.numbers(RESERVED).into(),
         }
     }
 

@@ -1,0 +1,74 @@
+//! Keeps generated requests from hiding what happens to a script's.
+
+use super::CALL;
+use super::workload::Workload;
+use crate::message::parsed;
+use quorumscope_engine::model::knob::{self, Args};
+use quorumscope_engine::model::workload::REQUESTS;
+use quorumscope_engine::scenario::Scenario;
+use serde_json::Value;
+
+/// The workload's parameter that lets generated values equal a script's.
+pub(crate) const REUSE_VALUES: &str = "reuse_values";
+/// The entry of the nodes' settings that lists the values to avoid.
+pub(super) const RESERVED: &str = "reserved";
+/// The fields of a request that identify an update.
+const FIELDS: [&str; 5] = ["message", "element", "value", "to", "id"];
+/// What is added to a generated value that a script has. All others are smaller.
+const OFFSET: i64 = 1_000_000_000;
+
+/// The whole numbers that identify the updates of a script's calls.
+pub(crate) fn values(scenario: &Scenario) -> Vec<i64> {
+    let calls = scenario
+        .script
+        .iter()
+        .filter(|it| it.fault.name == CALL.name);
+    let bodies = calls.filter_map(|it| it.args.name("body")).map(parsed);
+    let numbers = bodies.flat_map(|body| FIELDS.map(|field| body[field].as_f64()));
+    let whole = numbers.flatten().filter(|it| it.fract() == 0.0);
+    whole.map(|it| it as i64).collect()
+}
+
+/// The settings, with the values that clients must not generate.
+pub(super) fn node_settings(scenario: &Scenario) -> Args {
+    let mut settings = scenario.settings.clone();
+    if !scenario.workload.flag(REUSE_VALUES) {
+        settings
+            .0
+            .insert(RESERVED, knob::Value::Numbers(values(scenario)));
+    }
+    settings
+}
+
+/// Replaces the reserved values in a generated request.
+pub(crate) fn avoid(reserved: &[i64], body: &mut Value) {
+    for field in FIELDS {
+        while let Some(taken) = body[field].as_i64().filter(|it| reserved.contains(it)) {
+            body[field] = (taken + OFFSET).into();
+        }
+    }
+}
+
+/// Probes only read if all requests are scripted. Data of an earlier version keeps that one's defaults.
+pub(super) fn workload_default(
+    scenario: &Scenario,
+    name: &str,
+    version: Option<(u32, u32)>,
+) -> Option<knob::Value> {
+    let is_up_to = |minor| version.is_some_and(|it| it <= (0, minor));
+    match name {
+        "probes" if Workload::of(scenario).has_reads() => {
+            let only_reads = is_up_to(8) || !is_up_to(12) && is_fully_scripted(scenario);
+            Some(knob::Value::Name(if only_reads { "reads" } else { "all" }))
+        }
+        REUSE_VALUES if is_up_to(12) => Some(knob::Value::Flag(!values(scenario).is_empty())),
+        _ => None,
+    }
+}
+
+/// Whether there are requests, and all of them are in the script.
+fn is_fully_scripted(scenario: &Scenario) -> bool {
+    let mut actions = scenario.script.iter().map(|it| it.fault.name);
+    scenario.workload.number(REQUESTS.name) == Some(0)
+        && actions.any(|it| [CALL.name, "request", "read", "write"].contains(&it))
+}
