@@ -1,8 +1,9 @@
-//! The two arguments about quorums that explain a run: why a second value was not decided, and why
-//! it was.
+//! The arguments that explain a run: why a second value was not decided, why it was, and which check
+//! made a lie harmless.
 
 pub mod contest;
 pub mod fork;
+pub mod guards;
 
 use quorumscope_engine::model::protocol::NodeId;
 

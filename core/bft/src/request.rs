@@ -27,6 +27,30 @@ pub const fn op_digest(op: Op) -> u64 {
     mix((name ^ tampering).wrapping_add(0x5EED)) | 1
 }
 
+/// The requests as a Byzantine server alters them. It cannot sign them for their clients.
+#[must_use]
+pub fn altered(batch: &[Op]) -> Batch {
+    let alter = |op: &Op| Op {
+        variant: 1,
+        unverified_by: u16::MAX,
+        ..*op
+    };
+    batch.iter().map(alter).collect()
+}
+
+/// Whether every request has its client's signature.
+#[inline]
+#[must_use]
+pub fn is_authentic(batch: &[Op]) -> bool {
+    batch.iter().all(|op| op.unverified_by == 0)
+}
+
+/// The wrong result on which all Byzantine servers agree.
+#[must_use]
+pub const fn false_result(op: Op) -> u64 {
+    op_digest(op).rotate_left(13)
+}
+
 /// The label of a request, and of the rules that handle it.
 #[inline]
 #[must_use]

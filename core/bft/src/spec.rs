@@ -54,3 +54,25 @@ pub const fn double_vote(description: &'static str) -> Behaviour {
         plan: |scope| rule(scope, ByzantineAct::Lie("double-vote")),
     }
 }
+
+/// A server gives clients a [false result](crate::request::false_result).
+pub const CORRUPT_REPLY: Behaviour = Behaviour {
+    name: "corrupt-reply",
+    title: "Corrupt reply",
+    says: "Replies to clients with a wrong result.",
+    by: NodeFilter::Serving,
+    knobs: &[TO, PER_MILLE],
+    plan: |scope| rule(scope, ByzantineAct::Lie("corrupt-reply")),
+};
+
+/// A server proposes although another one leads.
+pub const OUT_OF_TURN: Behaviour = Behaviour::strategy("out-of-turn")
+    .title("Proposal out of turn")
+    .description("Proposes an empty block whenever it is another node's turn.")
+    .nodes(NodeFilter::Serving);
+
+/// A leader proposes [altered](crate::request::altered) requests.
+pub const INVALID_BLOCK: Behaviour = Behaviour::strategy("invalid-block")
+    .title("Invalid block")
+    .description("Alters the requests that it proposes, so that their signatures do not match, and votes for such blocks.")
+    .nodes(NodeFilter::Serving);

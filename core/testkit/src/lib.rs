@@ -3,6 +3,7 @@
 pub mod arbitrary;
 pub mod assertions;
 pub mod channels;
+pub mod driver;
 pub mod expected;
 pub mod inspect;
 pub mod plain;

@@ -41,7 +41,7 @@ const TIES: &[(&str, u32, &str)] = &[
         40,
         r#"{ "protocol": "paxos", "settings": { "backoff_ms": 0, "starters": 1 } }"#,
     ),
-    ("view_timeout_ms", 20, r#"{ "protocol": "hotstuff" }"#),
+    ("view_timeout_ms", 30, r#"{ "protocol": "hotstuff" }"#),
     ("client_timeout_ms", 90, r#"{ "protocol": "hotstuff" }"#),
     ("timeout_ms", 20, r#"{ "protocol": "chord" }"#),
     (

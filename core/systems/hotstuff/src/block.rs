@@ -38,6 +38,8 @@ pub struct Block {
     pub(crate) proposer: u16,
     /// The number of phases, which genesis fixes for the whole tree.
     pub(crate) phases: u8,
+    /// Whether a forking leader proposed it. Only its colluders can tell.
+    pub(crate) is_by_forker: bool,
 }
 
 /// A quorum certificate: Q votes of one type for one block [1: 15-20].
@@ -63,6 +65,7 @@ impl Qc {
             justify: None,
             proposer: 0,
             phases,
+            is_by_forker: false,
         });
         Self {
             phase: Phase::Prepare,
@@ -75,6 +78,12 @@ impl Qc {
     #[inline]
     pub(crate) fn view(&self) -> u32 {
         self.block.view
+    }
+
+    /// The view that a quorum may be in: the next one after a block's last QC, or else the block's.
+    #[inline]
+    pub(crate) fn opens(&self) -> u32 {
+        (self.view() + u32::from(self.phase >= Phase::Commit)).max(1)
     }
 
     /// This QC, and then those of its block's ancestors, down to that of genesis.
@@ -96,6 +105,7 @@ impl Block {
             id: mix(mix(parent.id ^ u64::from(view)) ^ digest),
             proposer,
             phases: parent.phases,
+            is_by_forker: false,
             justify: Some(justify),
         })
     }

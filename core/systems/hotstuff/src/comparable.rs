@@ -10,6 +10,7 @@ pub(crate) const COMPARABLE: Comparable = Comparable {
         ClassifiedBehaviour::by_leader("equivocate", Attack::Equivocation),
         ClassifiedBehaviour::by_any("double-vote", Attack::DoubleVoting),
         ClassifiedBehaviour::by_leader("fork", Attack::FalseLog),
+        ClassifiedBehaviour::by_any("corrupt-reply", Attack::WrongReplies),
     ],
     overhead: text!(
         "HotStuff rotates its leader and sends no heartbeats. If chained, it commits a request with empty blocks unless others follow."

@@ -89,7 +89,7 @@ pub(crate) const KINDS: &[Kind] = &[
         'T',
         View,
         ("TIMEOUT", "a TIMEOUT"),
-        "asks all replicas to move on to the next leader",
+        "asks all replicas to move on to the next leader, and carries the sender's high QC and requests",
         "{Who} {who:asks|ask} {to|all others} for view {round}, under another leader: TIMEOUT.",
     ),
     kind(

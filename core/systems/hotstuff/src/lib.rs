@@ -27,6 +27,9 @@ mod rules;
 mod spec;
 mod stage;
 
+#[cfg(test)]
+quorumscope_testkit::register!();
+
 pub use message::Msg;
 pub use node::{Node, Timer};
 use quorumscope_engine::declarations::common_charts::COST;

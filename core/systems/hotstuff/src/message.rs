@@ -4,7 +4,9 @@ use crate::block::{Block, Phase, Qc};
 use crate::kinds::{self, KINDS};
 use quorumscope_bft::request::{Batch, hex, request_label};
 use quorumscope_engine::base::json::object::object;
-use quorumscope_engine::model::protocol::{Label, Message, NodeId, Op, value_name};
+use quorumscope_engine::model::protocol::{
+    Label, Message, NodeId, Op, Voters, op_names, value_name,
+};
 use serde_json::Value;
 use std::rc::Rc;
 
@@ -27,7 +29,44 @@ pub enum Msg {
     /// The sender has entered this view, and has this high QC.
     NewView(u32, Qc),
     /// The sender asks for this view, and has a log of this length.
+    #[deprecated(since = "0.13.0", note = "replicas send `TimedOut`")]
     Timeout(u32, u64),
+    /// The sender asks for the next leader.
+    TimedOut(Rc<Timeout>),
+}
+
+/// The body of a `timeout`.
+#[derive(Clone, Debug)]
+pub struct Timeout {
+    /// The view that the sender asks for.
+    pub(crate) view: u32,
+    /// The length of its log.
+    pub(crate) executed: u64,
+    pub(crate) high_qc: Qc,
+    /// What has opened the view of its pacemaker.
+    pub(crate) certificate: Certificate,
+    /// The requests that it waits for.
+    pub(crate) requests: Batch,
+}
+
+/// The proof that a view has begun.
+#[derive(Clone, Debug)]
+pub(crate) enum Certificate {
+    /// A QC.
+    Votes(Qc),
+    /// A timeout certificate (TC): a view, and the Q replicas that have asked for it.
+    Timeouts(u32, Voters),
+}
+
+impl Certificate {
+    /// That view.
+    #[inline]
+    pub(crate) fn opens(&self) -> u32 {
+        match self {
+            Self::Votes(qc) => qc.opens(),
+            Self::Timeouts(view, _) => *view,
+        }
+    }
 }
 
 impl Msg {
@@ -36,6 +75,7 @@ impl Msg {
         match self {
             Self::Propose(_, block) => block.justify.as_ref(),
             Self::Advance(_, qc) | Self::Decide(qc) | Self::NewView(_, qc) => Some(qc),
+            Self::TimedOut(timeout) => Some(&timeout.high_qc),
             _ => None,
         }
     }
@@ -50,6 +90,7 @@ pub(crate) const fn view_label(view: u32) -> Label {
     }
 }
 
+#[allow(deprecated, reason = "programs can still make a `Msg::Timeout`")]
 impl Message for Msg {
     #[inline]
     fn kind(&self) -> usize {
@@ -60,7 +101,7 @@ impl Message for Msg {
             Self::Decide(_) => kinds::DECIDE,
             Self::Reply(..) => kinds::REPLY,
             Self::NewView(..) => kinds::NEW_VIEW,
-            Self::Timeout(..) => kinds::TIMEOUT,
+            Self::Timeout(..) | Self::TimedOut(_) => kinds::TIMEOUT,
         }
     }
 
@@ -80,6 +121,10 @@ impl Message for Msg {
                 digest,
             },
             Self::NewView(view, _) => view_label(view),
+            Self::TimedOut(ref it) => Label {
+                sequence: it.executed,
+                ..view_label(it.view)
+            },
             Self::Timeout(view, sequence) => Label {
                 sequence,
                 ..view_label(view)
@@ -114,6 +159,9 @@ impl Message for Msg {
             }
             Self::NewView(view, _) => object!({ "view": view }),
             Self::Timeout(view, length) => object!({ "view": view, "executed": length }),
+            Self::TimedOut(it) => object!({ "view": it.view, "executed": it.executed,
+                "pacemaker_view": it.certificate.opens(),
+                "requests": op_names(&mut it.requests.iter().copied()) }),
         };
         if let Some(qc) = self.qc() {
             all["qc"] = described(&qc.block);

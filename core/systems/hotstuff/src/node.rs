@@ -3,7 +3,7 @@
 use crate::message::Msg;
 use crate::replica::{Replica, attacks};
 use crate::spec::settings::{self, Settings};
-use crate::spec::{PHRASES, SPEC};
+use crate::spec::{PHRASES, SPEC, properties};
 use crate::{node_view, rules, stage};
 use quorumscope_bft::client::{Client, Replicated};
 use quorumscope_engine::base::copy_on_write::make_mut;
@@ -43,6 +43,7 @@ pub enum Timer {
 const EXTENSIONS: Extensions = Extensions::NONE
     .numbers_requests(true)
     .view_schedules(true)
+    .assumptions(properties::note_leaders)
     .phrases(PHRASES)
     .node_panel(NodePanel::Chain(stage::chain))
     .values(&stage::VALUES);

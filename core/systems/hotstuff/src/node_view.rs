@@ -18,7 +18,7 @@ const SHOWN: usize = 24;
 /// The state shown in overviews.
 pub(crate) fn summary(replica: &Replica) -> NodeSummary {
     let (votes, is_busy) = (collected(replica), replica.is_busy());
-    let is_leaving = is_busy && replica.pacemaker.asked > replica.view;
+    let is_leaving = is_busy && replica.pacemaker.asked > replica.pacemaker.view();
     NodeSummary {
         leads: replica.leader() == replica.id(),
         phase: match () {
@@ -46,8 +46,8 @@ fn collected(replica: &Replica) -> Option<Votes> {
         (held < needed).then_some(Votes { kind, held, needed })
     };
     let asked = replica.pacemaker.asked;
-    if asked > view && replica.is_busy() {
-        return votes(kinds::TIMEOUT, replica.pacemaker.askers(asked));
+    if asked > replica.pacemaker.view() && replica.is_busy() {
+        return votes(kinds::TIMEOUT, replica.pacemaker.askers.1.count());
     }
     let senders = replica.new_views.iter().find(|it| it.0 == view);
     let senders = senders.filter(|_| replica.proposed < view && !replica.knows_highest_qc());
@@ -83,6 +83,10 @@ pub(crate) fn details(replica: &Replica) -> NodeDetails {
             counted(text!("view of the high QC"), replica.high_qc.view().into()),
             counted(text!("view of the lock"), replica.lock.view.into()),
             counted(text!("view of the last vote"), replica.voted.0.into()),
+            counted(
+                text!("view of the pacemaker"),
+                replica.pacemaker.view().into(),
+            ),
             (text!("state"), hex(replica.service.state)),
             (
                 text!("quorum"),

@@ -73,8 +73,8 @@ fn named(recorded: &dyn World, digest: u64) -> (u64, String) {
 fn awaited(world: &dyn World) -> Option<String> {
     let busy = replicas(world).filter(|it| is_working(world, it.id()) && it.is_busy());
     let foremost = busy.max_by_key(|it| it.view)?;
-    let (leader, has_doubled) = (foremost.leader(), foremost.pacemaker.doublings > 0);
-    let is_interrupted = has_doubled
+    let (leader, has_doubled) = (foremost.leader(), foremost.pacemaker.doublings() > 0);
+    let is_interrupted = foremost.pacemaker.failures > 0
         && foremost.high_qc.block.height > foremost.executed()
         && foremost.lacks_consecutive_views(&|it| is_working(world, it));
     let template = match world.node_status(leader) {
@@ -87,15 +87,15 @@ fn awaited(world: &dyn World) -> Option<String> {
                 working leaders, and the rotation never has three."
         }
         status if !status.honest => {
-            "The replicas wait for their leader, {who}, which is a traitor[; each failed view has \
+            "The replicas wait for their leader, {who}, which is a traitor[; each failed leader has \
                 doubled their timeout, now {timeout}]."
         }
         status if !status.up => {
-            "The replicas wait for their leader, {who}, which is down[; each failed view has \
+            "The replicas wait for their leader, {who}, which is down[; each failed leader has \
                 doubled their timeout, now {timeout}]."
         }
         _ if has_doubled => {
-            "The replicas wait for their leader, {who}; each failed view has doubled their \
+            "The replicas wait for their leader, {who}; each failed leader has doubled their \
                 timeout, now {timeout}."
         }
         _ => return None,

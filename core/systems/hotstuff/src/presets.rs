@@ -118,7 +118,7 @@ const NEVER_FOUR: Preset = Preset {
     expects: Expect {
         breaks: &["progress"],
         answered: (0, 0),
-        view: (20, 20),
+        view: (16, 16),
         drops: &[DropReason::Crashed],
     },
 };
@@ -164,7 +164,7 @@ const HIDDEN_LOCK: Preset = Preset {
   "settings": { "variant": "basic" },
   "script": [
     { "do": "cut", "from": 0, "kinds": ["pre-commit", "commit"], "until_ms": 500 },
-    { "do": "cut", "from": 0, "to": 1, "kinds": ["new-view"] },
+    { "do": "cut", "from": 0, "kinds": ["timeout", "new-view"], "until_ms": 2000 },
     { "do": "corrupt", "node": 3, "behaviour": "withhold", "kinds": ["prepare-vote"] }] }"#,
     counterpart: None,
     expects: Expect {

@@ -5,13 +5,14 @@ mod basic;
 mod chained;
 mod disk;
 mod execution;
+mod guards;
 pub(crate) mod history;
 mod leader;
 pub(crate) mod pacemaker;
 pub(crate) mod tally;
 
 use crate::block::{Block, Phase, Qc};
-use crate::message::Msg;
+use crate::message::{Certificate, Msg};
 use crate::spec::LOCKED;
 use crate::spec::settings::Settings;
 use crate::{Node, flaw, rules};
@@ -74,11 +75,11 @@ impl Replica {
             voted: (0, Phase::Prepare),
             proposed: 0,
             lock: genesis.block.clone(),
+            pacemaker: Pacemaker::new(Certificate::Votes(genesis.clone())),
             high_qc: genesis,
             log: PersistentList::default(),
             commit_qc: None,
             service: Service::new(context.quorums.n, context.cast),
-            pacemaker: Pacemaker::default(),
             pending: Vec::new(),
             tallies: Vec::new(),
             new_views: Vec::new(),
@@ -105,6 +106,9 @@ impl Replica {
             _ => {}
         }
         while self.resume_proposal(out) || self.try_propose(out) {}
+        if self.attack.usurped.is_some() {
+            self.usurp(out);
+        }
         self.update_timer(out);
         debug_assert!(
             before
@@ -125,20 +129,17 @@ impl Replica {
         match msg {
             Msg::Request(op) if sender == op.client => self.on_request(*op, out),
             _ if u32::from(sender.0) >= self.context.quorums.n => {}
-            // Nobody can show the block of a false digest.
-            Msg::Vote(phase, block, digest) if *digest == block.digest => {
-                self.on_vote(from, *phase, block, out);
-            }
-            Msg::Propose(_, block) if sender == self.leader_of(block.view) => {
-                self.on_proposal(block, out);
-            }
-            Msg::Advance(phase, qc) if sender == self.leader_of(qc.view()) => {
-                self.on_advance(*phase, qc, out);
-            }
-            Msg::Decide(qc) if self.is_chained() => self.on_chained_decide(qc, out),
+            _ if !self.is_well_formed(sender, msg) => {}
+            Msg::Vote(phase, block, _) => self.on_vote(from, *phase, block, out),
+            Msg::Propose(_, block) => match self.objection(block) {
+                Some(rule) => out.because(rule, block.label()),
+                None => self.on_proposal(block, out),
+            },
+            Msg::Advance(phase, qc) => self.on_advance(*phase, qc, out),
+            Msg::Decide(qc) if self.is_chained() => self.update(qc, out),
             Msg::Decide(qc) => self.on_decide(qc, out),
             Msg::NewView(view, qc) => self.on_new_view(from, *view, qc),
-            Msg::Timeout(view, length) => self.on_timeout(sender, *view, *length, out),
+            Msg::TimedOut(timeout) => self.on_timeout(from, timeout, out),
             _ => {}
         }
     }
@@ -149,8 +150,8 @@ impl Replica {
         for op in block.batch.iter() {
             self.hold(*op);
         }
-        if self.is_chained() {
-            self.enter(block.parent_view() + 1);
+        if let Some(justify) = &block.justify {
+            self.advance(justify);
         }
         if block.view <= self.view {
             return self.consider(block, out);
@@ -248,6 +249,7 @@ impl Replica {
     #[inline]
     fn raise_high_qc(&mut self, qc: &Qc) {
         self.history.certify(qc, &self.log);
+        self.advance(qc);
         if qc.view() > self.high_qc.view() {
             self.high_qc = qc.clone();
         }
@@ -309,6 +311,5 @@ impl Replica {
             + LISTS
             + size_of_val(&*self.service.last_replies)
             + size_of_val(&*self.pending)
-            + size_of_val(&*self.pacemaker.asks)
     }
 }

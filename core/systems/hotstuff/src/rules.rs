@@ -6,8 +6,7 @@ use quorumscope_engine::shared::rules::rules;
 use quorumscope_engine::{t, text};
 
 const CLIENTS: &str = "Yin et al., PODC 2019, section 4";
-const PACEMAKER: &str =
-    "Yin et al., PODC 2019, section 6, leaves the pacemaker open; this form is ours";
+const PACEMAKER: &str = "The Diem Team, DiemBFT v4, 2021 (the pacemaker)";
 
 rules! {
     SEND_REQUEST = text!("ask"), "{Who} sends its request to all replicas, since any of them may lead next.", CLIENTS, Request;
@@ -24,8 +23,10 @@ rules! {
     GAP = text!("gap"), "{Who} {who:leaves|leave} the block of view {round} uncommitted: the certified blocks after it are not from consecutive views.", "Yin et al., PODC 2019, Algorithm 4, line 10", Number, told;
     TIME_OUT = text!("time-out"), "{Who} has waited too long in view {round}, and asks all replicas for the next leader.", PACEMAKER, View;
     JOIN = text!("join"), "{Who} hears that {weak:one replica asks|# replicas ask} for view {round}, at least one of them correct, and asks for it too.", PACEMAKER, View;
-    NEXT_VIEW = text!("next-view"), "{Who} hears that {quorum:one replica asks|# replicas ask} for view {round}: it enters that view, and doubles its timeout.", PACEMAKER, View;
-    CATCH_UP = text!("catch-up"), "{Who} hears from a replica with a shorter log, and sends it the QC of view {round}.", PACEMAKER, View;
+    NEXT_VIEW = text!("next-view"), "{Who} hears that {quorum:one replica asks|# replicas ask} for view {round}: on this timeout certificate, it sends that view's leader its high QC.", PACEMAKER, View;
+    CATCH_UP = text!("catch-up"), "{Who} hears from a replica with a shorter log, and sends it the QC of view {round}.", "Yin et al., PODC 2019, section 4.2, leaves the catch-up open; this form is ours", View;
+    OUT_OF_TURN = text!("out-of-turn"), "{Who} {who:ignores|ignore} a block for view {round}: its proposer does not lead that view.", "Yin et al., PODC 2019, Algorithm 2, line 8", Number, told;
+    INVALID = text!("invalid"), "{Who} {who:rejects|reject} the block of view {round}: a request in it lacks its client's signature.", "Cachin et al., CRYPTO 2001 (external validity)", Number, told;
 }
 
 /// The textbook term for each rule.
@@ -46,6 +47,8 @@ pub(super) const TERMS: &[(&str, &str)] = &[
     ("join", "Timeout amplification"),
     ("next-view", "View synchronization"),
     ("catch-up", "Catch-up reply"),
+    ("out-of-turn", "Proposer check"),
+    ("invalid", "Validity check"),
 ];
 
 /// Why chained HotStuff sends its two kinds of message as it does.

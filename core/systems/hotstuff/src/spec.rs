@@ -7,7 +7,7 @@ pub(crate) mod settings;
 
 use crate::{Node, kinds, rules};
 pub(crate) use closed_forms::ALL as CLOSED_FORMS;
-use quorumscope_bft::spec::{double_vote, equivocate};
+use quorumscope_bft::spec::{CORRUPT_REPLY, INVALID_BLOCK, OUT_OF_TURN, double_vote, equivocate};
 use quorumscope_engine::fault::Behaviour;
 use quorumscope_engine::fault::behaviours::{DELAY, PUPPET, REPLAY, SILENT, TWO_FACED, WITHHOLD};
 use quorumscope_engine::model::decision::Decision;
@@ -82,7 +82,7 @@ pub(crate) const DEPTH: &str = "depth";
 pub(crate) const FORK: Behaviour = Behaviour {
     title: "Forking attack",
     says: "Proposes an empty block on an ancestor of its high QC, to orphan the blocks after that, \
-        and votes whatever its lock.",
+        and votes whatever its lock. Several such leaders collude: they keep each other's blocks.",
     knobs: &[Parameter::optional(
         DEPTH,
         ParameterType::Number { min: 1, max: 1000 },
@@ -101,7 +101,10 @@ const BEHAVIOURS: &[&Behaviour] = &[
     &WITHHOLD,
     &DELAY,
     &FORK,
+    &OUT_OF_TURN,
+    &INVALID_BLOCK,
     &REPLAY,
+    &CORRUPT_REPLY,
     &PUPPET,
 ];
 

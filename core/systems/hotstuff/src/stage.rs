@@ -71,7 +71,7 @@ fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel {
         Msg::Vote(_, block, digest) if *digest != block.digest => ("?".into(), Hue::SLATE),
         Msg::Propose(_, block) | Msg::Vote(_, block, _) => named(&block.batch),
         Msg::Advance(_, qc) | Msg::Decide(qc) => named(&qc.block.batch),
-        Msg::NewView(view, _) | Msg::Timeout(view, _) => (format!("v{view}"), Hue::RED),
+        _ => (format!("v{}", transit.label.view), Hue::RED),
     };
     let kind = world.default_label(transit).text.full;
     let carried = msg.qc().filter(|qc| qc.view() > 0);

@@ -10,6 +10,7 @@ pub(crate) const COMPARABLE: Comparable = Comparable {
         ClassifiedBehaviour::by_leader("equivocate", Attack::Equivocation),
         ClassifiedBehaviour::by_any("double-vote", Attack::DoubleVoting),
         ClassifiedBehaviour::by_any("amnesia", Attack::FalseLog),
+        ClassifiedBehaviour::by_any("corrupt-reply", Attack::WrongReplies),
     ],
     overhead: text!(
         "Tendermint's clients send to all validators, and these gossip while a height is undecided."

@@ -28,6 +28,9 @@ mod spec;
 mod stage;
 mod validator;
 
+#[cfg(test)]
+quorumscope_testkit::register!();
+
 pub use message::Msg;
 pub use node::{Node, Timer};
 use quorumscope_engine::declarations::common_charts::{COST, HISTORY};

@@ -18,6 +18,10 @@ pub(crate) struct Polka {
 pub(crate) enum WhyNil {
     /// No proposal came in time.
     Timeout,
+    /// Until the timeout, the proposal lacked the polka that it claimed.
+    FalsePolka,
+    /// It found the value invalid.
+    Invalid,
     /// It had this lock.
     Locked(Polka),
 }

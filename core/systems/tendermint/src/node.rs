@@ -62,7 +62,7 @@ fn absorb(node: &mut Node, from: AuthenticatedSender, msg: &Msg) -> bool {
     if let (Node::Validator(validator), Msg::Vote(kind, label)) = (node, msg)
         && let Some(validator) = Rc::get_mut(validator)
     {
-        return validator.absorb(from, *kind, *label);
+        return validator.is_peer(from) && validator.absorb(from, *kind, *label);
     }
     false
 }
@@ -159,8 +159,7 @@ impl Protocol for Node {
     }
 
     fn strategy_has_deviated(&self) -> bool {
-        self.validator()
-            .is_some_and(|it| it.strategy.has_ignored_lock)
+        self.validator().is_some_and(|it| it.strategy.has_deviated)
     }
 
     fn lie(&self, lie: &str, msg: &Msg, _: NodeId, bits: u64, _: &[&Self]) -> Vec<Msg> {

@@ -25,7 +25,8 @@ pub(crate) fn summary(validator: &Validator) -> NodeSummary {
         Step::Prevote => Some(VoteKind::Prevote),
         Step::Precommit => Some(VoteKind::Precommit),
     };
-    let has_timed_out = round.is_some_and(|it| matches!(it.why_nil, Some(WhyNil::Timeout)));
+    let has_timed_out =
+        round.is_some_and(|it| matches!(it.why_nil, Some(WhyNil::Timeout | WhyNil::FalsePolka)));
     NodeSummary {
         leads: validator.is_proposer(),
         phase: validator.step.name(),

@@ -31,7 +31,7 @@ rules! {
     PREVOTE = text!("prevote"), "{Who} is locked on no other value, and prevotes for the proposal.", lines!("22 to 33"), Number;
     UNLOCK = text!("unlock"), "{Who} {who:is|are} locked on another value, but {who:prevotes|prevote} for {value|the proposal}: its polka of round {round} is no older than the lock.", lines!("28 to 30"), Number, told;
     REFUSE = text!("refuse"), "{Who} {who:has|have} been locked on {value|another value} since round {round}, and {who:prevotes|prevote} nil.", lines!("26 and 32"), Number, told;
-    PROPOSE_TIMEOUT = text!("propose-timeout"), "{Who} {who:has|have} no proposal for round {round} in time, and {who:prevotes|prevote} nil.", lines!("57 to 60"), Number, told;
+    PROPOSE_TIMEOUT = text!("propose-timeout"), "{Who} {who:has|have} no acceptable proposal for round {round} in time, and {who:prevotes|prevote} nil.", lines!("57 to 60"), Number, told;
     LOCK = text!("lock"), "{Who} has the proposal and a polka of {quorum:one PREVOTE|# PREVOTEs}: it locks the value and precommits it.", lines!("36 to 41"), Number;
     LATE_POLKA = text!("late-polka"), "{Who} sees a polka after it has precommitted nil: it does not lock the value, but will propose it.", lines!("42 and 43"), Number;
     NIL_POLKA = text!("nil-polka"), "{Who} has {quorum:one PREVOTE|# PREVOTEs} for nil, and precommits nil.", lines!("44 to 46"), Number;
@@ -43,6 +43,9 @@ rules! {
     RESEND_REPLY = text!("resend-reply"), "{Who} executed the request before, and sends the stored reply again.", CLIENTS, Request;
     GOSSIP = text!("gossip"), "{Who} has not decided height {slot} yet, and passes on all that it holds of it.", GOSSIP_PROPERTY, State;
     SUPPLY = text!("supply"), "{Who} hears from a validator that is behind, and sends it the decisions from height {slot} on.", GOSSIP_PROPERTY, State;
+    OUT_OF_TURN = text!("out-of-turn"), "{Who} {who:ignores|ignore} a proposal for round {round}: its signer is not the proposer of that round.", lines!("22 and 28"), Number, told;
+    INVALID = text!("invalid"), "{Who} {who:finds|find} the proposal of round {round} invalid, and {who:prevotes|prevote} nil at once.", lines!("23 to 26"), Number, told;
+    FALSE_POLKA = text!("false-polka"), "{Who} {who:does|do} not act on the proposal of round {round}: the polka that it claims has too few prevotes.", lines!("28 to 33"), Number, told;
 }
 
 pub(super) const REASONS: &[Reason] = &[
@@ -94,4 +97,7 @@ pub(super) const TERMS: &[(&str, &str)] = &[
     ("resend-reply", "Reply retransmission"),
     ("gossip", "Gossip"),
     ("supply", "Catch-up"),
+    ("out-of-turn", "Proposer check"),
+    ("invalid", "Validity check"),
+    ("false-polka", "Polka check"),
 ];

@@ -6,7 +6,7 @@ pub(crate) mod settings;
 
 use crate::message::NIL;
 use crate::{Node, kinds, rules, stage};
-use quorumscope_bft::spec::{double_vote, equivocate};
+use quorumscope_bft::spec::{CORRUPT_REPLY, INVALID_BLOCK, OUT_OF_TURN, double_vote, equivocate};
 use quorumscope_engine::fault::Behaviour;
 use quorumscope_engine::fault::behaviours::{DELAY, PUPPET, REPLAY, SILENT, TWO_FACED, WITHHOLD};
 use quorumscope_engine::model::decision::Decision;
@@ -112,6 +112,18 @@ pub(crate) const AMNESIA: Behaviour = Behaviour::strategy("amnesia")
     .description("Ignores its lock, and prevotes for whatever a later round proposes.")
     .nodes(NodeFilter::Serving);
 
+/// A proposer claims a valid round, which would override the locks if line 28 took its word.
+pub(crate) const FALSE_POLKA: Behaviour = Behaviour::strategy("false-polka")
+    .title("False polka")
+    .description("Proposes another value, and claims with only its own prevote that it had a polka in the round before.")
+    .nodes(NodeFilter::Serving);
+
+/// A validator finds no value valid in lines 23 and 29.
+pub(crate) const REJECT_BLOCKS: Behaviour = Behaviour::strategy("reject-blocks")
+    .title("Reject every block")
+    .description("Treats every proposal as invalid, and prevotes nil. A third of the validators can halt the chain that way.")
+    .nodes(NodeFilter::Serving);
+
 /// All Byzantine behaviours, in menu order.
 const BEHAVIOURS: &[&Behaviour] = &[
     &TWO_FACED,
@@ -121,7 +133,12 @@ const BEHAVIOURS: &[&Behaviour] = &[
     &SILENT,
     &WITHHOLD,
     &DELAY,
+    &FALSE_POLKA,
+    &OUT_OF_TURN,
+    &INVALID_BLOCK,
+    &REJECT_BLOCKS,
     &REPLAY,
+    &CORRUPT_REPLY,
     &PUPPET,
 ];
 
@@ -132,6 +149,7 @@ const CHOICES: &[Choice] = &[
     choice("other-request", "another request"),
     choice("other-digest", "a vote for another digest"),
     choice("nil-vote", "a vote for nil"),
+    choice("false-result", "a false result"),
 ];
 
 const fn choice(name: &'static str, title: &'static str) -> Choice {

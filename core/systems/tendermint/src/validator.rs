@@ -3,6 +3,7 @@
 mod algorithm;
 mod disk;
 mod gossip;
+mod guards;
 mod lies;
 
 use crate::log::{Decided, Polka, Round, Rounds};
@@ -11,7 +12,7 @@ use crate::node::{Node, Timer};
 use crate::spec::settings::Settings;
 use crate::{flaw, rules};
 use lies::Strategy;
-use quorumscope_bft::request::request_label;
+use quorumscope_bft::request::{is_authentic, request_label};
 use quorumscope_bft::service::{Service, enqueue};
 use quorumscope_engine::base::persistent_list::PersistentList;
 use quorumscope_engine::base::persistent_map::PersistentMap;
@@ -116,12 +117,13 @@ impl Validator {
     pub(crate) fn step(&mut self, input: Input<'_, Node>, out: &mut Out<Node>) {
         match input {
             Input::Message { from, msg } => match msg {
+                Msg::Request(op) if from.sender() == op.client => self.on_request(*op, out),
+                _ if !self.is_peer(from) => {}
                 Msg::Vote(kind, label) => self.on_vote(from, *kind, *label, out),
                 Msg::Proposal(proposal) => self.on_proposal(proposal, out),
-                Msg::Request(op) => self.on_request(*op, out),
                 Msg::Gossip(height, rounds) => self.on_gossip(from.sender(), *height, rounds, out),
                 Msg::Decision(first, all) => self.on_decision(*first, all, out),
-                Msg::Reply(..) => {}
+                Msg::Request(_) | Msg::Reply(..) => {}
             },
             Input::Timer(Timer::Gossip) => self.gossip(out),
             Input::Timer(timer) => self.on_timeout(timer, out),
@@ -135,7 +137,10 @@ impl Validator {
         if let Some(result) = self.service.stored_reply(op) {
             out.because(rules::RESEND_REPLY, request_label(op));
             out.send(op.client, Msg::Reply(op, result));
-        } else if self.service.is_unexecuted(op) && enqueue(&mut self.pending, op) {
+        } else if self.service.is_unexecuted(op)
+            && is_authentic(&[op])
+            && enqueue(&mut self.pending, op)
+        {
             self.apply_rules(0..0, out);
         }
     }
@@ -143,17 +148,17 @@ impl Validator {
     fn on_proposal(&mut self, signed: &Signed<Proposal>, out: &mut Out<Node>) {
         let proposal = signed.body();
         let (height, round) = (proposal.height, proposal.round);
-        if signed.by() != proposer(height, round, self.context.quorums.n) {
-            return;
+        if !self.is_in_turn(signed) {
+            return out.because(rules::OUT_OF_TURN, proposal.label());
         }
         if let Some(log) = self.log_of(height) {
             log.add_proposal(signed);
         }
-        self.on_logged(
-            height,
-            proposal.valid_round().unwrap_or(round)..round + 1,
-            out,
-        );
+        if height == self.height && !self.is_justified(proposal) {
+            out.because(rules::FALSE_POLKA, proposal.label());
+        }
+        let first = proposal.valid_round().map_or(round, |it| it.min(round));
+        self.on_logged(height, first..round + 1, out);
     }
 
     #[inline(always)]

@@ -267,16 +267,18 @@ impl<'a> Trace<'a> {
             "quorum is",
             "quorum of only",
             "quorum needs",
+            "polka needs only",
         ]) || starts(&[
             "matching",
             "signed view",
+            "signed prevotes",
             "view-changes and",
             "replicas have confirmed",
         ]) {
             return vec![quorum];
         } else if ends(&["at least", "may share only"]) {
             return vec![2 * quorum - n];
-        } else if starts(&["replicas that agree", "replicas ask"]) {
+        } else if starts(&["replicas that agree", "nodes that agree", "replicas ask"]) {
             return vec![(n - 1) / 3 + 1];
         } else if starts(&["traitor", "silent traitors"]) {
             return vec![traitors];

@@ -3,8 +3,8 @@
 use super::{
     COMMIT_VOTE, GAP_PREPARE_VOTE, GAP_VOTE, PRE_COMMIT_VOTE, PREPARE, PREPARE_VOTE, PROPOSAL, VOTE,
 };
-use crate::block::{Block, Phase};
-use crate::message::Msg;
+use crate::block::{Block, Phase, Qc};
+use crate::message::{Certificate, Msg};
 use quorumscope_engine::audit::{Statement, Statements};
 use quorumscope_engine::model::protocol::NodeId;
 use std::any::Any;
@@ -28,10 +28,20 @@ pub(super) fn read(message: &dyn Any, out: &mut Statements<'_>) {
             body: None,
             ..about(sender, kinds_of(*phase).0, block)
         }),
+        Msg::TimedOut(timeout) => {
+            if let Certificate::Votes(qc) = &timeout.certificate {
+                branch(qc, out);
+            }
+        }
         _ => {}
     }
-    let chain = msg.qc().into_iter().flat_map(|qc| qc.chain().take(DEPTH));
-    for qc in chain.filter(|qc| qc.view() > 0) {
+    if let Some(qc) = msg.qc() {
+        branch(qc, out);
+    }
+}
+
+fn branch(newest: &Qc, out: &mut Statements<'_>) {
+    for qc in newest.chain().take(DEPTH).filter(|qc| qc.view() > 0) {
         proposal(qc.phase, &qc.block, out);
         for voter in qc.voters.iter() {
             vote(voter, qc.phase, &qc.block, out);

@@ -6,6 +6,7 @@ use crate::spec::CERTIFIED;
 use crate::stage::EMPTY;
 use crate::{kinds, rules};
 use quorumscope_bft::outcome::contest::{self, Contests, Wording};
+use quorumscope_bft::outcome::guards;
 use quorumscope_engine::fault::Family;
 use quorumscope_engine::model::protocol::{Claim, Label, NodeId};
 use quorumscope_engine::outcome::explainer::{Reason, fields, is_working};
@@ -86,9 +87,11 @@ pub(super) fn explain(world: &dyn World) -> Option<Reason> {
             false => Some((LOCK, (view, leader))),
         }
     });
-    let ((fact, cause), (view, leader)) = refusal
-        .or(reader.orphaning.map(|it| (ORPHANS, it)))
-        .or(reader.failover.map(|it| (FAILOVER, it)))?;
+    let attack = refusal.or(reader.orphaning.map(|it| (ORPHANS, it)));
+    if let Some(guard) = guards::explain(world, &[]).filter(|_| attack.is_none()) {
+        return Some(guard);
+    }
+    let ((fact, cause), (view, leader)) = attack.or(reader.failover.map(|it| (FAILOVER, it)))?;
     let fields = (fields(world).node("who", leader).number("round", view))
         .number("quorum", world.scenario().votes().quorum);
     Some(Reason::new(
@@ -115,11 +118,11 @@ impl Reader {
                 ..
             }) => {
                 self.refused.remove(&label.view);
-                self.certified = label.view;
+                (self.certified, self.suspected) = (label.view, None);
                 let forked = self.forked.filter(|it| it.0 == label.view);
                 self.orphaning = self.orphaning.or(forked);
             }
-            EventKind::Claimed(Claim::Entered { round, .. }) => {
+            EventKind::Claimed(Claim::Entered { round, leader }) if leader != self.suspected => {
                 let failover = self.suspected.take().map(|leader| (round, leader));
                 self.failover = self.failover.or(failover);
             }
@@ -145,7 +148,9 @@ impl Reader {
             (self.refused).extend(open.map(|it| (it.view, NodeId(it.proposer))));
         } else if rule == rules::TIME_OUT.name && is_correct() {
             let leader = replica.leader_of(label.view);
-            self.suspected = Some(leader).filter(|it| !is_working(past, *it));
+            self.suspected = Some(leader)
+                .filter(|it| !is_working(past, *it))
+                .or(self.suspected);
         }
     }
 }

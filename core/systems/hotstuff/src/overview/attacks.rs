@@ -16,6 +16,7 @@ pub(crate) const ATTACKS: Attacks = Attacks {
         ),
         ("equivocate", AS_LEADER),
         ("fork", AS_LEADER),
+        ("invalid-block", AS_LEADER),
     ],
 };
 
@@ -34,7 +35,7 @@ const OCCASIONS: &[Occasion] = &[
         ..Occasion::NONE
     },
     Occasion {
-        behaviours: &["equivocate", "puppet"],
+        behaviours: &["equivocate", "invalid-block", "puppet"],
         description: text!("The first leader is a traitor."),
         traitors: FIRST_AND_LAST,
         ..Occasion::NONE

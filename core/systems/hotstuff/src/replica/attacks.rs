@@ -1,11 +1,15 @@
 //! How a Byzantine replica deviates: its strategies, and the false messages that it can sign.
 
 use super::Replica;
+use crate::Node;
 use crate::block::{Block, Qc};
 use crate::message::Msg;
 use crate::spec::{DEPTH, FORK, SPLIT_CLIENTS};
-use quorumscope_bft::request::{Batch, op_digest};
+use quorumscope_bft::request::{Batch, altered, false_result};
+use quorumscope_bft::spec::{INVALID_BLOCK, OUT_OF_TURN};
 use quorumscope_engine::model::knob::Args;
+use quorumscope_engine::model::protocol::Out;
+use std::rc::Rc;
 
 /// An attacker proposes at most this many empty blocks until its timer expires or it executes a
 /// request. Without a limit, a quorum of attackers could pass views forever in one instant.
@@ -20,7 +24,11 @@ pub(crate) struct Attack {
     pub(crate) is_second_twin: bool,
     /// Whether each copy serves other clients, so that their blocks conflict without being empty.
     splits_clients: bool,
-    /// Whether `fork` has done something that the protocol would not.
+    /// The behaviour `invalid-block`.
+    pub(super) alters_requests: bool,
+    /// For `out-of-turn`: the last view in which it proposed without leading.
+    pub(super) usurped: Option<u32>,
+    /// Whether its strategy has done something that the protocol would not.
     pub(crate) has_deviated: bool,
     empty_blocks: u32,
 }
@@ -29,15 +37,32 @@ impl Attack {
     /// Changes the parent and the requests of a block that the protocol would propose.
     #[inline]
     pub(super) fn alter(&mut self, justify: &mut Qc, batch: &mut Batch) {
+        if self.alters_requests {
+            self.has_deviated |= !batch.is_empty();
+            *batch = altered(batch);
+        }
         if let Some(depth) = self.depth {
-            let older = justify.chain().take(depth + 1).last().cloned();
-            self.has_deviated |= justify.view() > 0 || !batch.is_empty();
-            *justify = older.unwrap_or_else(|| justify.clone());
+            // It abandons no block of its own, or of a colluder.
+            let reach = || justify.chain().take(depth + 1);
+            let older = reach()
+                .find(|it| it.block.is_by_forker)
+                .or_else(|| reach().last());
+            let older = older.unwrap_or(justify).clone();
+            self.has_deviated |= older.view() < justify.view() || !batch.is_empty();
+            *justify = older;
         } else if !self.is_second_twin || self.splits_clients {
             return;
         }
         *batch = Batch::from([]);
         self.empty_blocks += 1;
+    }
+
+    /// A new block, with the mark by which forking leaders know each other's.
+    pub(super) fn marked(&self, mut block: Rc<Block>) -> Rc<Block> {
+        if let Some(new) = Rc::get_mut(&mut block) {
+            new.is_by_forker = self.depth.is_some();
+        }
+        block
     }
 
     /// Whether it votes for a block that its lock forbids.
@@ -62,13 +87,30 @@ impl Replica {
         self.attack = Attack {
             depth: (behaviour == FORK.name).then_some(depth),
             splits_clients: args.flag(SPLIT_CLIENTS) && self.context.cast.clients() > 1,
+            alters_requests: behaviour == INVALID_BLOCK.name,
+            usurped: (behaviour == OUT_OF_TURN.name).then_some(0),
             ..Attack::default()
         };
     }
+
+    /// Proposes an empty block, once in each view that another replica leads.
+    #[cold]
+    pub(super) fn usurp(&mut self, out: &mut Out<Node>) {
+        let is_new = self.attack.usurped < Some(self.view) && self.high_qc.view() < self.view;
+        if is_new && self.is_busy() && self.leader() != self.id() {
+            (self.attack.usurped, self.attack.has_deviated) = (Some(self.view), true);
+            let block = Block::leaf(self.high_qc.clone(), self.view, self.id().0, [].into());
+            out.multicast(Msg::Propose(self.first_phase(), block));
+        }
+    }
 }
 
-/// The messages that a Byzantine replica sends instead of `msg`: that, and one that conflicts.
+/// The messages that a Byzantine replica sends instead of `msg`: a false reply, or `msg` and one
+/// that conflicts with it.
 pub(crate) fn lie(name: &str, msg: &Msg, bits: u64) -> Vec<Msg> {
+    if let ("corrupt-reply", Msg::Reply(op, _)) = (name, msg) {
+        return vec![Msg::Reply(*op, false_result(*op))];
+    }
     let other = match name {
         "equivocate" => with_batch(msg, Batch::from([])),
         "double-vote" => with_other_digest(msg, bits),
@@ -95,9 +137,7 @@ pub(crate) fn alternative(replica: &Replica, choice: &str, msg: &Msg) -> Option<
             Some(Msg::Propose(*phase, older))
         }
         ("other-digest", _) => with_other_digest(msg, 0),
-        ("false-result", Msg::Reply(op, _)) => {
-            Some(Msg::Reply(*op, op_digest(*op).rotate_left(13)))
-        }
+        ("false-result", Msg::Reply(op, _)) => Some(Msg::Reply(*op, false_result(*op))),
         _ => None,
     }
 }

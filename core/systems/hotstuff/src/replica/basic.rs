@@ -9,22 +9,27 @@ use quorumscope_engine::model::protocol::Out;
 impl Replica {
     /// As leader: sends a new QC to all, to begin the next phase [5] [2: 11-14, 19-22, 27-30].
     pub(super) fn announce(&mut self, qc: &Qc, out: &mut Out<Node>) {
-        let next = match qc.phase {
-            Phase::Prepare if self.context.settings.phases == 3 => Phase::PreCommit,
-            Phase::Prepare | Phase::PreCommit => Phase::Commit,
-            Phase::Commit | Phase::Generic => {
-                out.multicast(Msg::Decide(qc.clone()));
-                return self.on_decide(qc, out);
-            }
+        let Some(next) = self.phase_after(qc.phase) else {
+            out.multicast(Msg::Decide(qc.clone()));
+            return self.on_decide(qc, out);
         };
         out.multicast(Msg::Advance(next, qc.clone()));
         self.on_advance(next, qc, out);
     }
 
+    /// The type of the votes that follow a QC of this type, unless that is a block's last.
+    pub(super) const fn phase_after(&self, phase: Phase) -> Option<Phase> {
+        match phase {
+            Phase::Prepare if self.context.settings.phases == 3 => Some(Phase::PreCommit),
+            Phase::Prepare | Phase::PreCommit => Some(Phase::Commit),
+            Phase::Commit | Phase::Generic => None,
+        }
+    }
+
     /// Handles `pre-commit` and `commit` [6] [2: 15-18, 23-26].
     pub(super) fn on_advance(&mut self, phase: Phase, qc: &Qc, out: &mut Out<Node>) {
         self.history.certify(qc, &self.log);
-        self.enter(qc.view());
+        self.advance(qc);
         if qc.view() < self.view || self.has_voted(qc.view(), phase) {
             return;
         }
@@ -42,9 +47,10 @@ impl Replica {
     pub(super) fn on_decide(&mut self, qc: &Qc, out: &mut Out<Node>) {
         self.history.certify(qc, &self.log);
         self.commit(&qc.block, qc, rules::DECIDE, out);
-        if qc.view() >= self.view {
-            self.enter(qc.view() + 1);
-            self.send_new_view(out);
+        let is_news = qc.view() >= self.view;
+        self.advance(qc);
+        if is_news {
+            self.send_new_view(self.view, out);
         }
     }
 }

@@ -26,10 +26,4 @@ impl Replica {
             out.because(rules::GAP, oldest.block.label());
         }
     }
-
-    /// Catches up with the QC on which another replica has committed [8, 9, 12].
-    pub(super) fn on_chained_decide(&mut self, qc: &Qc, out: &mut Out<Node>) {
-        self.enter(qc.view() + 1);
-        self.update(qc, out);
-    }
 }

@@ -35,6 +35,7 @@ impl Replica {
     fn restore_stale(&mut self, old: &Self, lost: usize) {
         if let Some(qc) = old.high_qc.chain().nth(lost) {
             self.high_qc = Qc::clone(qc);
+            self.advance(qc);
         }
         if let Some(block) = old.lock.branch_above(0).nth(lost) {
             self.lock = block.clone();

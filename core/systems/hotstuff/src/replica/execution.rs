@@ -4,7 +4,7 @@ use super::Replica;
 use crate::block::{Block, Qc};
 use crate::message::Msg;
 use crate::{Node, flaw, rules};
-use quorumscope_bft::request::request_label;
+use quorumscope_bft::request::{is_authentic, request_label};
 use quorumscope_bft::service::enqueue;
 use quorumscope_engine::model::protocol::{Claim, Op, Out, Results, Rule};
 use quorumscope_engine::skips;
@@ -24,7 +24,7 @@ impl Replica {
 
     /// Keeps a request until it is executed [1].
     pub(super) fn hold(&mut self, op: Op) {
-        if self.service.is_unexecuted(op) {
+        if self.service.is_unexecuted(op) && is_authentic(&[op]) {
             enqueue(&mut self.pending, op);
         }
     }
@@ -50,7 +50,7 @@ impl Replica {
         }
         self.execute(block, out);
         self.commit_qc = Some(qc.clone());
-        self.pacemaker.doublings = 0;
+        self.pacemaker.reset_timeout();
     }
 
     /// The deliberate bug that commits a block on its first QC.

@@ -9,10 +9,10 @@ use quorumscope_bft::request::Batch;
 use quorumscope_engine::model::protocol::{AuthenticatedSender, Op, Out, Voters};
 
 impl Replica {
-    /// Gives the leader of its view its high QC [2: 36].
-    pub(super) fn send_new_view(&mut self, out: &mut Out<Node>) {
-        let (view, qc) = (self.view, self.high_qc.clone());
-        match self.leader() {
+    /// Gives the leader of a view its high QC [2: 36].
+    pub(super) fn send_new_view(&mut self, view: u32, out: &mut Out<Node>) {
+        let qc = self.high_qc.clone();
+        match self.leader_of(view) {
             own if own == self.id() => self.on_new_view(self.context.sender(), view, &qc),
             other => out.send(other, Msg::NewView(view, qc)),
         }
@@ -68,6 +68,7 @@ impl Replica {
         self.attack.alter(&mut justify, &mut batch);
         let is_fork = justify.view() < self.high_qc.view();
         let block = Block::leaf(justify, self.view, self.id().0, batch);
+        let block = self.attack.marked(block);
         self.proposed = self.view;
         let rule = if is_fork { rules::FORK } else { rules::PROPOSE };
         out.because(rule, block.label());

@@ -1,69 +1,84 @@
-//! The pacemaker: it brings the replicas into one view under a new leader (section 6).
+//! The pacemaker: it brings the replicas into one view under a new leader.
 //!
-//! The paper leaves it open. Safety does not depend on anything in this file.
+//! HotStuff's paper leaves it open (section 6). This is DiemBFT's: it advances only on a certificate,
+//! and every `timeout` carries that certificate. Safety does not depend on anything in this file.
 
 use super::Replica;
-use crate::message::{Msg, view_label};
+use crate::block::{Phase, Qc};
+use crate::message::{Certificate, Msg, Timeout, view_label};
 use crate::{Node, Timer, flaw, rules};
 use quorumscope_engine::audit::Suspects;
 use quorumscope_engine::base::time::Span;
-use quorumscope_engine::model::protocol::{Claim, NodeId, Out};
+use quorumscope_engine::model::protocol::{AuthenticatedSender, Claim, Out, Voters};
+use std::rc::Rc;
 
 /// The most times that the timeout doubles.
-const MAX_DOUBLINGS: u32 = 20;
+pub(crate) const MAX_DOUBLINGS: u32 = 20;
 
-/// The state of a pacemaker. The first three fields are on the replica's disk.
-#[derive(Clone, Debug, Default)]
+/// The state of a pacemaker. The first two fields are on the replica's disk.
+#[derive(Clone, Debug)]
 pub(crate) struct Pacemaker {
+    /// What has opened its view. A vote takes the replica further, but not its pacemaker.
+    certificate: Certificate,
     /// The highest view that it has asked for.
     pub(crate) asked: u32,
-    /// The last view that it entered because Q replicas asked for it.
-    pub(crate) synchronized: u32,
-    /// How often the timeout has doubled since the last execution.
-    pub(crate) doublings: u32,
-    /// The highest view that each replica has asked for; empty before the first `timeout`.
-    pub(crate) asks: Vec<u32>,
-    /// The view for which the timer runs, if it does; 0 if it must start anew.
+    /// The first view of a leader, and the replicas that ask for it.
+    pub(crate) askers: (u32, Voters),
+    /// How many leaders have failed since the last execution.
+    pub(crate) failures: u32,
+    /// The first view after the turn of the last of them.
+    after_failure: u32,
+    /// The view for which the timer runs, if it does.
     timed: Option<u32>,
 }
 
 impl Pacemaker {
-    /// The part that is on the disk.
+    pub(super) fn new(certificate: Certificate) -> Self {
+        Self {
+            certificate,
+            asked: 0,
+            askers: (0, Voters::default()),
+            failures: 0,
+            after_failure: 0,
+            timed: None,
+        }
+    }
+
+    /// The part that is on the disk. With a stored backoff, restarts could prevent every expiry.
     pub(super) fn stored(&self) -> Self {
         Self {
-            asks: Vec::new(),
-            timed: None,
-            ..*self
+            asked: self.asked,
+            ..Self::new(self.certificate.clone())
         }
     }
 
-    /// How many replicas ask for a view or a higher one.
-    pub(crate) fn askers(&self, view: u32) -> u32 {
-        self.asks.iter().filter(|it| **it >= view).count() as u32
+    /// The highest view that a certificate has opened.
+    #[inline]
+    pub(crate) fn view(&self) -> u32 {
+        self.certificate.opens()
     }
 
-    /// The highest view, from `least` on, such that `count` replicas ask for it or for more.
-    fn asked_by(&self, count: u32, mut least: u32) -> Option<u32> {
-        let mut highest = None;
-        while self.askers(least) >= count {
-            highest = self.asks.iter().copied().filter(|it| *it >= least).min();
-            least = highest?.checked_add(1)?;
-        }
-        highest
+    /// How often the timeout has doubled: once for each failed leader whose turn is over [11].
+    pub(crate) fn doublings(&self) -> u32 {
+        (self.failures - u32::from(self.view() < self.after_failure)).min(MAX_DOUBLINGS)
+    }
+
+    pub(super) const fn reset_timeout(&mut self) {
+        (self.failures, self.after_failure) = (0, 0);
     }
 }
 
 impl Replica {
     /// The current length of its timer.
     pub(crate) fn view_timeout(&self) -> Span {
-        let doublings = self.pacemaker.doublings.min(MAX_DOUBLINGS);
+        let doublings = self.pacemaker.doublings();
         self.context.settings.view_timeout.times(1 << doublings)
     }
 
-    /// Runs the timer while the replica is busy, anew in each view [10].
+    /// Runs the timer while the replica is busy, anew in each view of the pacemaker [10].
     #[inline]
     pub(super) fn update_timer(&mut self, out: &mut Out<Node>) {
-        let wanted = self.is_busy().then_some(self.view);
+        let wanted = self.is_busy().then(|| self.pacemaker.view());
         if wanted != self.pacemaker.timed {
             self.pacemaker.timed = wanted;
             match wanted {
@@ -73,7 +88,16 @@ impl Replica {
         }
     }
 
-    /// Asks for the next leader's first view, and restarts the timer [10].
+    /// `advance_round_qc`: enters the view that a QC opens [14].
+    #[inline]
+    pub(super) fn advance(&mut self, qc: &Qc) {
+        if qc.opens() > self.pacemaker.view() {
+            self.pacemaker.certificate = Certificate::Votes(qc.clone());
+            self.enter(qc.opens());
+        }
+    }
+
+    /// `local_timeout_round`: asks for the next leader's first view, and restarts the timer [10].
     #[cold]
     pub(super) fn on_expiry(&mut self, out: &mut Out<Node>) {
         if !self.context.flawed(flaw::NEVER_REPEATS) {
@@ -83,65 +107,104 @@ impl Replica {
         let (node, view) = (self.leader(), self.view);
         out.because(rules::TIME_OUT, view_label(view));
         out.inform(&Suspects { node, view });
-        let next = self.context.settings.next_turn(view);
-        self.ask(next.max(self.pacemaker.asked), true, out);
+        self.ask(true, out);
         self.synchronize(out);
     }
 
-    fn ask(&mut self, round: u32, alone: bool, out: &mut Out<Node>) {
+    /// The first view of the leader after the pacemaker's.
+    fn next_turn(&self) -> u32 {
+        self.context.settings.next_turn(self.pacemaker.view())
+    }
+
+    /// The replicas that ask for that view.
+    fn askers(&mut self) -> &mut Voters {
+        if self.pacemaker.askers.0 != self.next_turn() {
+            self.pacemaker.askers = (self.next_turn(), Voters::default());
+        }
+        &mut self.pacemaker.askers.1
+    }
+
+    fn ask(&mut self, alone: bool, out: &mut Out<Node>) {
+        let (round, own) = (self.next_turn(), self.context.sender());
         if round > self.pacemaker.asked {
             self.pacemaker.asked = round;
             out.claim(Claim::GaveUp { round, alone });
         }
-        out.multicast(Msg::Timeout(round, self.executed()));
-        self.note_ask(self.id(), round);
+        out.multicast(Msg::TimedOut(Rc::new(Timeout {
+            view: round,
+            executed: self.executed(),
+            high_qc: self.high_qc.clone(),
+            certificate: self.pacemaker.certificate.clone(),
+            requests: self.pending.as_slice().into(),
+        })));
+        self.askers().insert(own);
     }
 
-    /// Records that a replica asks for a view; returns whether that is news.
-    fn note_ask(&mut self, node: NodeId, view: u32) -> bool {
-        let (own, pacemaker) = (self.id().index(), &mut self.pacemaker);
-        if pacemaker.asks.is_empty() {
-            pacemaker.asks = vec![0; self.context.quorums.n as usize];
-            pacemaker.asks[own] = pacemaker.asked;
-        }
-        let known = &mut pacemaker.asks[node.index()];
-        let is_news = view > *known;
-        *known = view.max(*known);
-        is_news
-    }
-
-    /// Helps a replica that lags [12], and joins f + 1 that ask for a view [11].
+    /// `process_remote_timeout`: helps a replica that lags [12], follows one that is ahead [15], and
+    /// joins f + 1 that ask for the next leader [11].
     #[cold]
-    pub(super) fn on_timeout(&mut self, from: NodeId, view: u32, length: u64, out: &mut Out<Node>) {
-        if let Some(qc) = self.commit_qc.as_ref().filter(|_| length < self.executed()) {
+    pub(super) fn on_timeout(
+        &mut self,
+        from: AuthenticatedSender,
+        timeout: &Timeout,
+        out: &mut Out<Node>,
+    ) {
+        let lags = timeout.executed < self.executed();
+        if let Some(qc) = self.commit_qc.as_ref().filter(|_| lags) {
             out.because(rules::CATCH_UP, view_label(qc.view()));
-            out.send(from, Msg::Decide(qc.clone()));
+            out.send(from.sender(), Msg::Decide(qc.clone()));
         }
-        if !self.note_ask(from, view) {
+        self.learn_from(timeout, out);
+        if timeout.view != self.next_turn() {
             return;
         }
-        let (weak, above) = (self.context.quorums.weak(), self.pacemaker.asked + 1);
-        if let Some(view) = self.pacemaker.asked_by(weak, above) {
-            out.because(rules::JOIN, view_label(view));
-            self.ask(view, false, out);
+        let (own, weak) = (self.id(), self.context.quorums.weak());
+        let askers = self.askers();
+        askers.insert(from);
+        if askers.count() >= weak && !askers.contains(own) {
+            out.because(rules::JOIN, view_label(timeout.view));
+            self.ask(false, out);
         }
         self.synchronize(out);
     }
 
-    /// Enters a view that Q replicas ask for, once, with a doubled timeout [11].
+    /// Takes over the requests and the certificates in a `timeout` [15].
+    fn learn_from(&mut self, timeout: &Timeout, out: &mut Out<Node>) {
+        timeout.requests.iter().for_each(|op| self.hold(*op));
+        if timeout.high_qc.view() > self.high_qc.view() {
+            match self.is_chained() {
+                true => self.update(&timeout.high_qc, out),
+                false => self.raise_high_qc(&timeout.high_qc),
+            }
+        }
+        match &timeout.certificate {
+            known if known.opens() <= self.pacemaker.view() => {}
+            Certificate::Votes(qc) if qc.phase == Phase::Commit => self.on_decide(qc, out),
+            Certificate::Votes(qc) => self.advance(qc),
+            timeouts @ Certificate::Timeouts(..) => self.change_leader(timeouts.clone(), out),
+        }
+    }
+
+    /// Forms a timeout certificate, once Q replicas ask for the next leader [11].
     fn synchronize(&mut self, out: &mut Out<Node>) {
+        let (view, askers) = &self.pacemaker.askers;
+        if askers.count() >= self.context.quorums.quorum {
+            self.change_leader(Certificate::Timeouts(*view, askers.clone()), out);
+        }
+    }
+
+    /// `advance_round_tc` [11]. The failure is that of the leader for which it has waited: a dead one
+    /// first fails to collect votes and then to propose, which counts once.
+    fn change_leader(&mut self, certificate: Certificate, out: &mut Out<Node>) {
+        let round = certificate.opens();
+        let after_failure = self.context.settings.next_turn(self.view.min(round));
         let pacemaker = &mut self.pacemaker;
-        let least = self.view.max(pacemaker.synchronized + 1);
-        let Some(round) = pacemaker.asked_by(self.context.quorums.quorum, least) else {
-            return;
-        };
-        pacemaker.synchronized = round;
-        pacemaker.doublings += 1;
-        pacemaker.timed = pacemaker.timed.and(Some(0));
+        pacemaker.failures += u32::from(after_failure > pacemaker.after_failure);
+        (pacemaker.certificate, pacemaker.after_failure) = (certificate, after_failure);
         self.enter(round);
         out.because(rules::NEXT_VIEW, view_label(round));
-        let leader = Some(self.leader());
+        let leader = Some(self.leader_of(round));
         out.claim(Claim::Entered { round, leader });
-        self.send_new_view(out);
+        self.send_new_view(round, out);
     }
 }

@@ -76,7 +76,6 @@ impl Replica {
             votes: qc.voters.count(),
         });
         if self.is_chained() {
-            self.enter(qc.view() + 1);
             self.raise_high_qc(qc);
         } else {
             self.announce(qc, out);

@@ -1,15 +1,21 @@
 //! The properties of HotStuff, and when its liveness is guaranteed.
 
 use super::settings::{self, Settings};
-use quorumscope_engine::base::time::Span;
-use quorumscope_engine::check::assumptions::FaultAssumptions;
+use crate::Node;
+use crate::replica::pacemaker::MAX_DOUBLINGS;
+use quorumscope_engine::base::quorum::Quorums;
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::check::assumptions::{FaultAssumptions, FaultEffect};
 use quorumscope_engine::check::common_properties::{
     AGREEMENT, ANSWER, EXACTLY_ONCE, ORDER, PROGRESS, VALIDITY, from,
 };
 use quorumscope_engine::check::property::{ClaimFilter, Guarantee, Property};
 use quorumscope_engine::fault::Family;
+use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::shared::stage::Connectivity;
 use quorumscope_engine::t;
+use quorumscope_engine::world::World;
 
 const SERVICE: &str = "Yin et al., PODC 2019, section 4";
 
@@ -52,25 +58,55 @@ fn progress(assumptions: &FaultAssumptions) -> Guarantee {
     }
 }
 
-/// Whether enough consecutive views have available, correct leaders, wherever the others are
-/// (Giridharan et al., BeeGees, PODC 2023).
-///
-/// A Byzantine leader can also spoil its successor's turn: it lets just f + 1 replicas enter that
-/// view, which then time out and take the others along to the leader after.
-fn has_enough_views(settings: &Settings, assumptions: &FaultAssumptions) -> bool {
-    let faulty = assumptions.quorums.n - assumptions.left;
-    let usable = assumptions.left.saturating_sub(assumptions.liars);
-    faulty == 0 || usable.div_ceil(faulty) * settings.views_per_leader >= settings.views_to_commit()
+/// Notes whether the rotation has enough consecutive views whose leaders are correct, reach a quorum,
+/// and have never crashed.
+pub(crate) fn note_leaders(world: &dyn World, assumptions: &mut FaultAssumptions) {
+    if has_enough_views(&settings::read(&assumptions.settings), assumptions) {
+        return;
+    }
+    let network = Connectivity::of(world);
+    let replicas = Vec::from_iter((0..assumptions.cast.servers()).map(NodeId));
+    let works = |node| {
+        let status = world.node_status(node);
+        status.honest
+            && status.crashes == 0
+            && !status.silent
+            && network.reach(node, &replicas) >= assumptions.quorums.quorum as usize
+    };
+    let first = world
+        .node_states::<Node>()
+        .and_then(|all| all.first()?.replica());
+    if first.is_some_and(|it| !it.lacks_consecutive_views(&works)) {
+        assumptions.add_effect(FaultEffect::SparesProgress);
+    }
 }
 
-/// The liveness bound after faults end; `None` if a view can take longer than its timeout.
+/// Whether enough consecutive views have correct leaders (DiemBFT v4, Property 4, with one view more
+/// for the third phase): in this run, or wherever the faulty replicas stand.
+fn has_enough_views(settings: &Settings, assumptions: &FaultAssumptions) -> bool {
+    let Quorums { n, quorum, .. } = assumptions.quorums;
+    let has_crashed = |node: &u32| assumptions.may_have_crashed(|it| u32::from(it.0) == *node);
+    let restarted = ((0..n).filter(has_crashed).count() as u32).saturating_sub(assumptions.gone);
+    let faulty = (n - assumptions.together + restarted).min(n.saturating_sub(quorum));
+    assumptions.has_spared_progress()
+        || faulty == 0
+        || (n - faulty).div_ceil(faulty) * settings.views_per_leader >= settings.views_to_commit()
+}
+
+/// The liveness bound; `None` if a view can take longer than its timeout.
 ///
-/// Each request that may wait ahead of another can meet f faulty leaders in a row. Their timeouts
-/// double, and each can stay just within them in all its views.
+/// Each request that may wait ahead of another can meet f faulty leaders. Their timeouts double, and
+/// each can stay just within them in all its views. A Byzantine one can also get its successor
+/// blamed, which counts unless that one commits a block alone.
 pub(super) fn answers_within(scenario: &Scenario) -> Option<Span> {
     let settings = settings::read(&scenario.settings);
-    let doubled = 1u64 << scenario.votes().f.min(8);
-    let timeouts = 4 * doubled + u64::from(settings.views_per_leader) * (doubled - 1);
+    let blamed = match settings.views_per_leader < settings.views_to_commit() {
+        true => scenario.byzantine_by(Time::NEVER).count() as u32,
+        false => 0,
+    };
+    let failures = 0..scenario.votes().f + blamed;
+    let waits: u64 = failures.map(|it| 1 << it.min(MAX_DOUBLINGS)).sum();
+    let timeouts = 4 + (4 + u64::from(settings.views_per_leader)) * waits;
     let each = match scenario.workload.name("arrivals") {
         Some("closed") => 1,
         _ => scenario.workload.number("requests")?.unsigned_abs(),
@@ -81,5 +117,5 @@ pub(super) fn answers_within(scenario: &Scenario) -> Option<Span> {
     let queued = (each * u64::from(scenario.clients()) + scripted.count() as u64).max(1);
     let views = settings.view_timeout.times(timeouts).times(queued);
     let is_synchronous = settings.view_timeout >= scenario.latency.p999().times(12);
-    (is_synchronous && views < Span::MAX).then(|| settings.client_timeout.times(4) + views)
+    is_synchronous.then(|| settings.client_timeout.times(4) + views.min(Span::MAX))
 }

@@ -77,7 +77,7 @@ pub(super) const PARAMETERS: &[Parameter] = &[
         "view_timeout_ms",
         "View timeout",
         "How long a replica with a waiting request stays in a view before it asks for the next \
-            leader. It doubles with each such change, until a block is executed.",
+            leader. It doubles with each failed leader, until a block is executed.",
         ParameterType::Period,
         DefaultValue::Ms(1000),
     ),
@@ -91,8 +91,8 @@ pub(super) const PARAMETERS: &[Parameter] = &[
     Parameter::setting(
         "quorum",
         "Quorum",
-        "The votes in a quorum certificate. Default: the smallest safe quorum, just over two thirds \
-            of the replicas.",
+        "The votes in a quorum certificate. Default: n − f, which is more than two thirds of the \
+            replicas.",
         ParameterType::Votes,
         DefaultValue::Nothing,
     ),
@@ -131,5 +131,5 @@ pub(crate) fn read(args: &Args) -> Settings {
 /// The quorum sizes.
 pub(super) fn quorums(args: &Args, membership: &Membership) -> Quorums {
     let set = args.number("quorum").map(|quorum| quorum as u32);
-    Quorums::byzantine(membership.servers().into()).overridden(set)
+    Quorums::supermajority(membership.servers().into()).overridden(set)
 }

@@ -73,7 +73,7 @@ fn stall(run: &Run<'_>, foremost: &Replica) -> Option<String> {
         ))
     } else if !foremost.is_busy() {
         None
-    } else if pacemaker.doublings > 0 && foremost.lacks_consecutive_views(&|it| answers(&it)) {
+    } else if pacemaker.failures > 0 && foremost.lacks_consecutive_views(&|it| answers(&it)) {
         Some(t!("Stalled: too few working leaders in a row").into())
     } else if !world.node_status(leader).up {
         Some(t!("Stalled: leader {name} has crashed", name))

@@ -16,8 +16,8 @@ fn detect(flaw: &'static str, property: &str, document: &Value) {
 fn ignores_gaps(flaw: &'static str) {
     let script = json!([
         { "do": "corrupt", "node": 2, "behaviour": "fork" },
-        { "at_ms": 65, "do": "cut", "from": 3, "until_ms": 1500 },
-        { "at_ms": 1095, "do": "isolate", "node": 1 }]);
+        { "at_ms": 65, "do": "cut", "from": 3, "until_ms": 3500 },
+        { "at_ms": 3105, "do": "isolate", "node": 1 }]);
     let fields =
         json!({ "settings": { "views_per_leader": 1 }, "script": script, "until_ms": 200_000 });
     detect(flaw, "agreement", &document(&fields));

@@ -1,15 +1,18 @@
 //! HotStuff: the figures of its presets and closed forms, its rules, planted bugs, audit and stage.
 
+mod attacks;
 mod audit;
 mod counts;
 mod flaws;
 mod guarantees;
 mod illustration;
+mod pacemaker;
 mod presets;
 mod rules;
 mod stage;
 
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::outcome;
 use quorumscope_engine::registry::presets::find;
 use quorumscope_engine::trace::EventKind;
 use quorumscope_engine::world::{World, open};
@@ -73,4 +76,11 @@ fn applications(world: &dyn World, name: &str) -> Vec<(u64, u16, u32)> {
             _ => None,
         });
     all.collect()
+}
+
+#[track_caller]
+fn assert_outcome(world: &dyn World, kind: &str, part: &str) {
+    let outcome = outcome::of(world).expect("an outcome");
+    let (found, says) = (outcome.kind().name(), outcome.says());
+    assert!(found == kind && says.contains(part), "{found}: {says}");
 }

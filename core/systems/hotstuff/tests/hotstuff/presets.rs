@@ -1,6 +1,6 @@
 //! Every figure that a preset states, and its outcome.
 
-use crate::{applications, log, preset, recorded};
+use crate::{applications, assert_outcome, log, preset, recorded};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::outcome;
 use quorumscope_engine::world::World;
@@ -12,13 +12,6 @@ use serde_json::json;
 
 fn run(name: &str) -> Box<dyn World> {
     recorded(&preset(name, &json!({})))
-}
-
-#[track_caller]
-fn assert_outcome(world: &dyn World, kind: &str, part: &str) {
-    let outcome = outcome::of(world).expect("an outcome");
-    let (found, says) = (outcome.kind().name(), outcome.says());
-    assert!(found == kind && says.contains(part), "{found}: {says}");
 }
 
 #[test]
@@ -125,7 +118,7 @@ fn a_dead_leader_is_replaced_in_view_5() {
 #[test]
 fn three_leaders_in_a_row_certify_but_never_commit() {
     let world = run("never-four");
-    assert_eq!(state(&*world, 0)["high_qc_view"], 18);
+    assert_eq!(state(&*world, 0)["high_qc_view"], 14);
     assert!((0..3).all(|node| log(&*world, node).is_empty()));
     assert!(!applications(&*world, "gap").is_empty());
     assert!(!guarantee(&*world, "progress").is_guaranteed());

@@ -3,7 +3,7 @@
 use crate::{applications, document, log, recorded};
 use quorumscope_engine::declarations::ignored;
 use quorumscope_engine::scenario::Scenario;
-use quorumscope_testkit::assertions::{guarantee, sent};
+use quorumscope_testkit::assertions::sent;
 use quorumscope_testkit::inspect::{latencies, state};
 use quorumscope_testkit::{broken, read, run};
 use serde_json::json;
@@ -55,32 +55,6 @@ fn a_lagging_replica_catches_up_by_its_timeout() {
 }
 
 #[test]
-fn f_plus_1_timeouts_take_an_idle_replica_along_but_f_do_not() {
-    let run = |deaf: &[u16]| {
-        let cuts = deaf
-            .iter()
-            .map(|it| json!({ "do": "cut", "from": 4, "to": it }));
-        recorded(&document(
-            &json!({ "script": Vec::from_iter(cuts), "until_ms": 5000 }),
-        ))
-    };
-    let two = run(&[0, 3]);
-    assert_eq!(applications(&*two, "join"), [(1020, 0, 5), (1020, 3, 5)]);
-    assert_eq!(latencies(&*two).len(), 1);
-    let one = run(&[0, 2, 3]);
-    assert_eq!(applications(&*one, "join"), []);
-    assert_eq!(applications(&*one, "time-out").len(), 4);
-}
-
-#[test]
-fn an_execution_resets_the_timeout() {
-    let fields = json!({ "workload": { "requests": 8 }, "script": [{ "do": "crash", "node": 0 }] });
-    let world = run(&read(&document(&fields)));
-    let slow = Vec::from_iter(latencies(&*world).into_iter().filter(|it| *it > 100.0));
-    assert_eq!(slow, [1110.0; 3]);
-}
-
-#[test]
 fn a_batch_holds_the_oldest_requests_that_are_not_on_the_branch() {
     let world = run(&read(&document(
         &json!({ "clients": 4, "settings": { "batch": 2 } }),
@@ -119,31 +93,6 @@ fn a_restart_keeps_what_is_on_the_disk() {
             (log(&*world, 2), vec![])
         );
     }
-}
-
-#[test]
-fn liveness_is_guaranteed_only_with_enough_leaders_in_a_row() {
-    let is_live = |n: u16, k: u16, fault: &str| {
-        let action = match fault {
-            "crash" => json!({ "do": "crash", "node": 0 }),
-            _ => json!({ "do": "corrupt", "node": 0, "behaviour": fault }),
-        };
-        let fields =
-            json!({ "nodes": n, "settings": { "views_per_leader": k }, "script": [action] });
-        guarantee(&*run(&read(&document(&fields))), "progress").is_guaranteed()
-    };
-    assert!(!is_live(4, 1, "crash") && is_live(4, 2, "crash") && is_live(5, 1, "crash"));
-    assert!(!is_live(5, 1, "withhold") && is_live(6, 1, "withhold") && is_live(4, 2, "withhold"));
-}
-
-#[test]
-fn a_byzantine_leader_can_spoil_the_turn_of_its_successor() {
-    // Only replicas 2 and 3 get the last proposal of replica 0, and enter view 5.
-    let script = json!([{ "at_ms": 65, "do": "corrupt", "node": 0, "behaviour": "withhold",
-        "to": [1] }, { "at_ms": 75, "do": "crash", "node": 0 }]);
-    let world = recorded(&document(&json!({ "clients": 2, "script": script })));
-    assert!(applications(&*world, "propose").iter().all(|it| it.1 != 1));
-    assert_eq!(latencies(&*world).len(), 2);
 }
 
 #[test]

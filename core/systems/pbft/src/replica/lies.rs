@@ -100,7 +100,7 @@ pub(crate) fn alternative(liar: &Replica, choice: &str, msg: &Msg) -> Option<Msg
         ) => Some(Msg::Reply {
             view: *view,
             op: *op,
-            result: message::op_digest(*op).rotate_left(13),
+            result: quorumscope_bft::request::false_result(*op),
             tentative: *tentative,
         }),
         ("empty-view", Msg::NewView(new)) => Some(Msg::NewView(

@@ -1,6 +1,5 @@
 //! The list of Byzantine behaviours; each of pBFT's own has a file.
 
-mod corrupt_reply;
 mod false_view_change;
 mod hiding_view_change;
 mod ignored_client;
@@ -36,7 +35,7 @@ pub(super) const ALL: &[&Behaviour] = &[
     &lying_checkpoint::LYING_CHECKPOINT,
     &lying_state::LYING_STATE,
     &REPLAY,
-    &corrupt_reply::CORRUPT_REPLY,
+    &quorumscope_bft::spec::CORRUPT_REPLY,
     &two_requests::TWO_REQUESTS,
     &UNVERIFIABLE,
     &PUPPET,

@@ -223,11 +223,11 @@ pub(super) fn answers_within(scenario: &Scenario) -> Option<Span> {
     let synchronous = settings.view_timeout >= scenario.latency.p999().times(8);
     let views = settings
         .view_timeout
-        .times(4u64 << scenario.votes().f.min(8));
+        .times(4u64 << scenario.votes().f.min(40));
     let is_unverifiable =
         |action: &FaultInjection| action.args.name("behaviour") == Some(UNVERIFIABLE.name);
     let in_time = synchronous && !scenario.script.iter().any(is_unverifiable);
-    in_time.then(|| settings.client_timeout.times(4) + views)
+    in_time.then(|| settings.client_timeout.times(4) + views.min(Span::MAX))
 }
 
 /// The quorum sizes.

@@ -4,8 +4,10 @@
 use super::{named, validators};
 use crate::message::NIL;
 use crate::spec::metrics::highest_round;
+use crate::spec::{FALSE_POLKA, REJECT_BLOCKS};
 use crate::{kinds, rules};
 use quorumscope_bft::outcome::contest::{self, Contests, Wording};
+use quorumscope_bft::outcome::guards::{self, Guard};
 use quorumscope_engine::fault::behaviours::SILENT;
 use quorumscope_engine::model::protocol::{Label, NodeId};
 use quorumscope_engine::outcome::explainer::{Reason, fields};
@@ -31,6 +33,20 @@ const WORDING: Wording = Wording {
         _ => (Wording::REPLICAS.shown)(name),
     },
 };
+
+const GUARDS: &[Guard] = &[
+    (
+        FALSE_POLKA.name,
+        "{Who} claimed a polka without the prevotes for it.",
+        "A claimed polka overrides a lock only if the validator holds its {quorum} signed prevotes, \
+            and nobody can forge those.",
+    ),
+    (
+        REJECT_BLOCKS.name,
+        "{Who} rejected every block, and prevoted nil.",
+        "A polka needs only {quorum} prevotes, and the other validators supplied them.",
+    ),
+];
 
 /// What the replay has seen.
 #[derive(Default)]
@@ -66,7 +82,7 @@ impl Reader {
 }
 
 pub(super) fn explain(world: &dyn World) -> Option<Reason> {
-    let amnesic = validators(world).filter(|it| it.strategy.has_ignored_lock);
+    let amnesic = validators(world).filter(|it| it.strategy.has_ignored_lock());
     let amnesic = Vec::from_iter(amnesic.map(|it| it.context.id()));
     if !amnesic.is_empty() {
         let fact = "{Who} ignored {who:its lock|their locks}, and prevoted for another value.";
@@ -91,6 +107,9 @@ pub(super) fn explain(world: &dyn World) -> Option<Reason> {
             round
         );
         return Some(contest::reason(past.as_ref(), heading, &both, &WORDING));
+    }
+    if let Some(guard) = guards::explain(world, GUARDS) {
+        return Some(guard);
     }
     let lock = reader.lock?;
     let fields = (fields(world).nodes("who", &Vec::from_iter(reader.refusers)))

@@ -19,6 +19,11 @@ pub(crate) const ATTACKS: Attacks = Attacks {
             text!("It needs a two-faced proposer, and two correct validators to deceive."),
         ),
         ("equivocate", text!("It acts only as proposer.")),
+        ("invalid-block", text!("It acts only as proposer.")),
+        (
+            "false-polka",
+            text!("It acts only as proposer of a round after the first."),
+        ),
         (
             "amnesia",
             text!("It must lock a value, and a later round must propose another."),
@@ -42,7 +47,7 @@ const OCCASIONS: &[Occasion] = &[
         ..Occasion::NONE
     },
     Occasion {
-        behaviours: &["equivocate", "puppet"],
+        behaviours: &["equivocate", "invalid-block", "puppet"],
         description: text!("The first proposer is a traitor."),
         traitors: Traitors::From(0),
         ..Occasion::NONE
@@ -54,23 +59,30 @@ const OCCASIONS: &[Occasion] = &[
         argument: |it| (it.servers() > 1).then(|| ("to", Value::Nodes(vec![NodeId(1)]))),
         ..Occasion::NONE
     },
+    HIDDEN_DECISION,
     Occasion {
-        behaviours: &["amnesia"],
-        description: text!(
-            "Only validator 0 decides in round 0, and round 1 proposes another request."
-        ),
-        clients: 2,
-        setting: Some(("gossip_ms", &Value::Span(Span::from_ms(HIDDEN_MS)))),
-        script: hide_first_decision,
-        ..Occasion::NONE
+        behaviours: &["false-polka"],
+        traitors: Traitors::LedBy(|_| 1),
+        ..HIDDEN_DECISION
     },
 ];
+
+const HIDDEN_DECISION: Occasion = Occasion {
+    behaviours: &["amnesia"],
+    description: text!(
+        "Only validator 0 decides in round 0, and round 1 proposes another request."
+    ),
+    clients: 2,
+    setting: Some(("gossip_ms", &Value::Span(Span::from_ms(HIDDEN_MS)))),
+    script: hide_first_decision,
+    ..Occasion::NONE
+};
 
 /// Validator 0 proposes one client's request to a bare quorum, and keeps its precommit to itself.
 /// Validator 1 is outside that quorum, and knows only the other client's request.
 fn hide_first_decision(scenario: &Scenario) -> Vec<serde_json::Value> {
     let n = u32::from(scenario.servers());
-    let outsiders = 1..=n - Quorums::byzantine(n).quorum;
+    let outsiders = 1..=n - Quorums::supermajority(n).quorum;
     if outsiders.is_empty() {
         return Vec::new();
     }

@@ -40,8 +40,8 @@ pub(super) const PARAMETERS: &[Parameter] = &[
     Parameter::setting(
         "quorum",
         "Quorum",
-        "Matching votes needed for a polka and for a decision. Default: the smallest safe quorum, \
-            more than two thirds of the validators.",
+        "Matching votes needed for a polka and for a decision. Default: more than two thirds of the \
+            validators.",
         ParameterType::Votes,
         DefaultValue::Nothing,
     ),
@@ -112,5 +112,5 @@ pub(crate) fn read(args: &Args) -> Settings {
 /// The quorum sizes.
 pub(super) fn quorums(args: &Args, membership: &Membership) -> Quorums {
     let set = args.number("quorum").map(|quorum| quorum as u32);
-    Quorums::byzantine(membership.servers().into()).overridden(set)
+    Quorums::supermajority(membership.servers().into()).overridden(set)
 }

@@ -231,6 +231,12 @@ impl Reader<'_> {
             ))
             .or(t!("No proposal: it prevoted nil."))
             .toned(Tone::Warn),
+            (_, Some(WhyNil::FalsePolka)) => {
+                Text::from(t!("False polka: it prevoted nil.")).toned(Tone::Warn)
+            }
+            (_, Some(WhyNil::Invalid)) => {
+                Text::from(t!("Invalid block: it prevoted nil.")).toned(Tone::Warn)
+            }
             (_, Some(WhyNil::Locked(lock))) => {
                 let (value, own) = (
                     proposal.map_or_else(String::new, |it| name(&it.value)),

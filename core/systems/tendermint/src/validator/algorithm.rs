@@ -1,14 +1,16 @@
 //! Algorithm 1 of the paper: the rules that a validator applies to its message log.
 
+use super::lies::Deviation;
 use super::{Previous, Step, Validator};
 use crate::log::{Decided, Polka, Round, WhyNil};
 use crate::message::{Msg, NIL, Proposal, Value, VoteKind, label};
 use crate::node::{Node, Timer};
 use crate::spec::{DECIDED, LOCKED};
 use crate::{audit, flaw, rules};
+use quorumscope_bft::request::altered;
 use quorumscope_engine::audit::Suspects;
 use quorumscope_engine::model::omission::Fact;
-use quorumscope_engine::model::protocol::{Claim, Out, Rule};
+use quorumscope_engine::model::protocol::{Claim, Out, Rule, Signed, Voters};
 use quorumscope_engine::skips;
 use std::ops::Range;
 
@@ -64,9 +66,15 @@ impl Validator {
         let proposer = self.proposer();
         let leader = Some(proposer);
         out.claim(Claim::Entered { round, leader });
-        match proposer == self.context.id() {
-            true => self.propose(out),
-            false => self.start_propose_timer(out),
+        if proposer != self.context.id() {
+            self.start_propose_timer(out);
+            if self.strategy.deviates(Deviation::OutOfTurn) {
+                self.usurp(out);
+            }
+        } else if round > 0 && self.strategy.deviates(Deviation::FalsePolka) {
+            self.claim_polka(out);
+        } else {
+            self.propose(out);
         }
     }
 
@@ -90,23 +98,41 @@ impl Validator {
                 (value, None)
             }
         };
-        let proposal = self.context.sign(Proposal {
+        self.send_proposal(value, polka, out);
+    }
+
+    /// Its proposal for the current round.
+    pub(super) fn signed(&self, value: Value, polka: Option<(u32, Voters)>) -> Signed<Proposal> {
+        self.context.sign(Proposal {
             height: self.height,
             round: self.round,
             value,
             polka,
-        });
+        })
+    }
+
+    pub(super) fn send_proposal(
+        &mut self,
+        value: Value,
+        polka: Option<(u32, Voters)>,
+        out: &mut Out<Node>,
+    ) {
+        let proposal = self.signed(value, polka);
         self.log.add_proposal(&proposal);
         out.multicast(Msg::Proposal(proposal));
     }
 
     /// `getValue`: the oldest pending requests, perhaps none.
-    fn new_value(&self) -> Value {
+    pub(super) fn new_value(&mut self) -> Value {
         let count = match self.strategy.proposes_nothing {
             true => 0,
             false => self.pending.len().min(self.context.settings.batch),
         };
-        Value::new(self.pending[..count].into())
+        let requests = &self.pending[..count];
+        match count > 0 && self.strategy.deviates(Deviation::InvalidBlock) {
+            true => Value::new(altered(requests)),
+            false => Value::new(requests.into()),
+        }
     }
 
     /// Applies one rule of the current round that votes or sees a polka; false if none fits.
@@ -116,13 +142,14 @@ impl Validator {
         };
         if self.step == Step::Propose {
             let proposal = round.proposals().find(|it| self.is_justified(it));
-            let proposal = proposal.map(|it| (it.value.digest, it.valid_round()));
+            let proposal = proposal.map(|it| (it.value.clone(), it.valid_round()));
             return proposal
-                .map(|(digest, since)| self.prevote(digest, since, out))
+                .map(|(value, since)| self.prevote(&value, since, out))
                 .is_some();
         }
         if !self.has_seen_polka()
             && let Some((proposal, voters)) = round.backed(VoteKind::Prevote, quorum)
+            && self.is_valid(&proposal.body().value)
         {
             self.on_polka(proposal.body().value.clone(), voters.count(), out);
         } else if self.step == Step::Prevote && round.prevotes.count(NIL) >= quorum {
@@ -134,19 +161,14 @@ impl Validator {
         true
     }
 
-    /// Whether a proposal has no valid round (line 22), or the polka of an earlier one (line 28).
-    fn is_justified(&self, proposal: &Proposal) -> bool {
-        proposal.valid_round().is_none_or(|round| {
-            let prevotes = self
-                .log
-                .get(round)
-                .map(|it| it.prevotes.count(proposal.value.digest));
-            round < self.round && prevotes >= Some(self.quorum())
-        })
-    }
-
-    /// Prevotes for a proposed value, or for nil if the lock forbids it (lines 22 to 33) [4, 5].
-    fn prevote(&mut self, digest: u64, valid_round: Option<u32>, out: &mut Out<Node>) {
+    /// Prevotes for a proposed value, or for nil if it is invalid or the lock forbids it (lines 22 to
+    /// 33) [4, 5, 14].
+    fn prevote(&mut self, value: &Value, valid_round: Option<u32>, out: &mut Out<Node>) {
+        let digest = value.digest;
+        if !self.is_valid(value) || self.strategy.deviates(Deviation::RejectBlocks) {
+            self.log.entry(self.round).why_nil = Some(WhyNil::Invalid);
+            return self.vote_nil(VoteKind::Prevote, rules::INVALID, out);
+        }
         let Some(lock) = self.locked.clone().filter(|it| it.value.digest != digest) else {
             out.because(rules::PREVOTE, self.label(digest));
             return self.vote(VoteKind::Prevote, digest, out);
@@ -161,9 +183,9 @@ impl Validator {
             )
         {
             out.because(rules::UNLOCK, label(slot, polka, digest));
-        } else if self.strategy.ignores_lock {
-            self.strategy.has_ignored_lock = true;
-        } else if !skips!(self.context, flaw::NO_LOCK, [value, slot, own, round]) {
+        } else if !self.strategy.deviates(Deviation::Amnesia)
+            && !skips!(self.context, flaw::NO_LOCK, [value, slot, own, round])
+        {
             out.because(rules::REFUSE, label(slot, round, lock.value.digest));
             self.log.entry(self.round).why_nil = Some(WhyNil::Locked(lock));
             return self.vote(VoteKind::Prevote, NIL, out);
@@ -197,7 +219,7 @@ impl Validator {
     }
 
     /// Sends a vote, counts it, and moves to the step of its name.
-    fn vote(&mut self, kind: VoteKind, digest: u64, out: &mut Out<Node>) {
+    pub(super) fn vote(&mut self, kind: VoteKind, digest: u64, out: &mut Out<Node>) {
         let (from, to) = match kind {
             VoteKind::Prevote => (Step::Propose, Step::Prevote),
             VoteKind::Precommit => (Step::Prevote, Step::Precommit),
@@ -213,14 +235,14 @@ impl Validator {
         }
     }
 
-    /// A proposal of this round with a quorum of precommits (line 49) [10].
+    /// A valid proposal of this round with a quorum of precommits (lines 49 and 50) [10].
     #[inline]
     fn decision_in(&self, number: u32) -> Option<Decided> {
         let round = self.log.get(number)?;
         let Some((proposal, voters)) = round.backed(VoteKind::Precommit, self.quorum()) else {
             return self.flawed_decision_in(round);
         };
-        Some(Decided {
+        self.is_valid(&proposal.body().value).then(|| Decided {
             proposal: proposal.clone(),
             kind: VoteKind::Precommit,
             voters: voters.clone(),
@@ -338,7 +360,11 @@ impl Validator {
             (Timer::Propose, Step::Propose) => {
                 let (node, view) = (self.proposer(), self.round);
                 out.inform(&Suspects { node, view });
-                self.log.entry(self.round).why_nil = Some(WhyNil::Timeout);
+                let round = self.log.entry(self.round);
+                round.why_nil = Some(match round.proposals.is_empty() {
+                    true => WhyNil::Timeout,
+                    false => WhyNil::FalsePolka,
+                });
                 self.vote_nil(VoteKind::Prevote, rules::PROPOSE_TIMEOUT, out);
             }
             (Timer::Prevote, Step::Prevote) => {

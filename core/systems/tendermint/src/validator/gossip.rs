@@ -29,6 +29,9 @@ impl Validator {
         rounds: &Rounds,
         out: &mut Out<Node>,
     ) {
+        if !self.is_well_formed(height, rounds) {
+            return;
+        }
         if height < self.height {
             if !self.context.flawed(flaw::KEEPS_DECISIONS) {
                 out.because(rules::SUPPLY, label(height, 0, 0));
@@ -51,7 +54,9 @@ impl Validator {
     ) {
         for decided in all.since(first.max(self.height) as usize - 1) {
             let label = decided.proposal.body().label();
-            if let Some(log) = self.log_of(label.sequence) {
+            if self.is_in_turn(&decided.proposal)
+                && let Some(log) = self.log_of(label.sequence)
+            {
                 log.add_proposal(&decided.proposal);
                 let votes = log.entry(label.view).votes_mut(decided.kind);
                 votes.merge(label.digest, &decided.voters);

@@ -1,30 +1,67 @@
 //! How a Byzantine validator deviates, without forging a signature.
 
 use super::Validator;
-use crate::message::{Msg, NIL, Proposal, Value};
-use crate::spec::{AMNESIA, SPLIT_CLIENTS};
-use quorumscope_bft::request::Batch;
+use crate::message::{Msg, NIL, Proposal, Value, VoteKind};
+use crate::node::Node;
+use crate::spec::{AMNESIA, FALSE_POLKA, REJECT_BLOCKS, SPLIT_CLIENTS};
+use quorumscope_bft::request::{Batch, false_result};
+use quorumscope_bft::spec::{INVALID_BLOCK, OUT_OF_TURN};
 use quorumscope_engine::base::rng::mix;
 use quorumscope_engine::model::knob::Args;
-use quorumscope_engine::model::protocol::Label;
+use quorumscope_engine::model::protocol::{Label, Out, Voters};
 
 /// The changes to the algorithm of a Byzantine validator; a correct one has none.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Strategy {
-    /// The behaviour `amnesia`.
-    pub(crate) ignores_lock: bool,
-    /// Whether that has changed a prevote.
-    pub(crate) has_ignored_lock: bool,
+    /// Its behaviour, if that changes the algorithm.
+    pub(crate) deviation: Option<Deviation>,
+    /// Whether that has changed a message.
+    pub(crate) has_deviated: bool,
     /// Whether its new values are empty, so that they conflict with those of its twin.
     pub(crate) proposes_nothing: bool,
     /// Whether each twin serves other clients, so that their values conflict anyway.
     splits_clients: bool,
 }
 
+/// The behaviours that change the algorithm.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Deviation {
+    Amnesia,
+    FalsePolka,
+    OutOfTurn,
+    InvalidBlock,
+    RejectBlocks,
+}
+
+const DEVIATIONS: [(&str, Deviation); 5] = [
+    (AMNESIA.name, Deviation::Amnesia),
+    (FALSE_POLKA.name, Deviation::FalsePolka),
+    (OUT_OF_TURN.name, Deviation::OutOfTurn),
+    (INVALID_BLOCK.name, Deviation::InvalidBlock),
+    (REJECT_BLOCKS.name, Deviation::RejectBlocks),
+];
+
+impl Strategy {
+    /// Whether it takes an occasion to deviate in this way, which it then records.
+    #[inline]
+    pub(super) fn deviates(&mut self, how: Deviation) -> bool {
+        let deviates = self.deviation == Some(how);
+        self.has_deviated |= deviates;
+        deviates
+    }
+
+    pub(crate) fn has_ignored_lock(self) -> bool {
+        self.has_deviated && self.deviation == Some(Deviation::Amnesia)
+    }
+}
+
 impl Validator {
     pub(crate) fn adopt_strategy(&mut self, behaviour: &str, args: &Args) {
         self.strategy = Strategy {
-            ignores_lock: behaviour == AMNESIA.name,
+            deviation: DEVIATIONS
+                .iter()
+                .find(|it| it.0 == behaviour)
+                .map(|it| it.1),
             splits_clients: args.flag(SPLIT_CLIENTS) && self.context.cast.clients() > 1,
             ..Strategy::default()
         };
@@ -39,9 +76,35 @@ impl Validator {
         self.has_rolled_back = false;
     }
 
+    /// Proposes a no-op in another validator's round.
+    #[cold]
+    pub(super) fn usurp(&self, out: &mut Out<Node>) {
+        out.multicast(Msg::Proposal(self.signed(Value::new([].into()), None)));
+    }
+
+    /// Proposes another value than the valid one, with its own prevote as a polka of the round before.
+    #[cold]
+    pub(super) fn claim_polka(&mut self, out: &mut Out<Node>) {
+        let mut value = self.new_value();
+        if self
+            .valid
+            .as_ref()
+            .is_some_and(|it| it.value.digest == value.digest)
+        {
+            value = Value::new([].into());
+        }
+        let (digest, mut voters) = (value.digest, Voters::default());
+        voters.insert(self.context.sender());
+        self.send_proposal(value, Some((self.round - 1, voters)), out);
+        self.vote(VoteKind::Prevote, digest, out);
+    }
+
     /// The messages that it sends in place of `msg`.
     pub(crate) fn lie(&self, name: &str, msg: &Msg, bits: u64) -> Vec<Msg> {
         let other = match name {
+            "corrupt-reply" if matches!(msg, Msg::Reply(..)) => {
+                return Vec::from_iter(self.alternative("false-result", msg));
+            }
             "equivocate" => self.alternative("null-proposal", msg),
             "double-vote" => self.alternative("other-digest", msg),
             _ => None,
@@ -69,6 +132,7 @@ impl Validator {
                 let digest = mix(!vote.digest);
                 Some(Msg::Vote(*kind, Label { digest, ..*vote }))
             }
+            ("false-result", Msg::Reply(op, _)) => Some(Msg::Reply(*op, false_result(*op))),
             ("nil-vote", Msg::Vote(kind, vote)) if vote.digest != NIL => Some(Msg::Vote(
                 *kind,
                 Label {

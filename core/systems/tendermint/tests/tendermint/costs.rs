@@ -71,7 +71,7 @@ fn each_dead_proposer_adds_its_round_at_every_nth_height() {
 fn a_closed_form_is_silent_outside_its_assumptions() {
     let plain = || cluster(4, 10, 1, &[]);
     for document in [
-        cluster(3, 10, 1, &[]),
+        cluster(2, 10, 1, &[]),
         cluster(4, 400, 1, &[]),
         cluster(4, 10, 0, &[]),
         cluster(4, 10, 1, &[0, 1]),

@@ -225,7 +225,7 @@ fn a_comparable_behaviour_gets_its_own_occasion_in_each() {
 
 #[test]
 fn a_traitor_that_cannot_act_in_a_system_is_reported() {
-    let mut page = open_three("pbft", "traitors=1&behaviour=corrupt-reply");
+    let mut page = open_three("pbft", "traitors=1&behaviour=ignored-client");
     page.finish(Navigation::End);
     let view = &page.state.view;
     for run in view.compared_runs() {

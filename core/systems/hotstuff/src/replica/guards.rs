@@ -1,0 +1,63 @@
+//! The checks of a message from another replica, which may be Byzantine [16].
+
+#[cfg(test)]
+mod tests;
+
+use super::Replica;
+use crate::block::{Block, Phase, Qc};
+use crate::message::{Certificate, Msg};
+use crate::rules;
+use quorumscope_bft::request::is_authentic;
+use quorumscope_engine::model::protocol::{NodeId, Rule};
+
+impl Replica {
+    /// Whether a replica may send this message, and its certificates prove what it states.
+    #[inline(always)]
+    pub(super) fn is_well_formed(&self, sender: NodeId, msg: &Msg) -> bool {
+        let first = self.first_phase();
+        match msg {
+            // Nobody can show the block of a false digest.
+            Msg::Vote(_, block, digest) => *digest == block.digest,
+            Msg::Propose(_, block) => {
+                let justify = block.justify.as_ref();
+                block.proposer == sender.0 && justify.is_some_and(|qc| self.is_high_qc(qc))
+            }
+            Msg::Advance(phase, qc) => {
+                sender == self.leader_of(qc.view())
+                    && self.phase_after(qc.phase) == Some(*phase)
+                    && self.has_quorum(qc)
+            }
+            Msg::Decide(qc) => qc.phase == first.max(Phase::Commit) && self.has_quorum(qc),
+            Msg::NewView(_, qc) => self.is_high_qc(qc),
+            Msg::TimedOut(it) => self.is_high_qc(&it.high_qc) && self.is_proven(&it.certificate),
+            _ => false,
+        }
+    }
+
+    /// The rule by which it ignores a well-formed proposal, if any.
+    #[inline]
+    pub(super) fn objection(&self, block: &Block) -> Option<&'static Rule> {
+        if block.proposer != self.leader_of(block.view).0 {
+            return Some(rules::OUT_OF_TURN);
+        }
+        (!is_authentic(&block.batch) && !self.attack.alters_requests).then_some(rules::INVALID)
+    }
+
+    #[inline]
+    const fn has_quorum(&self, qc: &Qc) -> bool {
+        qc.voters.count() >= self.context.quorums.quorum
+    }
+
+    /// Whether a QC is that of genesis, or the first one of its block.
+    #[inline]
+    fn is_high_qc(&self, qc: &Qc) -> bool {
+        qc.view() == 0 || qc.phase == self.first_phase() && self.has_quorum(qc)
+    }
+
+    fn is_proven(&self, certificate: &Certificate) -> bool {
+        match certificate {
+            Certificate::Votes(qc) => qc.view() == 0 || self.has_quorum(qc),
+            Certificate::Timeouts(_, askers) => askers.count() >= self.context.quorums.quorum,
+        }
+    }
+}

@@ -1,0 +1,112 @@
+//! Drives one node by hand, so that a test can send it what no behaviour does.
+
+use quorumscope_engine::model::protocol::{
+    AuthenticatedSender, DiskState, Effect, Input, Message, Moment, NodeId, Op, Protocol, Signed,
+    Voters,
+};
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::simulation::single_node;
+
+/// One node without a network. Its clock stands still, and its timers expire only on demand.
+pub struct Driver<P: Protocol> {
+    /// The node's state.
+    pub node: P,
+    scenario: Scenario,
+    moment: Moment,
+}
+
+impl<P: Protocol> Driver<P> {
+    /// Starts a node of a scenario, whose script is ignored.
+    #[must_use]
+    pub fn new(scenario: Scenario, id: u16) -> Self {
+        let (context, moment) = single_node::<P>(&scenario, NodeId(id));
+        let mut driver = Self {
+            node: P::new(context),
+            scenario,
+            moment,
+        };
+        driver.step(Input::Start);
+        driver
+    }
+
+    /// Delivers a message in any node's name.
+    pub fn receive(&mut self, from: u16, msg: &P::Msg) -> Reaction<P> {
+        let from = AuthenticatedSender::forged(NodeId(from));
+        self.step(Input::Message { from, msg })
+    }
+
+    /// Delivers the same message from each of these nodes.
+    pub fn receive_all(&mut self, from: &[u16], msg: &P::Msg) -> Reaction<P> {
+        Reaction(
+            from.iter()
+                .flat_map(|it| self.receive(*it, msg).0)
+                .collect(),
+        )
+    }
+
+    /// Issues a request at a client.
+    pub fn request(&mut self, op: Op) -> Reaction<P> {
+        self.step(Input::Request(op))
+    }
+
+    /// Lets a timer expire.
+    pub fn expire(&mut self, timer: P::Timer) -> Reaction<P> {
+        self.step(Input::Timer(timer))
+    }
+
+    /// Restarts the node from its disk.
+    pub fn restart(&mut self, kept: DiskState) -> Reaction<P> {
+        self.node = self.node.rebooted(kept);
+        self.step(Input::Start)
+    }
+
+    /// Signs a body in any node's name.
+    pub fn sign<T>(&self, by: u16, body: T) -> Signed<T> {
+        single_node::<P>(&self.scenario, NodeId(by)).0.sign(body)
+    }
+
+    fn step(&mut self, input: Input<'_, P>) -> Reaction<P> {
+        let mut effects = Vec::new();
+        self.node.step(input, &self.moment, &mut effects);
+        Reaction(effects)
+    }
+}
+
+/// What a node did, in order.
+pub struct Reaction<P: Protocol>(pub Vec<Effect<P>>);
+
+impl<P: Protocol> Reaction<P> {
+    /// The messages that it sent; a multicast is one.
+    pub fn messages(&self) -> impl Iterator<Item = &P::Msg> {
+        self.0.iter().filter_map(|it| match it {
+            Effect::Send(_, msg) => Some(msg),
+            _ => None,
+        })
+    }
+
+    /// The kinds of those messages, separated by spaces.
+    #[must_use]
+    pub fn sent(&self) -> String {
+        Vec::from_iter(self.messages().map(|it| P::SPEC.kinds[it.kind()].name)).join(" ")
+    }
+
+    /// The rules that it cited, separated by spaces.
+    #[must_use]
+    pub fn rules(&self) -> String {
+        let names = self.0.iter().filter_map(|it| match it {
+            Effect::Because(rule, _) => Some(rule.name),
+            _ => None,
+        });
+        Vec::from_iter(names).join(" ")
+    }
+}
+
+/// The votes of these nodes.
+#[must_use]
+pub fn voters(nodes: &[u16]) -> Voters {
+    let mut all = Voters::default();
+    for node in nodes {
+        all.insert(AuthenticatedSender::forged(NodeId(*node)));
+    }
+    all
+}
