@@ -133,8 +133,12 @@ test('the mouse drags the diagram, its wheel zooms at the pointer, a click goes 
   await page.mouse.move(x + width - 1, y + height / 2);
   await page.mouse.wheel(0, -100);
   await shows(page, (from, to) => Math.abs(to - dragged[1]) < 2 && from > dragged[0] + 20);
+  const [from, to] = await span(page);
   await page.mouse.click(x + width * 0.5, y + height - 6);
   await page.waitForFunction(() => document.querySelector('.clock b').textContent !== '100.0 ms');
+  const [number, unit] = (await now(page)).split(' ');
+  const share = (number * (unit === 's' ? 1000 : 1) - from) / (to - from);
+  assert.ok(Math.abs(share - 0.475) < 0.03, `the click went to ${share} of the span`);
 });
 
 test('a finger pans the diagram, two pinch it, a tap goes there, and the page still scrolls', async () => {

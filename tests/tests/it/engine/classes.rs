@@ -32,4 +32,8 @@ fn a_single_node_cannot_be_partitioned() {
         .find(|failure| failure.title == "Network partition");
     let action = split.expect("a partition").order;
     assert_eq!(action(NodeId(0), &alone, spec), None);
+    assert_eq!(
+        action(NodeId(0), &alone.with(0, 2), spec).unwrap()["do"],
+        "partition"
+    );
 }

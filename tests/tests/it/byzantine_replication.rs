@@ -1,0 +1,82 @@
+//! The quorums of pBFT's successors, and the lies that one of their checks defeats.
+
+use quorumscope_core::engine::world::World;
+use quorumscope_core::export::link;
+use quorumscope_core::export::report::report;
+use quorumscope_core::systems::attack::with_traitors;
+use quorumscope_tests::inspect::latencies;
+use quorumscope_tests::{broken, run};
+
+const SUCCESSORS: [&str; 2] = ["tendermint", "hotstuff"];
+
+fn attacked(protocol: &str, (n, f): (usize, usize), behaviour: &str) -> Box<dyn World> {
+    let (plain, _) = link::open(&format!("?protocol={protocol}&n={n}&latency=10")).expect("a link");
+    run(&with_traitors(&plain, f, behaviour))
+}
+
+#[test]
+fn exactly_a_third_can_halt_the_chain_but_not_fork_it() {
+    for protocol in SUCCESSORS {
+        for f in 1..=3 {
+            let silent = attacked(protocol, (3 * f, f), "silent");
+            assert_eq!(
+                report(&*silent)["outcome"]["kind"],
+                "no-quorum",
+                "{protocol}, f = {f}"
+            );
+            let two_faced = attacked(protocol, (3 * f, f), "two-faced");
+            assert!(
+                !broken(&*two_faced).contains(&"agreement"),
+                "{protocol}, f = {f}"
+            );
+        }
+        assert!(broken(&*attacked(protocol, (6, 4), "two-faced")).contains(&"agreement"));
+    }
+}
+
+#[test]
+fn the_outcome_names_the_check_that_defeated_a_lie() {
+    for (protocols, behaviour, check) in [
+        (&SUCCESSORS[..], "out-of-turn", "whose turn it is"),
+        (&SUCCESSORS, "invalid-block", "checks every request"),
+        (&SUCCESSORS, "corrupt-reply", "nodes that agree"),
+        (&SUCCESSORS, "replay", "counts each voter once"),
+        (&["tendermint"], "false-polka", "signed prevotes"),
+        (
+            &["tendermint"],
+            "reject-blocks",
+            "the other validators supplied",
+        ),
+    ] {
+        for (protocol, size) in protocols.iter().flat_map(|it| [(it, (4, 1)), (it, (7, 2))]) {
+            let outcome = report(&*attacked(protocol, size, behaviour))["outcome"].take();
+            assert!(
+                outcome["kind"] == "tolerated" && outcome.to_string().contains(check),
+                "{protocol}, {behaviour}: {outcome}"
+            );
+        }
+    }
+}
+
+#[test]
+fn false_replies_of_more_than_f_deceive_the_client() {
+    for protocol in SUCCESSORS {
+        assert_eq!(
+            broken(&*attacked(protocol, (4, 3), "corrupt-reply")),
+            ["answer"]
+        );
+    }
+}
+
+#[test]
+fn tendermint_rejects_an_invalid_block_at_once_and_halts_if_a_third_reject_all() {
+    // Five delays, three more for the failed round, and its vote timeout, but no propose timeout.
+    assert_eq!(
+        latencies(&*attacked("tendermint", (4, 1), "invalid-block"))[0],
+        230.0
+    );
+    assert_eq!(
+        latencies(&*attacked("tendermint", (6, 2), "reject-blocks")),
+        [0.0; 0]
+    );
+}

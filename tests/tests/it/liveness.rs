@@ -1,0 +1,241 @@
+//! A client that stays connected to a quorum is served, whatever keeps happening to the other nodes.
+
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::world::World;
+use quorumscope_core::export::report::report;
+use quorumscope_core::systems;
+use quorumscope_tests::{read, run};
+use serde_json::{Value, json};
+
+const UNTIL_MS: u64 = 60_000;
+
+/// A scenario, and the sets of its nodes that it can do without.
+struct Cluster {
+    document: Value,
+    minorities: Vec<Vec<u16>>,
+    /// The property that guarantees the service, if the system has one for faults that last.
+    property: Option<&'static str>,
+}
+
+impl Cluster {
+    /// Any `spare` neighbours among the first `n` nodes may fail.
+    fn new(document: Value, (n, spare): (u16, u16), property: Option<&'static str>) -> Self {
+        let from = |first| (first..first + spare).map(|it| it % n).collect();
+        Self {
+            document,
+            minorities: (0..n).map(from).collect(),
+            property,
+        }
+    }
+}
+
+/// The systems that declare quorums, in two sizes.
+fn replicated() -> impl Iterator<Item = Value> {
+    let all = systems::ALL.iter().filter(|it| it.spec.quorums.is_some());
+    all.flat_map(|it| {
+        [5, 7]
+            .map(|n| json!({ "protocol": it.spec.name, "nodes": n, "workload": { "requests": 8 } }))
+    })
+}
+
+/// Those, and the systems whose quorums depend on a role or a mode.
+fn clusters() -> Vec<Cluster> {
+    let basic = json!({ "protocol": "hotstuff", "settings": { "variant": "basic" } });
+    let mut all = Vec::from_iter(replicated().chain([basic]).map(|document| {
+        let sizes = read(&document).votes();
+        Cluster::new(document, (sizes.n as u16, sizes.f as u16), Some("progress"))
+    }));
+    let store = |settings| json!({ "protocol": "store", "nodes": 5, "clients": 1, "settings": settings, "workload": { "requests": 30 } });
+    let primary = json!({ "mode": "primary", "ack": "majority", "failover": "timeout" });
+    let paxos = json!({ "protocol": "paxos", "cast": { "acceptors": 5 }, "settings": { "starters": 0 },
+        "script": [{ "at_ms": 2000, "do": "propose", "node": 5, "value": "x" }] });
+    all.extend([
+        Cluster::new(paxos, (5, 2), Some("progress")),
+        Cluster::new(store(json!({ "r": 3, "w": 3 })), (5, 2), Some("available")),
+        Cluster::new(store(primary), (5, 2), None),
+        Cluster {
+            document: json!({ "protocol": "hadoop", "cast": { "standbys": 1, "workers": 6 }, "settings": { "standby": "quorum" } }),
+            // Only the NameNodes: blocks and tasks have no quorums, so a DataNode can be indispensable.
+            minorities: vec![vec![0], vec![1]],
+            property: None,
+        },
+    ]);
+    all
+}
+
+/// The ways in which some servers can fail from an instant to the end. Clients reach both sides of
+/// the partition.
+fn failures(minority: &[u16], servers: u16, at_ms: u64) -> [(&'static str, Vec<Value>); 5] {
+    let rest = Vec::from_iter((0..servers).filter(|it| !minority.contains(it)));
+    let each = |action, at_ms| {
+        minority
+            .iter()
+            .map(move |node| json!({ "at_ms": at_ms, "do": action, "node": node }))
+    };
+    let restarts = (at_ms..UNTIL_MS)
+        .step_by(700)
+        .flat_map(|at| each("restart", at));
+    let wear = |node| json!({ "at_ms": at_ms, "do": "wear", "node": node, "mttf_ms": 300, "mttr_ms": 300 });
+    [
+        (
+            "partition",
+            vec![json!({ "at_ms": at_ms, "do": "partition", "groups": [minority, rest] })],
+        ),
+        ("isolation", each("isolate", at_ms).collect()),
+        ("crash", each("crash", at_ms).collect()),
+        ("restarts", restarts.collect()),
+        ("random crashes", minority.iter().map(wear).collect()),
+    ]
+}
+
+/// The status of a property, and whether it is guaranteed.
+fn verdict(world: &dyn World, name: &str) -> (Value, bool) {
+    let report = report(world);
+    let mut all = report["properties"].as_array().into_iter().flatten();
+    let found = all.find(|it| it["name"] == name).expect("a property");
+    (
+        found["status"].clone(),
+        found["why_not_guaranteed"].is_null(),
+    )
+}
+
+/// Whether each client's last update has a response. An old primary still answers reads.
+fn is_served(world: &dyn World) -> bool {
+    let clients = (world.scenario().servers()..world.scenario().total_nodes()).map(NodeId);
+    let mut histories = clients.map(|it| &world.event_log().asked[it.index()]);
+    histories.all(|all| {
+        all.iter()
+            .rfind(|it| !it.op.read)
+            .is_some_and(|it| it.answered.is_some())
+    })
+}
+
+fn assert_served(seeds: std::ops::Range<u64>) {
+    let mut wrong = Vec::new();
+    for Cluster {
+        document,
+        minorities,
+        property,
+    } in clusters()
+    {
+        let servers = read(&document).servers();
+        for (seed, minority) in seeds
+            .clone()
+            .flat_map(|seed| minorities.iter().map(move |it| (seed, it)))
+        {
+            for (name, mut script) in failures(minority, servers, (1800 + 730 * seed) % 2000) {
+                let mut faulty = document.clone();
+                script.extend(document["script"].as_array().into_iter().flatten().cloned());
+                (faulty["seed"], faulty["until_ms"], faulty["script"]) =
+                    (seed.into(), UNTIL_MS.into(), script.into());
+                let world = run(&read(&faulty));
+                let (is_served, found) =
+                    (is_served(&*world), property.map(|it| verdict(&*world, it)));
+                if !is_served
+                    || found
+                        .as_ref()
+                        .is_some_and(|it| *it != (json!("holds"), true))
+                {
+                    wrong.push(format!(
+                        "{document}, {name} of {minority:?}, seed {seed}: {is_served}, {found:?}"
+                    ));
+                }
+            }
+        }
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+#[test]
+fn a_connected_quorum_serves_its_client() {
+    assert_served(0..1);
+}
+
+#[test]
+#[ignore = "slow tier"]
+fn a_connected_quorum_serves_its_client_with_more_seeds() {
+    assert_served(1..7);
+}
+
+#[test]
+fn a_stall_is_a_violation_although_the_faults_go_on() {
+    // With one view for each leader, three replicas of four commit nothing.
+    let mut document = json!({ "protocol": "hotstuff", "settings": { "views_per_leader": 1 } });
+    let [(_, partition), (_, isolation), ..] = failures(&[0], 4, 0);
+    let mut restarts = isolation.clone();
+    restarts.push(json!({ "do": "wear", "node": 0, "mttf_ms": 300, "mttr_ms": 300 }));
+    for script in [partition, isolation, restarts] {
+        (document["script"], document["until_ms"]) = (script.into(), UNTIL_MS.into());
+        assert_eq!(
+            verdict(&*run(&read(&document)), "progress"),
+            (json!("violated"), false),
+            "{document}"
+        );
+    }
+}
+
+#[test]
+fn no_response_is_due_without_such_a_quorum_and_client() {
+    for mut document in replicated() {
+        let n = read(&document).servers();
+        let thirds = [0, 1, 2].map(|side| Vec::from_iter((side..n).step_by(3)));
+        for fault in [
+            json!({ "do": "partition", "groups": thirds }),
+            json!({ "do": "isolate", "node": n }),
+            json!({ "do": "cut", "from": 0, "to": 1 }),
+            json!({ "at_ms": 1, "do": "restart", "node": n, "keeps": "nothing" }),
+            json!({ "do": "omit", "per_mille": 900 }),
+        ] {
+            (document["script"], document["until_ms"]) = (json!([fault]), UNTIL_MS.into());
+            assert_eq!(
+                verdict(&*run(&read(&document)), "progress").0,
+                "not-checked",
+                "{document}"
+            );
+        }
+    }
+}
+
+#[test]
+fn the_time_bound_allows_for_many_faulty_leaders_in_a_row() {
+    for system in systems::ALL.iter().filter(|it| it.spec.quorums.is_some()) {
+        let script = Vec::from_iter((0..12).map(|node| json!({ "do": "crash", "node": node })));
+        let mut document = json!({ "protocol": system.spec.name, "nodes": 37, "script": script,
+            "latency": { "model": "constant", "ms": 1 }, "workload": { "requests": 1 }, "until_ms": 30_000 });
+        // Short timeouts that double twelve times; the others do not grow that fast.
+        if system
+            .spec
+            .knobs
+            .iter()
+            .any(|it| it.name == "view_timeout_ms")
+        {
+            document["settings"] = json!({ "view_timeout_ms": 12, "client_timeout_ms": 100 });
+        }
+        assert_ne!(
+            verdict(&*run(&read(&document)), "progress").0,
+            "violated",
+            "{}",
+            system.spec.name
+        );
+    }
+}
+
+#[test]
+fn a_node_that_has_lagged_completes_the_quorum_even_if_heartbeats_overtake_its_replies() {
+    for mut document in replicated() {
+        let (scenario, mut script) = (
+            read(&document),
+            vec![json!({ "do": "isolate", "node": 0, "until_ms": 3900 })],
+        );
+        script.extend(
+            (1..=scenario.votes().f)
+                .map(|node| json!({ "at_ms": 4000, "do": "isolate", "node": node })),
+        );
+        script.push(json!({ "at_ms": 4000, "do": "request" }));
+        if scenario.settings.span("heartbeat_ms").is_some() {
+            document["settings"]["heartbeat_ms"] = 20.into();
+        }
+        (document["script"], document["until_ms"]) = (script.into(), UNTIL_MS.into());
+        assert!(is_served(&*run(&read(&document))), "{document}");
+    }
+}
