@@ -61,7 +61,7 @@ pub fn scenario(plan: Plan, specs: &[&'static Spec], seed: u64) -> Scenario {
     let turn = seed.checked_rem(supported.len() as u64);
     let spec = turn.map_or_else(systems::first, |it| supported[it as usize]);
     match plan {
-        Plan::Given => any_system::scenario(spec, seed),
+        Plan::Given => any_system::with_lasting_faults(spec, seed),
         _ => generator::scenario(plan, spec, seed),
     }
 }

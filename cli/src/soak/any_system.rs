@@ -61,8 +61,14 @@ pub(super) fn scenario(spec: &'static Spec, seed: u64) -> Scenario {
             scenario.script.push(action);
         }
     }
+    scenario
+}
+
+/// The same, but in a system with quorums, every third seed has a minority that fails for good.
+pub(super) fn with_lasting_faults(spec: &'static Spec, seed: u64) -> Scenario {
+    let mut scenario = scenario(spec, seed);
     if seed % 3 == 2 && spec.quorums.is_some() {
-        fail_minority(&mut rng, &mut scenario);
+        fail_minority(&mut SeededRng::seed_from_u64(!seed), &mut scenario);
     }
     scenario
 }
