@@ -99,14 +99,17 @@ fn verdict(world: &dyn World, name: &str) -> (Value, bool) {
     )
 }
 
-/// Whether each client's last update has a response. An old primary still answers reads.
+/// Whether no request is left waiting, and each client still had updates answered in the last third
+/// of its requests. An old primary answers reads, and a client that does not retry loses single
+/// requests to a restarting one.
 fn is_served(world: &dyn World) -> bool {
     let clients = (world.scenario().servers()..world.scenario().total_nodes()).map(NodeId);
     let mut histories = clients.map(|it| &world.event_log().asked[it.index()]);
     histories.all(|all| {
+        let mut last = all[all.len() * 2 / 3..].iter();
         all.iter()
-            .rfind(|it| !it.op.read)
-            .is_some_and(|it| it.answered.is_some())
+            .all(|it| it.answered.is_some() || it.failed.is_some())
+            && last.any(|it| !it.op.read && it.answered.is_some())
     })
 }
 
