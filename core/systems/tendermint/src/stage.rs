@@ -55,8 +55,8 @@ pub(crate) fn batch_name(world: &dyn World, batch: &[Op]) -> String {
 pub(crate) fn why_nil(world: &dyn World, why: &WhyNil) -> Text {
     match why {
         WhyNil::Timeout => Text::from(t!("no proposal in time")).or(t!("no proposal")),
-        WhyNil::FalsePolka => t!("false polka").into(),
-        WhyNil::Invalid => t!("invalid block").into(),
+        WhyNil::FalsePolka => Text::from(t!("false polka")).or(t!("false polka")),
+        WhyNil::Invalid => Text::from(t!("invalid block")).or(t!("invalid")),
         WhyNil::Locked(Polka { value, round }) => {
             let value = batch_name(world, &value.batch);
             Text::from(t!("locked on {value} since round {round}", value, round))
