@@ -6,6 +6,8 @@ use quorumscope_core::export::report::report;
 use quorumscope_core::systems;
 use quorumscope_tests::{read, run};
 use serde_json::{Value, json};
+use std::fs;
+use std::path::Path;
 
 const UNTIL_MS: u64 = 60_000;
 
@@ -14,19 +16,7 @@ struct Cluster {
     document: Value,
     minorities: Vec<Vec<u16>>,
     /// The property that guarantees the service, if the system has one for faults that last.
-    property: Option<&'static str>,
-}
-
-impl Cluster {
-    /// Any `spare` neighbours among the first `n` nodes may fail.
-    fn new(document: Value, (n, spare): (u16, u16), property: Option<&'static str>) -> Self {
-        let from = |first| (first..first + spare).map(|it| it % n).collect();
-        Self {
-            document,
-            minorities: (0..n).map(from).collect(),
-            property,
-        }
-    }
+    property: Option<String>,
 }
 
 /// The systems that declare quorums, in two sizes.
@@ -38,29 +28,32 @@ fn replicated() -> impl Iterator<Item = Value> {
     })
 }
 
-/// Those, and the systems whose quorums depend on a role or a mode.
+/// Those, and the clusters in a system's `tests/quorums.json`, whose quorums depend on a role or a
+/// mode. Any `spare` neighbours among the first `members` nodes may fail.
 fn clusters() -> Vec<Cluster> {
-    let basic = json!({ "protocol": "hotstuff", "settings": { "variant": "basic" } });
-    let mut all = Vec::from_iter(replicated().chain([basic]).map(|document| {
+    let declared = replicated().map(|document| {
         let sizes = read(&document).votes();
-        Cluster::new(document, (sizes.n as u16, sizes.f as u16), Some("progress"))
-    }));
-    let store = |settings| json!({ "protocol": "store", "nodes": 5, "clients": 1, "settings": settings, "workload": { "requests": 30 } });
-    let primary = json!({ "mode": "primary", "ack": "majority", "failover": "timeout" });
-    let paxos = json!({ "protocol": "paxos", "cast": { "acceptors": 5 }, "settings": { "starters": 0 },
-        "script": [{ "at_ms": 2000, "do": "propose", "node": 5, "value": "x" }] });
-    all.extend([
-        Cluster::new(paxos, (5, 2), Some("progress")),
-        Cluster::new(store(json!({ "r": 3, "w": 3 })), (5, 2), Some("available")),
-        Cluster::new(store(primary), (5, 2), None),
+        json!({ "scenario": document, "members": sizes.n, "spare": sizes.f, "property": "progress" })
+    });
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../core/systems");
+    let files = systems::ALL
+        .iter()
+        .filter_map(|it| fs::read(folder.join(it.spec.name).join("tests/quorums.json")).ok());
+    let listed = Vec::from_iter(
+        files.flat_map(|it| serde_json::from_slice::<Vec<Value>>(&it).expect("a list")),
+    );
+    assert!(!listed.is_empty());
+    let cluster = |mut entry: Value| {
+        let [members, spare] =
+            ["members", "spare"].map(|it| entry[it].as_u64().expect("a count") as u16);
+        let from = |first| (first..first + spare).map(|it| it % members).collect();
         Cluster {
-            document: json!({ "protocol": "hadoop", "cast": { "standbys": 1, "workers": 6 }, "settings": { "standby": "quorum" } }),
-            // Only the NameNodes: blocks and tasks have no quorums, so a DataNode can be indispensable.
-            minorities: vec![vec![0], vec![1]],
-            property: None,
-        },
-    ]);
-    all
+            document: entry["scenario"].take(),
+            minorities: (0..members).map(from).collect(),
+            property: entry["property"].as_str().map(String::from),
+        }
+    };
+    declared.chain(listed).map(cluster).collect()
 }
 
 /// The ways in which some servers can fail from an instant to the end. Clients reach both sides of
@@ -132,8 +125,10 @@ fn assert_served(seeds: std::ops::Range<u64>) {
                 (faulty["seed"], faulty["until_ms"], faulty["script"]) =
                     (seed.into(), UNTIL_MS.into(), script.into());
                 let world = run(&read(&faulty));
-                let (is_served, found) =
-                    (is_served(&*world), property.map(|it| verdict(&*world, it)));
+                let (is_served, found) = (
+                    is_served(&*world),
+                    property.as_ref().map(|it| verdict(&*world, it)),
+                );
                 if !is_served
                     || found
                         .as_ref()

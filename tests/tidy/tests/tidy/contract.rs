@@ -9,7 +9,6 @@ const SPECIAL_CASES: &[&str] = &[
     "after_edit",
     "is_recipient",
     "check_argument",
-    "node_settings",
     "cuts",
     "stays",
     "hues",
