@@ -84,7 +84,7 @@ pub struct Spec {
     pub machine: fn(&Scenario, NodeId) -> Machine,
     /// The names of the numeric `NodeDetails::facts` that reports include for each node.
     pub reported: &'static [&'static str],
-    /// The bound on response time after faults end, in a run in which liveness is guaranteed.
+    /// The bound on response time with a quorum, in a run in which liveness is guaranteed.
     #[doc(alias = "response_bound")]
     pub answers_within: fn(&Scenario) -> Option<Span>,
     /// What a manually controlled Byzantine node can send in place of a message.

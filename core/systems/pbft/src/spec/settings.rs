@@ -213,7 +213,7 @@ pub(super) fn check(args: &Args, membership: &Membership) -> Result<(), Validati
     Err(ValidationError::new("window", message))
 }
 
-/// The liveness bound after faults end: four client timeouts, plus the doubling view-change
+/// The liveness bound with a quorum: four client timeouts, plus the doubling view-change
 /// timeouts of f consecutive faulty primaries (section 4.5.2).
 ///
 /// There is no bound if delays are long relative to the view-change timeout, or if a client sends

@@ -415,7 +415,7 @@ fn check_logs(settings: &Settings, membership: &Membership) -> Result<(), Valida
     Ok(())
 }
 
-/// The liveness bound after faults end, if delays are short relative to the timeouts: twelve
+/// The liveness bound with a quorum, if delays are short relative to the timeouts: twelve
 /// elections, to allow for split votes, plus the client's search for the leader (§5.6).
 pub(super) fn answers_within(scenario: &Scenario) -> Option<Span> {
     let settings = read(&scenario.settings, &scenario.cast);

@@ -59,7 +59,7 @@ fn progress(assumptions: &FaultAssumptions) -> Guarantee {
     }
 }
 
-/// The liveness bound after faults end: a retransmission, the gossip that ends a lag, and the
+/// The liveness bound with a quorum: a retransmission, the gossip that ends a lag, and the
 /// rounds of each height that a request may have to wait for.
 pub(super) fn answers_within(scenario: &Scenario) -> Option<Span> {
     let settings = settings::read(&scenario.settings);
