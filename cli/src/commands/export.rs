@@ -11,7 +11,9 @@ use clap::builder::{PossibleValuesParser, TypedValueParser};
 use quorumscope_core::engine::base::time::{Span, Time};
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::engine::world::World;
-use quorumscope_core::export::{self, Format, Piece, Refusal, Size, Stretch, Way, Writing};
+use quorumscope_core::export::{
+    self, Format, Piece, Refusal, Size, Stretch, Way, Writing, exercise,
+};
 use std::io;
 use std::process::ExitCode;
 use still::Still;
@@ -46,6 +48,26 @@ enum Target {
     /// A time range.
     Range(&'static Format),
     Still(Still),
+}
+
+impl Target {
+    /// The variant that hides the faults; without one, warns that the file shows them.
+    fn for_exercise(self) -> Self {
+        let (name, variant) = match self {
+            Self::Still(Still::Stage) => return Self::Still(Still::Exercise),
+            Self::Still(still) => (still.name(), None),
+            Self::Range(format) => (format.name, exercise::variant_of(format.name)),
+        };
+        variant.and_then(export::find).map_or_else(
+            || {
+                style::warn(&format!(
+                    "reveal=0 has no effect on the format {name}, which may give the faults away"
+                ));
+                self
+            },
+            Self::Range,
+        )
+    }
 }
 
 fn named() -> impl TypedValueParser<Value = Target> {
@@ -98,9 +120,14 @@ impl Args {
             from: self.from.unwrap_or(Stretch::ALL.from),
             to: self.to.unwrap_or(Stretch::ALL.to),
         };
-        let (scenario, runner) = (self.input.read()?, Runner::new(self.limits, allocated));
+        let (scenario, link) = self.input.read_with_link()?;
+        let runner = Runner::new(self.limits, allocated);
         self.warn_of_idle_flags();
-        match self.format {
+        let target = match link.as_deref().is_some_and(exercise::is_requested) {
+            true => self.format.for_exercise(),
+            false => self.format,
+        };
+        match target {
             Target::Still(still) => still.write(&scenario, (self.at, self.size), runner),
             Target::Range(format) => match format.write {
                 Way::Lines(head, _) => stream(format, &scenario, stretch, runner, head),

@@ -51,19 +51,25 @@ impl Input {
 
     /// The scenario that the arguments name.
     pub(super) fn read(&self) -> Result<Scenario, String> {
-        let scenario = match (&self.source.scenario, self.source.preset) {
+        Ok(self.read_with_link()?.0)
+    }
+
+    /// The same, and the link that it was read from, if any.
+    pub(super) fn read_with_link(&self) -> Result<(Scenario, Option<String>), String> {
+        let (mut scenario, link) = match (&self.source.scenario, self.source.preset) {
             (Some(input), _) => scenario(input)?,
             (None, Some(preset)) => {
-                Scenario::parse(preset.document).map_err(|problem| problem.to_string())?
+                let scenario = Scenario::parse(preset.document);
+                (scenario.map_err(|problem| problem.to_string())?, None)
             }
-            (None, None) => Scenario::default(),
+            (None, None) => (Scenario::default(), None),
         };
-        match program::read(&self.code)? {
-            Some(code) => scenario
+        if let Some(code) = program::read(&self.code)? {
+            scenario = scenario
                 .with_code(&code)
-                .map_err(|problem| problem.to_string()),
-            None => Ok(scenario),
+                .map_err(|problem| problem.to_string())?;
         }
+        Ok((scenario, link))
     }
 }
 
@@ -76,7 +82,7 @@ pub(super) fn link_in(text: &str) -> Result<Option<String>, String> {
     found.map_err(|problem| problem.to_string())
 }
 
-fn scenario(input: &str) -> Result<Scenario, String> {
+fn scenario(input: &str) -> Result<(Scenario, Option<String>), String> {
     let (name, text) = match input {
         "-" => ("<stdin>", text_of("standard input", io::stdin())?),
         link if !Path::new(link).exists() && link_in(link)?.is_some() => (link, link.to_owned()),
@@ -98,7 +104,7 @@ fn scenario(input: &str) -> Result<Scenario, String> {
         {
             style::warn("the link compares runs side by side, and only the first is used");
         }
-        return Ok(scenario);
+        return Ok((scenario, Some(text)));
     }
     let scenario = source::scenario(&text).map_err(|error| match error.position {
         None if text.len() > MAX_TEXT => format!("{name}: {error}"),
@@ -107,7 +113,7 @@ fn scenario(input: &str) -> Result<Scenario, String> {
     for warning in source::warnings(&text) {
         style::warn(&format!("{name}: {warning}"));
     }
-    Ok(scenario)
+    Ok((scenario, None))
 }
 
 /// Reads and decodes a file. Only a trace can exceed the limit, and only its first line is used.

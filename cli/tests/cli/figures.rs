@@ -81,3 +81,31 @@ fn a_flag_without_effect_and_a_symbol_that_pdflatex_lacks_get_a_warning() {
         assert_eq!(error.contains("pdflatex cannot typeset"), is_lacking);
     }
 }
+
+#[test]
+fn the_link_of_an_exercise_hides_the_traitors_or_gets_a_warning() {
+    for (format, sign) in [
+        ("svg", "Byzantine"),
+        ("tikz", "Byzantine"),
+        ("stage-svg", "#2b2233"),
+    ] {
+        for (reveal, is_shown) in [
+            ("reveal=1", true),
+            ("reveal=0", false),
+            ("Reveal=No", false),
+        ] {
+            let (_, out, error) = export(&[
+                format,
+                &format!("?preset=hotstuff-fork&{reveal}"),
+                "--to",
+                "90",
+            ]);
+            assert!(out.len() > 1000 && !error.contains("reveal"), "{error}");
+            assert_eq!(out.contains(sign), is_shown, "{format}, {reveal}");
+        }
+    }
+    for format in ["scenario", "reason-svg"] {
+        let (status, _, error) = export(&[format, "?preset=hotstuff-fork&reveal=0"]);
+        assert!(status == Some(0) && error.contains("reveal=0 has no effect"));
+    }
+}

@@ -10,6 +10,7 @@ pub(crate) use marks::{Mark, MarkKind};
 pub(crate) use messages::{Message, Replay};
 
 use crate::Stretch;
+use crate::exercise::reveals_fault;
 use crate::writing::{arrows, notes};
 use quorumscope_engine::analysis::cuts::Cuts;
 use quorumscope_engine::analysis::logical_time::timeline::Timeline;
@@ -20,7 +21,7 @@ use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::OwnedNote;
 use quorumscope_engine::t;
-use quorumscope_engine::trace::EventId;
+use quorumscope_engine::trace::{DropReason, EventId};
 use quorumscope_engine::world::World;
 
 /// The description of a diagram.
@@ -36,6 +37,8 @@ pub(crate) struct Diagram<'a> {
     pub(crate) bars: Vec<Bar>,
     pub(crate) cuts: Cuts,
     pub(crate) notes: Vec<OwnedNote>,
+    /// Whether the faults are hidden. A lost message then ends on its way, without a sign or a cause.
+    pub(crate) is_exercise: bool,
 }
 
 /// A node's stay in the critical section.
@@ -75,7 +78,43 @@ impl<'a> Diagram<'a> {
             bars,
             cuts: Cuts::of(past, world.scenario()),
             notes: notes::of(world, stretch),
+            is_exercise: false,
         })
+    }
+
+    /// For an exercise, removes the faults, the violations and the author's commentary.
+    pub(crate) fn concealed_if(mut self, is_exercise: bool) -> Self {
+        self.is_exercise = is_exercise;
+        if is_exercise {
+            let log = self.world.event_log();
+            self.marks.retain(|mark| {
+                let is_sign = matches!(mark.kind, MarkKind::Sign(_));
+                !(is_sign && log.event(mark.event).is_some_and(reveals_fault))
+            });
+            self.messages.retain(|message| {
+                !matches!(
+                    message.arrow.lost,
+                    Some(DropReason::Silent | DropReason::Withheld)
+                )
+            });
+            self.bars.iter_mut().for_each(|bar| bar.overlaps = false);
+            self.notes.clear();
+        }
+        self
+    }
+
+    /// The author's title and description; either may be empty.
+    pub(crate) fn heading(&self) -> (String, String) {
+        let scenario = self.world.scenario();
+        match self.is_exercise {
+            true => Default::default(),
+            false => (scenario.title(), scenario.description()),
+        }
+    }
+
+    /// Why a message is lost, if it is and that may be told.
+    pub(crate) fn loss(&self, message: &Message) -> Option<DropReason> {
+        message.arrow.lost.filter(|_| !self.is_exercise)
     }
 
     /// Gives every event its timestamps, in any system.

@@ -14,6 +14,8 @@ use quorumscope_engine::trace::Event;
 use quorumscope_engine::world::World;
 
 mod diagram;
+#[doc(hidden)]
+pub mod exercise;
 mod fitting;
 pub mod foreign;
 mod formats;
@@ -106,7 +108,8 @@ pub fn warning(format: &Format, scenario: &Scenario) -> Option<String> {
 /// The format of this name.
 #[must_use]
 pub fn find(name: &str) -> Option<&'static Format> {
-    ALL.iter().copied().find(|format| format.name == name)
+    let mut all = ALL.iter().copied().chain(exercise::FORMATS);
+    all.find(|format| format.name == name)
 }
 
 /// A file format for a run, or for a time range of it.

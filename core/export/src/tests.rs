@@ -328,3 +328,27 @@ fn mermaid_names_rival_blocks_and_merged_values() {
         assert!(text.contains(line), "{text}");
     }
 }
+
+#[test]
+fn an_exercise_of_any_system_tells_neither_its_fault_nor_its_commentary() {
+    for spec in quorumscope_systems::known()
+        .into_iter()
+        .filter(|it| !it.is_programmable())
+    {
+        let world = document(&format!(
+            r#"{{ "protocol": "{}", "until_ms": 20, "title": "Secret", "description": "Secret",
+                "notes": [{{ "at_ms": 0, "text": "Secret" }}], "script": [{{ "do": "crash", "node": 1 }}] }}"#,
+            spec.name
+        ));
+        let tells = |format| {
+            let text = written(format, world.as_ref());
+            ["Secret", "crash", "lost", "dropped", ",order", "\"script\""]
+                .into_iter()
+                .find(|it| text.contains(it))
+        };
+        for (format, variant) in exercise::NAMES {
+            assert!(tells(format).is_some(), "{}: {format}", spec.name);
+            assert_eq!(tells(variant), None, "{}: {format}", spec.name);
+        }
+    }
+}

@@ -17,6 +17,8 @@ use std::process::ExitCode;
 #[derive(Clone, Copy)]
 pub(super) enum Still {
     Stage,
+    /// The stage without faults, violations and the title.
+    Exercise,
     Reason,
 }
 
@@ -26,7 +28,7 @@ impl Still {
     /// The name of its format.
     pub(super) const fn name(self) -> &'static str {
         match self {
-            Self::Stage => "stage-svg",
+            Self::Stage | Self::Exercise => "stage-svg",
             Self::Reason => "reason-svg",
         }
     }
@@ -44,12 +46,17 @@ impl Still {
         };
         let (end, size) = (world.now(), size.unwrap_or(Size::Slide));
         let svg = match self {
-            Self::Stage => {
+            Self::Stage | Self::Exercise => {
                 warnings::warn(world.as_ref(), at.unwrap_or(Time::NEVER));
                 if let Some(at) = at.filter(|at| *at > end) {
                     style::warn(&format!("--at is {at}, but the run ends at {end}"));
                 }
-                stage(scenario, at.unwrap_or(end).min(end), size)
+                stage(
+                    scenario,
+                    at.unwrap_or(end).min(end),
+                    size,
+                    matches!(self, Self::Exercise),
+                )
             }
             Self::Reason => {
                 warnings::warn(world.as_ref(), Time::NEVER);
@@ -65,12 +72,15 @@ impl Still {
     }
 }
 
-fn stage(scenario: &Scenario, at: Time, size: Size) -> String {
+fn stage(scenario: &Scenario, at: Time, size: Size, is_exercise: bool) -> String {
     let mut session = Session::open(scenario);
+    if is_exercise {
+        session.hide_faults();
+    }
     session.seek(at);
     session.continue_move(&mut || true);
     let present = session.present(Span::ZERO);
-    let title = Some(scenario.title()).filter(|it| !it.is_empty());
+    let title = Some(scenario.title()).filter(|it| !it.is_empty() && !is_exercise);
     let stage = Stage {
         present: &present,
         view: StageView::still(present.now),

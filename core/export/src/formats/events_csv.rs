@@ -24,6 +24,11 @@ pub(crate) const EVENTS_CSV: Format = Format {
     write: Way::Lines(head, line),
 };
 
+pub(crate) const EXERCISE: Format = Format {
+    name: "events-csv-exercise",
+    ..EVENTS_CSV
+};
+
 /// The columns; new ones are added at the end.
 pub(crate) const COLUMNS: [&str; 37] = [
     "event",

@@ -14,6 +14,11 @@ pub(crate) const EVENTS_JSONL: Format = Format {
     write: Way::Lines(|_| String::new(), line),
 };
 
+pub(crate) const EXERCISE: Format = Format {
+    name: "events-jsonl-exercise",
+    ..EVENTS_JSONL
+};
+
 pub(crate) fn line(event: &Event, spec: &Spec) -> String {
     format!("{}\n", trace_json::event(event, spec))
 }

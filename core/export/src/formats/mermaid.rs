@@ -19,7 +19,13 @@ pub(crate) const MERMAID: Format = Format {
     says: "For Markdown, wikis and documentation.",
     mime: "text/vnd.mermaid",
     extension: "mmd",
-    write: Way::Whole(write),
+    write: Way::Whole(|world, stretch| write(world, stretch, false)),
+};
+
+pub(crate) const EXERCISE: Format = Format {
+    name: "mermaid-exercise",
+    write: Way::Whole(|world, stretch| write(world, stretch, true)),
+    ..MERMAID
 };
 
 /// Mermaid renders at most 50,000 characters; a line takes about forty.
@@ -27,13 +33,13 @@ const MOST: usize = 800;
 /// The character budget, which matters with long names, notes and vector clocks.
 const MAX_LETTERS: usize = 48_000;
 
-fn write(world: &dyn World, stretch: Stretch) -> Result<String, Problem> {
+fn write(world: &dyn World, stretch: Stretch, is_exercise: bool) -> Result<String, Problem> {
     // What comes after too many messages is only counted.
     let ends = arrows::events(world, stretch).iter().filter_map(Arrow::of);
     let mut ends = ends.map(|arrow| arrow.ended);
     let to = ends.nth(MOST).unwrap_or(stretch.to);
-    let diagram = Diagram::of(world, Stretch { to, ..stretch })?;
-    let (mut text, mut lines) = (head(world), lines(&diagram, true));
+    let diagram = Diagram::of(world, Stretch { to, ..stretch })?.concealed_if(is_exercise);
+    let (mut text, mut lines) = (head(&diagram), lines(&diagram, true));
     if fitting(&text, &lines) < lines.len() {
         lines = self::lines(&diagram, false);
     }
@@ -63,7 +69,10 @@ fn lines(diagram: &Diagram<'_>, with_minor: bool) -> Vec<(Time, String)> {
     let mut all: Vec<(Time, EventId, String)> = Vec::new();
     for message in &diagram.messages {
         let at = message.arrow.ended;
-        all.extend((message.end).map(|end| (at, end, arrow(world, message))));
+        // Mermaid has no arrow that just ends on its way.
+        let is_hidden = diagram.is_exercise && message.arrow.lost.is_some();
+        let end = message.end.filter(|_| !is_hidden);
+        all.extend(end.map(|end| (at, end, arrow(world, message))));
     }
     for mark in &diagram.marks {
         if with_minor || !mark.is_minor() {
@@ -94,18 +103,18 @@ fn lines(diagram: &Diagram<'_>, with_minor: bool) -> Vec<(Time, String)> {
 }
 
 /// The title, the participants and the description.
-fn head(world: &dyn World) -> String {
-    let scenario = world.scenario();
+fn head(diagram: &Diagram<'_>) -> String {
+    let (world, (title, description)) = (diagram.world, diagram.heading());
     let mut head = String::from("sequenceDiagram\n");
-    if !scenario.title().is_empty() {
-        let _ = writeln!(head, "  title {}", escape(&scenario.title()));
+    if !title.is_empty() {
+        let _ = writeln!(head, "  title {}", escape(&title));
     }
     for node in names::order(world) {
         let (short, long) = (names::short(world, node), names::long(world, node));
         let _ = writeln!(head, "  participant {short} as {}", escape(&long));
     }
-    if !scenario.description().is_empty() {
-        let _ = writeln!(head, "  {}", caption(world, &scenario.description()));
+    if !description.is_empty() {
+        let _ = writeln!(head, "  {}", caption(world, &description));
     }
     head
 }

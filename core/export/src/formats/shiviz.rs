@@ -25,7 +25,13 @@ pub(crate) const SHIVIZ: Format = Format {
     says: "For ShiViz and other tools that derive the happened-before relation from logs.",
     mime: "text/plain",
     extension: "log",
-    write: Way::Whole(write),
+    write: Way::Whole(|world, stretch| write(world, stretch, false)),
+};
+
+pub(crate) const EXERCISE: Format = Format {
+    name: "shiviz-exercise",
+    write: Way::Whole(|world, stretch| write(world, stretch, true)),
+    ..SHIVIZ
 };
 
 /// The first line: the regex that parses an entry.
@@ -42,7 +48,7 @@ type Entry = (Time, NodeId, Clock, String);
 /// The most recipients of a multicast to a whole role that are named one by one.
 const MAX_NAMED: u16 = 8;
 
-fn write(world: &dyn World, stretch: Stretch) -> Result<String, Problem> {
+fn write(world: &dyn World, stretch: Stretch, is_exercise: bool) -> Result<String, Problem> {
     let events = arrows::events(world, stretch).iter();
     let is_told = |event: &&Event| {
         matches!(event.what, EventKind::Sent { .. } | EventKind::Delivered(_))
@@ -50,7 +56,7 @@ fn write(world: &dyn World, stretch: Stretch) -> Result<String, Problem> {
     };
     let instants = Vec::from_iter(events.filter(is_told).map(|event| event.at));
     at_most(MOST / world.nodes().max(1), "entries", &instants, stretch)?;
-    let diagram = Diagram::of(world, stretch)?;
+    let diagram = Diagram::of(world, stretch)?.concealed_if(is_exercise);
     let (mut told, mut remarks) = (BTreeMap::new(), Vec::new());
     for mark in &diagram.marks {
         let ms = mark.at.ms();
@@ -80,7 +86,7 @@ fn write(world: &dyn World, stretch: Stretch) -> Result<String, Problem> {
         Some(timeline) => own_entries(&diagram, timeline, told),
         None => entries(&diagram, told),
     };
-    Ok(log(world, &entries, &remarks))
+    Ok(log(&diagram, &entries, &remarks))
 }
 
 /// The entries of sends, of deliveries, and of the marks in `told`.
@@ -173,12 +179,12 @@ fn own_entries(
     entries.collect()
 }
 
-fn log(world: &dyn World, entries: &[Entry], remarks: &[(Time, String)]) -> String {
-    let mut log = match text::one_line(&world.scenario().title()).as_str() {
+fn log(diagram: &Diagram<'_>, entries: &[Entry], remarks: &[(Time, String)]) -> String {
+    let mut log = match text::one_line(&diagram.heading().0).as_str() {
         "" => format!("{ENTRY}\n\n"),
         title => format!("{ENTRY}\n{LABEL}\n=== {title} ===\n"),
     };
-    let hosts = hosts(world);
+    let hosts = hosts(diagram.world);
     let keys = Vec::from_iter(
         hosts
             .iter()

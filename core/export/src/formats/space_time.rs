@@ -33,14 +33,14 @@ pub(crate) const SVG: Format = Format {
     says: "An image for papers, slides and print.",
     mime: "image/svg+xml",
     extension: "svg",
-    write: Way::Whole(|world, stretch| text_of(Style::Svg.write(world, stretch, None))),
+    write: Way::Whole(|world, stretch| text_of(Style::Svg.write::<false>(world, stretch, None))),
 };
 
 pub(crate) const STAMPS: Format = Format {
     name: "svg-stamps",
     title: "Space-time diagram with logical clocks (SVG)",
     says: "The same diagram with each event's Lamport timestamp and vector clock.",
-    write: Way::Whole(|world, stretch| text_of(Style::Stamps.write(world, stretch, None))),
+    write: Way::Whole(|world, stretch| text_of(Style::Stamps.write::<false>(world, stretch, None))),
     ..SVG
 };
 
@@ -50,16 +50,45 @@ pub(crate) const TIKZ: Format = Format {
     says: "For papers and slides made with LaTeX.",
     mime: "application/x-tex",
     extension: "tex",
-    write: Way::Whole(|world, stretch| text_of(Style::Tikz.write(world, stretch, None))),
+    write: Way::Whole(|world, stretch| text_of(Style::Tikz.write::<false>(world, stretch, None))),
+};
+
+pub(crate) const SVG_EXERCISE: Format = Format {
+    name: "svg-exercise",
+    write: Way::Whole(|world, stretch| text_of(Style::Svg.write::<true>(world, stretch, None))),
+    ..SVG
+};
+
+pub(crate) const STAMPS_EXERCISE: Format = Format {
+    name: "svg-stamps-exercise",
+    write: Way::Whole(|world, stretch| text_of(Style::Stamps.write::<true>(world, stretch, None))),
+    ..STAMPS
+};
+
+pub(crate) const TIKZ_EXERCISE: Format = Format {
+    name: "tikz-exercise",
+    write: Way::Whole(|world, stretch| text_of(Style::Tikz.write::<true>(world, stretch, None))),
+    ..TIKZ
 };
 
 pub(crate) const WRITERS: Writers = &[
-    (SVG.name, |run, range, at| Style::Svg.write(run, range, at)),
+    (SVG_EXERCISE.name, |run, range, at| {
+        Style::Svg.write::<true>(run, range, at)
+    }),
+    (STAMPS_EXERCISE.name, |run, range, at| {
+        Style::Stamps.write::<true>(run, range, at)
+    }),
+    (TIKZ_EXERCISE.name, |run, range, at| {
+        Style::Tikz.write::<true>(run, range, at)
+    }),
+    (SVG.name, |run, range, at| {
+        Style::Svg.write::<false>(run, range, at)
+    }),
     (STAMPS.name, |run, range, at| {
-        Style::Stamps.write(run, range, at)
+        Style::Stamps.write::<false>(run, range, at)
     }),
     (TIKZ.name, |run, range, at| {
-        Style::Tikz.write(run, range, at)
+        Style::Tikz.write::<false>(run, range, at)
     }),
 ];
 
@@ -85,15 +114,15 @@ enum Style {
 }
 
 impl Style {
-    fn write(
+    fn write<const IS_EXERCISE: bool>(
         self,
         world: &dyn World,
         stretch: Stretch,
         size: Option<Size>,
     ) -> Result<Exported, Refusal> {
         let picture = match size {
-            Some(size) => self.fitted(world, stretch, size)?,
-            None => self.unbounded(world, stretch)?,
+            Some(size) => self.fitted(world, stretch, size, IS_EXERCISE)?,
+            None => self.unbounded(world, stretch, IS_EXERCISE)?,
         };
         let zoom = size.map_or(1.0, |it| it.least_type() / SMALL);
         let text = match self {
@@ -114,7 +143,12 @@ impl Style {
     }
 
     /// The picture at the size that it needs.
-    fn unbounded(self, world: &dyn World, stretch: Stretch) -> Result<Picture, Problem> {
+    fn unbounded(
+        self,
+        world: &dyn World,
+        stretch: Stretch,
+        is_exercise: bool,
+    ) -> Result<Picture, Problem> {
         let (most, instants): (_, Vec<Time>) = match self {
             Self::Tikz => {
                 let ended = arrows::ended(world, stretch);
@@ -126,7 +160,7 @@ impl Style {
             }
         };
         at_most(most, "messages", &instants, stretch)?;
-        let picture = self.draw(Diagram::of(world, stretch)?, None)?;
+        let picture = self.draw(Diagram::of(world, stretch)?.concealed_if(is_exercise), None)?;
         let (width, height) = picture.as_ref().map_or((f64::MAX, 0.0), |it| it.size);
         if self == Self::Tikz && height > TEX_LARGEST {
             let message = "are too many for a TikZ picture: export it as SVG";
@@ -138,14 +172,20 @@ impl Style {
     }
 
     /// The picture at a target size.
-    fn fitted(self, world: &dyn World, stretch: Stretch, size: Size) -> Result<Picture, Refusal> {
+    fn fitted(
+        self,
+        world: &dyn World,
+        stretch: Stretch,
+        size: Size,
+        is_exercise: bool,
+    ) -> Result<Picture, Refusal> {
         let events = arrows::events(world, stretch);
         let mut ends = events.iter().filter(|it| Arrow::of(it).is_some());
         let too_late = ends.nth(MAX_SIZED).map_or(Time::NEVER, |it| it.at);
         let mut replay = Replay::new(world, stretch.from);
         let mut draw = |stretch: Stretch| match stretch.to < too_late {
             true => self.draw(
-                Diagram::from_replay(world, stretch, &mut replay)?,
+                Diagram::from_replay(world, stretch, &mut replay)?.concealed_if(is_exercise),
                 Some(size),
             ),
             false => Ok(None),

@@ -1,5 +1,6 @@
 //! Streaming writer for the formats with one line per event.
 
+use crate::exercise::reveals_fault;
 use crate::formats::events_csv;
 use crate::{Format, Stretch, Way};
 use quorumscope_engine::analysis::logical_time::timeline::Timeline;
@@ -16,14 +17,18 @@ pub(crate) struct Lines {
     timeline: Option<Timeline>,
     /// Whether the lines end with the name of the node.
     named: bool,
+    /// Whether faults and violations are left out.
+    is_exercise: bool,
 }
 
 impl Lines {
     pub(crate) fn new(format: &Format, scenario: &Scenario) -> Self {
-        let stamped = format.name == events_csv::EVENTS_CSV.name;
+        let stamped =
+            [events_csv::EVENTS_CSV.name, events_csv::EXERCISE.name].contains(&format.name);
         Self {
             way: format.write,
             next: 0,
+            is_exercise: format.is_exercise(),
             timeline: Timeline::new(scenario).filter(|_| stamped),
             named: stamped && events_csv::has_names(scenario),
         }
@@ -44,7 +49,7 @@ impl Lines {
             if let Some(timeline) = &mut self.timeline {
                 timeline.read(event, scenario);
             }
-            if stretch.holds(event.at) {
+            if stretch.holds(event.at) && !(self.is_exercise && reveals_fault(event)) {
                 text += &match &self.timeline {
                     Some(timeline) => events_csv::stamped_line(event, scenario.spec, timeline),
                     None => line(event, scenario.spec),

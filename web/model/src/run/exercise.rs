@@ -1,12 +1,10 @@
 //! Hides the faults of a run, for exercises in which the user must find them.
 
-use crate::run::knowledge::can_observe;
 use crate::run::present::{Actor, Flash, FlashKind, Present};
-use quorumscope_core::engine::model::protocol::Claim;
 use quorumscope_core::engine::scenario::{Commentary, Scenario};
 use quorumscope_core::engine::trace::event_log::NoEffectActions;
-use quorumscope_core::engine::trace::{Event, EventKind};
 use quorumscope_core::engine::world::NodeStatus;
+pub use quorumscope_core::export::exercise::reveals_fault;
 
 /// The current state without fault marks and property verdicts.
 #[must_use]
@@ -61,14 +59,4 @@ pub fn unscripted(mut scenario: Scenario) -> Scenario {
         script: Vec::new(),
         ..scenario
     }
-}
-
-/// Whether an event would reveal a fault or a violation.
-#[must_use]
-pub fn reveals_fault(event: &Event) -> bool {
-    let is_fault = matches!(
-        event.what,
-        EventKind::WornOut | EventKind::Repaired | EventKind::Claimed(Claim::RolledBack { .. })
-    );
-    is_fault || !can_observe(event, event.node)
 }

@@ -66,11 +66,12 @@ pub(super) fn heading(subject: &Subject<'_>, width: f64) -> (Vec<Shape>, f64) {
             shapes.push(Shape::Text((MARGIN, y), line, font));
         }
     };
-    let (title, muted) = (world.scenario().title(), Font::PLAIN.coloured(MUTED));
+    let (title, description) = subject.diagram.heading();
+    let muted = Font::PLAIN.coloured(MUTED);
     let bold = Font::PLAIN.with_face(Face::Bold);
     paragraph(&title, bold.sized(LARGE));
     if subject.size.is_none() {
-        paragraph(&world.scenario().description(), Font::PLAIN.sized(NORMAL));
+        paragraph(&description, Font::PLAIN.sized(NORMAL));
     }
     let font = match title.is_empty() {
         true => bold.sized(NORMAL + 1.0),
@@ -92,7 +93,7 @@ pub(super) fn keys(subject: &Subject<'_>) -> Vec<(Key, String)> {
     let messages = || diagram.messages.iter();
     let kinds = messages().filter_map(|it| Some((subject.glyph(it)?, it.kind.to_owned())));
     let mut symbols = Vec::from_iter(BTreeMap::from_iter(kinds));
-    if messages().any(|it| it.arrow.lost.is_some()) {
+    if messages().any(|it| diagram.loss(it).is_some()) {
         symbols.push((Symbol::Lost, "lost".into()));
     }
     for kind in BTreeSet::from_iter(diagram.marks.iter().map(|it| it.kind)) {

@@ -212,16 +212,15 @@ fn lanes<'a>(
 
 /// The title and the description for a screen reader.
 fn summary(diagram: &Diagram<'_>) -> (String, String) {
-    let scenario = diagram.world.scenario();
+    let (title, description) = diagram.heading();
     let lost = diagram.messages.iter().filter(|it| it.arrow.lost.is_some());
-    let description = format!(
-        "{} {} nodes, {} messages of which {} were lost.",
-        scenario.description(),
-        diagram.world.nodes(),
-        diagram.messages.len(),
-        lost.count()
-    );
-    let title = Some(scenario.title()).filter(|it| !it.is_empty());
+    let losses = match diagram.is_exercise {
+        true => String::new(),
+        false => format!(" of which {} were lost", lost.count()),
+    };
+    let (nodes, messages) = (diagram.world.nodes(), diagram.messages.len());
+    let description = format!("{description} {nodes} nodes, {messages} messages{losses}.");
+    let title = Some(title).filter(|it| !it.is_empty());
     let title = title.unwrap_or_else(|| frame::subtitle(diagram));
     (title, description.trim_start().into())
 }

@@ -158,12 +158,12 @@ pub(super) fn along([(x1, y1), (x2, y2)]: [Point; 2], share: f64) -> Point {
 fn arrow(plot: &Plot<'_>, message: &Message, shapes: &mut Vec<Shape>) {
     let mut ends = ends(plot, message);
     let pen = Pen::new(symbols::colour(message.arrow.transit.kind), 1.0);
-    if let Some(reason) = message.arrow.lost {
+    if let Some(reason) = plot.subject.diagram.loss(message) {
         shapes.push(Shape::Arrow(ends, pen.dashed(), false, message.says()));
         shapes.push(Shape::Symbol(ends[1], Symbol::Lost, reason.name().into()));
         return;
     }
-    let arrives = message.end.is_some();
+    let arrives = message.end.is_some() && message.arrow.lost.is_none();
     if arrives && plot.subject.diagram.timeline.is_some() {
         // The head stops at the rim of the event's symbol.
         let length = libm::hypot(ends[1].0 - ends[0].0, ends[1].1 - ends[0].1);

@@ -1,0 +1,64 @@
+//! Exports of an exercise (`reveal=0`), which show what the nodes do but not what is wrong with them.
+
+use crate::Format;
+use crate::formats::{events_csv, events_jsonl, mermaid, shiviz, space_time};
+use crate::link::query_of;
+use quorumscope_engine::model::protocol::Claim;
+use quorumscope_engine::trace::{Event, EventKind};
+
+/// The formats that can hide faults, each with the name of the variant that does.
+pub(crate) const NAMES: [(&str, &str); 7] = [
+    ("svg", "svg-exercise"),
+    ("svg-stamps", "svg-stamps-exercise"),
+    ("tikz", "tikz-exercise"),
+    ("mermaid", "mermaid-exercise"),
+    ("shiviz", "shiviz-exercise"),
+    ("events-csv", "events-csv-exercise"),
+    ("events-jsonl", "events-jsonl-exercise"),
+];
+
+/// Those variants.
+pub(crate) const FORMATS: [&Format; NAMES.len()] = [
+    &space_time::SVG_EXERCISE,
+    &space_time::STAMPS_EXERCISE,
+    &space_time::TIKZ_EXERCISE,
+    &mermaid::EXERCISE,
+    &shiviz::EXERCISE,
+    &events_csv::EXERCISE,
+    &events_jsonl::EXERCISE,
+];
+
+/// The name of a format's variant without faults, violations and commentary, if it has one.
+#[must_use]
+pub fn variant_of(format: &str) -> Option<&'static str> {
+    NAMES.iter().find(|it| it.0 == format).map(|it| it.1)
+}
+
+/// Whether a link asks for an exercise.
+#[must_use]
+pub fn is_requested(link: &str) -> bool {
+    let mut query = query_of(&link.to_ascii_lowercase()).into_iter();
+    let reveal = query.rfind(|(name, _)| name == "reveal");
+    reveal.is_some_and(|(_, value)| ["0", "false", "no", "off"].contains(&&*value))
+}
+
+/// Whether an event would reveal a fault or a violation.
+#[must_use]
+pub const fn reveals_fault(event: &Event) -> bool {
+    matches!(
+        event.what,
+        EventKind::Dropped(..)
+            | EventKind::Ordered(_)
+            | EventKind::Lifted(_)
+            | EventKind::Broken { .. }
+            | EventKind::WornOut
+            | EventKind::Repaired
+            | EventKind::Claimed(Claim::RolledBack { .. })
+    )
+}
+
+impl Format {
+    pub(crate) fn is_exercise(&self) -> bool {
+        NAMES.iter().any(|it| it.1 == self.name)
+    }
+}
