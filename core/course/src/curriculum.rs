@@ -49,6 +49,8 @@ pub struct Entry {
     pub part: Option<String>,
     /// Its file in the bundle; `None` for a built-in chapter.
     pub file: Option<String>,
+    /// The name under which the course file lists it, without a folder and an extension.
+    stem: String,
     /// Its index in the course file.
     position: usize,
     /// Whether `lesson` is only an outline.
@@ -84,7 +86,7 @@ impl Curriculum {
         order.skip_while(|it| *it != index).nth(1)
     }
 
-    /// The index of the lesson with this identifier or 1-based number.
+    /// The index of the lesson with this identifier, 1-based number or file name.
     #[must_use]
     pub fn find(&self, name: &str) -> Option<usize> {
         let by_id = self
@@ -92,9 +94,11 @@ impl Curriculum {
             .iter()
             .position(|entry| entry.lesson.id == name);
         let by_number = || name.parse::<usize>().ok()?.checked_sub(1);
+        let is_file = |entry: &Entry| entry.stem.eq_ignore_ascii_case(stem(name));
         by_id
             .or_else(by_number)
             .filter(|index| *index < self.lessons.len())
+            .or_else(|| self.lessons.iter().position(is_file))
     }
 
     /// The step that progress and result codes call `name`.
@@ -104,6 +108,12 @@ impl Curriculum {
             .iter()
             .find_map(|entry| entry.lesson.step(name))
     }
+}
+
+/// The name of a lesson's file, without the folder and the extension.
+pub(crate) fn stem(path: &str) -> &str {
+    let name = path.rsplit('/').next().unwrap_or(path);
+    name.strip_suffix(".md").unwrap_or(name)
 }
 
 /// A course file before its lessons are read.

@@ -27,7 +27,7 @@ use super::assignment::Learner;
 use super::code::{Finding, Marker, ReplayKey};
 use super::curriculum::Curriculum;
 use super::intake::{Content, Submission};
-use super::lesson::{Evaluation, Lesson, Task};
+use super::lesson::{Evaluation, Lesson, Task, fingerprint};
 use super::library;
 use super::progress::{Progress, Record};
 use quorumscope_engine::t;
@@ -255,25 +255,16 @@ impl Marking {
                 continue;
             }
             let finding = self.marker.check(&held, name, record, engine);
-            let step = self.marker.step(name);
-            let task = step.as_ref().map(|step| &step.task);
-            let lacks_number = step.as_ref().is_some_and(|step| step.varies)
-                && matches!((task, finding), (Some(Task::Number(_)), Finding::Claimed))
-                && record.right;
-            let is_given = self.curricula.iter().any(|it| it.step(name).is_some());
-            let has_key = is_given || matches!(task, Some(Task::Accusation(_)));
-            let by_key = has_key.then(|| self.marker.regrade(&held, name)).flatten();
-            flags.extend(
-                (record.right && by_key == Some(false)).then(|| Flag::Regraded(name.clone())),
-            );
-            let right = by_key.or(grade(task, record, finding).filter(|_| !lacks_number));
-            let is_goal = matches!(task, Some(Task::Goal(_)));
-            flags.extend(match finding {
-                Finding::Reproduced(_) => None,
-                Finding::Claimed if lacks_number => Some(Flag::NoNumber(name.clone())),
-                Finding::Claimed => (is_goal && record.right).then(|| Flag::NoRun(name.clone())),
-                _ => Some(Flag::Unconfirmed(name.clone(), finding)),
-            });
+            let (finding, right) = match self.is_outdated(progress, name, finding) {
+                true => {
+                    flags.push(Flag::LessonChanged(name.clone()));
+                    (Finding::OtherVersion, None)
+                }
+                false => (
+                    finding,
+                    self.judge(&held, (name, record), finding, &mut flags),
+                ),
+            };
             marks.push(Mark {
                 step: name.clone(),
                 finding,
@@ -283,6 +274,45 @@ impl Marking {
             });
         }
         (marks, flags)
+    }
+
+    /// Whether a step has been edited since it was answered. A run that still reaches its goal counts.
+    fn is_outdated(&mut self, progress: &Progress, name: &str, finding: Finding) -> bool {
+        self.marker.step(name).is_some_and(|step| {
+            let is_reached = step.goal().is_some()
+                && matches!(finding, Finding::Reproduced(_) | Finding::OtherSeed);
+            let is_open = !is_reached && finding != Finding::Unknown;
+            is_open && fingerprint::has_changed(&step, progress).unwrap_or(false)
+        })
+    }
+
+    /// Whether a step earns its point; adds its flags.
+    fn judge(
+        &mut self,
+        progress: &Progress,
+        (name, record): (&str, &Record),
+        finding: Finding,
+        flags: &mut Vec<Flag>,
+    ) -> Option<bool> {
+        let step = self.marker.step(name);
+        let task = step.as_ref().map(|step| &step.task);
+        let lacks_number = step.as_ref().is_some_and(|step| step.varies)
+            && matches!((task, finding), (Some(Task::Number(_)), Finding::Claimed))
+            && record.right;
+        let is_given = self.curricula.iter().any(|it| it.step(name).is_some());
+        let has_key = is_given || matches!(task, Some(Task::Accusation(_)));
+        let by_key = has_key
+            .then(|| self.marker.regrade(progress, name))
+            .flatten();
+        flags.extend((record.right && by_key == Some(false)).then(|| Flag::Regraded(name.into())));
+        let is_goal = matches!(task, Some(Task::Goal(_)));
+        flags.extend(match finding {
+            Finding::Reproduced(_) => None,
+            Finding::Claimed if lacks_number => Some(Flag::NoNumber(name.into())),
+            Finding::Claimed => (is_goal && record.right).then(|| Flag::NoRun(name.into())),
+            _ => Some(Flag::Unconfirmed(name.into(), finding)),
+        });
+        by_key.or(grade(task, record, finding).filter(|_| !lacks_number))
     }
 }
 

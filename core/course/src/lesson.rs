@@ -7,6 +7,8 @@ mod accusation;
 pub mod check;
 pub(super) mod evaluation;
 mod exhibit;
+#[doc(hidden)]
+pub mod fingerprint;
 pub mod formula;
 mod given;
 mod goal;

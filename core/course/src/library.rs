@@ -1,6 +1,6 @@
 //! The built-in course: the files of `course/`, which `build.rs` compiles in.
 
-use super::curriculum::{Bundle, Curriculum};
+use super::curriculum::{Bundle, Curriculum, stem};
 use super::lesson::{Lesson, Step, translated};
 use super::{chapters, labs};
 use std::collections::BTreeMap;
@@ -88,10 +88,11 @@ pub fn copy(id: &str) -> Option<String> {
     Some(text.replacen(&format!("\nid: {id}\n"), &format!("\nid: my-{id}\n"), 1))
 }
 
-/// The chapter with this identifier, in the current language.
+/// The chapter with this identifier or file name, in the current language.
 #[must_use]
 pub fn chapter(id: &str) -> Option<Lesson> {
-    let english = source(id)?;
+    let by_file = || source(FILES.iter().find(|it| stem(it.1) == stem(id))?.0);
+    let english = source(id).or_else(by_file)?;
     let lesson = Lesson::parse(&translated(english)).or_else(|_| Lesson::parse(english));
     lesson.ok()
 }

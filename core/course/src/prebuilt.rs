@@ -4,7 +4,7 @@
 //! [`Curriculum`] whose lessons lack their text and runs. Only the build that wrote a file reads
 //! it, so the format may change at any time.
 
-use crate::curriculum::{Curriculum, Entry};
+use crate::curriculum::{Curriculum, Entry, stem};
 use crate::lesson::{Lesson, Step};
 use crate::{labs, library};
 use std::rc::Rc;
@@ -15,7 +15,7 @@ pub const OUTLINES: [&str; 2] = [library::INDEX, labs::ID];
 /// The identifier of the outline that would list a lesson of this name.
 #[must_use]
 pub fn outline_for(name: &str) -> &'static str {
-    if labs::contains(name) {
+    if labs::contains(stem(name)) {
         labs::ID
     } else {
         library::INDEX

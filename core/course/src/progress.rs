@@ -39,7 +39,8 @@ pub struct Record {
     pub right: bool,
     /// The number of attempts.
     pub tries: u32,
-    /// The link code of a run that reached the goal.
+    /// The link code of a run that reached the goal. For another task of an instructor's lesson, a
+    /// fingerprint of what was asked, which begins with `q`.
     pub run: Option<String>,
 }
 
@@ -235,12 +236,17 @@ impl Progress {
     }
 }
 
-/// 64-bit FNV-1a, truncated to the integers that every JSON parser preserves.
-fn seed(keyword: &str, who: &str, step: &str) -> Option<u64> {
+/// 64-bit FNV-1a.
+pub(crate) fn hash(text: &str) -> u64 {
     const BASIS: u64 = 0xcbf2_9ce4_8422_2325;
     const PRIME: u64 = 0x0100_0000_01b3;
     let mix = |hash: u64, byte: u8| (hash ^ u64::from(byte)).wrapping_mul(PRIME);
-    let hash = format!("{keyword}\n{who}\n{step}").bytes().fold(BASIS, mix);
+    text.bytes().fold(BASIS, mix)
+}
+
+/// A hash, truncated to the integers that every JSON parser preserves.
+fn seed(keyword: &str, who: &str, step: &str) -> Option<u64> {
+    let hash = hash(&format!("{keyword}\n{who}\n{step}"));
     (!keyword.is_empty()).then_some(hash & MAX_WHOLE as u64)
 }
 

@@ -232,6 +232,8 @@ impl Bundle {
         built_in: &dyn Fn(&str) -> Option<Lesson>,
     ) -> Result<Entry, FileError> {
         let refuse = |message| in_file(&self.main)(listed.at.refuse(message));
+        let (Target::Chapter(name) | Target::File(name)) = &listed.target;
+        let stem = super::stem(name).into();
         let (lesson, file) = match listed.target {
             Target::Chapter(id) => {
                 let known: Vec<_> = library::identifiers().collect();
@@ -256,6 +258,7 @@ impl Bundle {
             lesson,
             part,
             file,
+            stem,
             position,
             is_outline: false,
         })
@@ -354,6 +357,7 @@ fn alone(lesson: Lesson, file: &str) -> Curriculum {
             lesson: Rc::new(lesson),
             part: None,
             file: Some(file.into()),
+            stem: super::stem(file).into(),
             position: 0,
             is_outline: false,
         }],

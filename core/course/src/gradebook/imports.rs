@@ -100,6 +100,10 @@ impl Gradebook {
                 some
             ),
         });
+        let is_changed = |it: &Flag| matches!(it, Flag::LessonChanged(_));
+        let edits = self.names(|it| it.flags.iter().any(is_changed)).map(|some| {
+t!("The lesson has changed since these students answered. Mark them with the earlier file, or have them answer again: {some}.", some)
+});
         let other_work =
             self.names(|it| self.has_points(it) && it.flags.contains(&Flag::OtherWork));
         let other_work = other_work.map(|some| {
@@ -108,7 +112,7 @@ impl Gradebook {
                 some
             )
         });
-        versions.into_iter().chain(other_work)
+        versions.into_iter().chain(edits).chain(other_work)
     }
 
     /// The students who get a row.

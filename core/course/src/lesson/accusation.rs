@@ -113,6 +113,15 @@ impl Accusation {
         self.cases.get(index).map(Case::scenario).transpose()
     }
 
+    /// The witnesses of the case for this seed, one bit each; 0 for all correct servers.
+    pub(super) fn witnesses(&self, seed: Option<u64>) -> Result<u64, SourceError> {
+        let case = self
+            .cases
+            .get(seed.map_or(Ok(0), |seed| self.case_of(seed))?);
+        let named = case.into_iter().flat_map(|case| &case.witnesses);
+        Ok(named.fold(0, |all, (node, _)| all | 1 << (node % 64)))
+    }
+
     /// The errors in the entries of `cases` that show without running them.
     pub(super) fn invalid_cases(&self) -> impl Iterator<Item = SourceError> {
         self.cases
