@@ -109,7 +109,7 @@ loader::table! {
 
 /// Whether a dialog draws the stage as it is not now: in the legend, or in an exported film.
 fn draws_other_instants(state: &State) -> bool {
-    matches!(state.ui.dialogs.open, Some(Dialog::Help | Dialog::Files))
+    matches!(state.ui.place.dialog, Some(Dialog::Help | Dialog::Files))
 }
 
 fn is_transfer(action: &Action) -> bool {

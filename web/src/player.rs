@@ -160,7 +160,7 @@ impl Component for App {
         // Yew runs effects only when no message is queued, and yields to the browser after 16 ms.
         // On a slow device, a frame in every such pause would starve the effects, so `rendered`
         // requests the next frame instead.
-        if !self.is_rendering && (self.state.needs_frame() || self.browser.is_address_pending()) {
+        if !self.is_rendering && (self.state.needs_frame() || self.browser.history.is_pending()) {
             self.browser.request_frame();
         }
         self.state.view.version != shown

@@ -3,7 +3,7 @@
 use crate::read;
 
 /// Their paths.
-pub const DOCUMENTS: [&str; 7] = [
+pub const DOCUMENTS: [&str; 8] = [
     "README.md",
     "ARCHITECTURE.md",
     "CONTRIBUTING.md",
@@ -11,6 +11,7 @@ pub const DOCUMENTS: [&str; 7] = [
     "docs/maintainers/performance.md",
     "docs/maintainers/translating.md",
     "docs/maintainers/loading.md",
+    "docs/maintainers/places.md",
 ];
 
 /// Fails with a line for each fault that `look` finds in a document.

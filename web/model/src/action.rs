@@ -227,6 +227,8 @@ pub enum UiAction {
     Notify(Option<Notice>),
     /// Keeps a scenario file that has an error, for the editor.
     Reject(Rc<Rejected>),
+    /// Keeps the scenario editor's unapplied text for after a reload.
+    SaveDraft(Rc<str>),
     /// Overlays the run without the last change (the ghost run).
     ShowGhost(bool),
     /// Reloads the page in the language with this code.

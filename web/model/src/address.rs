@@ -1,5 +1,6 @@
 //! Parses and builds page URLs: the scenario and its view options.
 
+use crate::place::TOOLS;
 use crate::run::trail::Trail;
 use quorumscope_core::analysis::opening::Opening;
 use quorumscope_core::course::{assignment, code, curriculum};
@@ -79,7 +80,13 @@ pub fn is_plain(address: &str) -> bool {
 }
 
 /// The query parameters of the course.
-const COURSE_PARAMETERS: [&str; 5] = ["course", "chapter", "step", "lesson", "checker"];
+const COURSE_PARAMETERS: [&str; 4] = ["course", "chapter", "step", "lesson"];
+
+/// The query parameters that open a dialog once.
+const ONE_SHOT_PARAMETERS: [&str; 4] = ["term", "vary", "seeds", "metric"];
+
+/// The query parameters that belong to a run, besides those of its scenario.
+const RUN_PARAMETERS: [&str; 3] = ["s", "t", "beside"];
 
 /// The query parameters of an assignment.
 const ASSIGNMENT_PARAMETERS: [&str; 3] = [assignment::KEYWORD, assignment::NAME, assignment::ID];
@@ -93,10 +100,15 @@ pub fn has_course_fragment(address: &str) -> bool {
 /// Whether an address opens the course.
 #[must_use]
 pub fn is_lesson(address: &str) -> bool {
-    let query = query_of(address);
-    query
+    let is_named = query_of(address)
         .iter()
-        .any(|(name, _)| COURSE_PARAMETERS.contains(&&**name))
+        .any(|(name, _)| COURSE_PARAMETERS.contains(&&*name.to_ascii_lowercase()));
+    has_course_fragment(address) || is_named && find_in(address).is_none()
+}
+
+/// Whether an address names or contains an instructor's own lessons.
+pub(crate) fn has_own_lessons(address: &str) -> bool {
+    address.contains(curriculum::MARK) || lesson_path(address).is_some()
 }
 
 /// The path of the instructor's lesson that an address names with `?lesson=`.
@@ -107,27 +119,33 @@ pub fn lesson_path(address: &str) -> Option<String> {
     Some(path.trim_start_matches("./").into())
 }
 
-/// Replaces a URL's course position with the query `lesson`, or removes it. View options are kept.
-///
-/// A `lesson` query also replaces the URL's assignment parameters. With `None` they are kept, so
-/// that the learner can return to the assignment.
-#[must_use]
-pub fn with_lesson(address: &str, lesson: Option<&str>) -> String {
+/// The address of a place: `address` with the query of a `tool` and the query and fragment of a
+/// `link`. View options are kept, and so are the run's parameters if it is the `same_run`.
+pub(crate) fn of_place(address: &str, tool: &str, link: &str, same_run: bool) -> String {
     let plain = address.split('#').next().unwrap_or_default();
     let (base, query) = plain.split_once('?').unwrap_or((plain, ""));
-    let other = |pair: &&str| {
-        let name = pair.split('=').next().unwrap_or_default();
-        let lower = name.to_ascii_lowercase();
-        let is_replaced = COURSE_PARAMETERS.contains(&&*lower)
-            || lesson.is_some() && ASSIGNMENT_PARAMETERS.contains(&&*lower);
-        !pair.is_empty() && !is_replaced && !is_parameter(name)
+    let (lesson, fragment) = link.split_at(link.find('#').unwrap_or(link.len()));
+    // An assignment belongs to its lessons. A keyword without any is for the built-in course.
+    let has_lesson = !lesson.is_empty() || is_lesson(address);
+    let stays = |pair: &&str| {
+        let name = &*pair
+            .split('=')
+            .next()
+            .unwrap_or_default()
+            .to_ascii_lowercase();
+        !(COURSE_PARAMETERS.contains(&name)
+            || ONE_SHOT_PARAMETERS.contains(&name)
+            || TOOLS.iter().any(|it| it.1 == name)
+            || has_lesson && ASSIGNMENT_PARAMETERS.contains(&name)
+            || !same_run && (is_parameter(name) || RUN_PARAMETERS.contains(&name)))
     };
-    let lesson = lesson.filter(|lesson| !lesson.is_empty());
-    let pairs: Vec<&str> = query.split('&').filter(other).chain(lesson).collect();
-    match pairs.is_empty() {
-        true => base.into(),
-        false => format!("{base}?{}", pairs.join("&")),
-    }
+    let pairs = query
+        .split('&')
+        .filter(stays)
+        .chain([tool, lesson.trim_start_matches('?')]);
+    let pairs: Vec<&str> = pairs.filter(|it| !it.is_empty()).collect();
+    let mark = if pairs.is_empty() { "" } else { "?" };
+    format!("{base}{mark}{}{fragment}", pairs.join("&"))
 }
 
 /// Parses the run from a URL's encoded fragment or its query parameters.
@@ -191,14 +209,21 @@ mod tests {
 
     #[test]
     fn lesson_parameters_are_added_and_removed() {
-        let url = with_lesson(
-            "https://host/q/?theme=dark&n=7#s=1.x",
-            Some("chapter=pbft&step=2"),
+        let link = "?chapter=pbft&step=2&keyword=k";
+        let url = of_place("https://host/q/?theme=dark&n=7&t=1#s=1.x", "", link, false);
+        assert_eq!(
+            url,
+            "https://host/q/?theme=dark&chapter=pbft&step=2&keyword=k"
         );
-        assert_eq!(url, "https://host/q/?theme=dark&chapter=pbft&step=2");
         assert!(is_lesson(&url) && !is_lesson("https://host/?n=7"));
-        assert_eq!(with_lesson(&url, None), "https://host/q/?theme=dark");
-        assert_eq!(with_lesson("https://host/?course", None), "https://host/");
+        assert_eq!(
+            of_place(&url, "case=2", "#s=1.y", false),
+            "https://host/q/?theme=dark&case=2#s=1.y"
+        );
+        assert_eq!(
+            of_place("https://host/?course", "", "", true),
+            "https://host/"
+        );
     }
 
     #[test]

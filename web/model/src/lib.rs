@@ -5,6 +5,7 @@
 //! 2. The `Session` alone moves the `World`. An edit makes a new scenario and opens it as a
 //!    `Branch`; the old branch stays for undo and comparison. The new scenario is written to the
 //!    address.
+//!    The `Place` says where the visitor is, and so whose session is on the stage.
 //! 3. The `View` is plain values, rebuilt at most ten times a second during playback.
 //! 4. In each frame, `Playback` converts wall time to simulated time, and the session advances
 //!    within a time limit. An author's note counts as an event for playback
@@ -20,6 +21,7 @@ pub mod study;
 pub mod text;
 pub mod ui;
 
+pub mod place;
 pub mod run;
 
 pub mod scene;

@@ -9,6 +9,7 @@ pub mod charts;
 pub mod comparison;
 pub mod conflicts;
 mod controller;
+pub mod course;
 pub mod diagram;
 mod dialog_links;
 mod dispatch;
@@ -17,6 +18,8 @@ mod effect;
 mod environment;
 mod fields;
 mod frame;
+mod history;
+mod host;
 mod initial;
 mod lesson;
 pub mod links;
@@ -33,10 +36,12 @@ pub mod startup;
 mod tests;
 mod track;
 mod view_model;
+mod workspace;
 
 pub use controller::{Controller, Signal};
 pub use effect::Effect;
 pub use environment::Environment;
+pub use history::HistoryEntry;
 pub use lesson::lab::{TestInbox, TestOrder};
 pub use need::Need;
 
@@ -94,6 +99,8 @@ pub struct State {
     derived: Derived,
     pointers: Pointers,
     address: AddressState,
+    bookmarks: history::Bookmarks,
+    workspaces: workspace::Workspaces,
     loading: LoadState,
     /// The wall time of the last render during playback, in milliseconds.
     rendered_at: f64,

@@ -1,5 +1,6 @@
 //! The state of the open course, as plain values.
 
+mod links;
 pub mod tabs;
 pub mod work;
 
@@ -7,7 +8,7 @@ use crate::ui::BottomPanel;
 use quorumscope_core::course::curriculum::{Bundle, Curriculum};
 use quorumscope_core::course::labs;
 use quorumscope_core::course::lesson::{Exhibit, Outcome, Step};
-use quorumscope_core::course::progress::Progress;
+use quorumscope_core::course::progress::{Progress, Record};
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::engine::trace::EventId;
@@ -27,7 +28,14 @@ pub struct Study {
     /// The title in the page's header.
     pub title: Rc<str>,
     /// The page's URL query: `chapter=one-service&step=2`.
-    pub address: Rc<str>,
+    pub page_query: Rc<str>,
+    /// The query and the fragment that open the page with its assignment. If the lessons do not fit
+    /// in a link, it lacks the `?`, and only names the page.
+    pub link: Rc<str>,
+    /// The fragment with the lessons, which is empty if the site has them; `None` if it is too long.
+    pub fragment: Option<Rc<str>>,
+    /// The records of the steps that have been edited since they were answered, by name.
+    pub edited: Rc<[(String, Record)]>,
     /// Whether the step asks the learner to predict the run's outcome.
     pub predicts: bool,
     /// The lessons. Of the built-in ones, only those that were opened have their text and runs.
@@ -167,6 +175,17 @@ pub enum CoursePage {
     Recap(usize),
 }
 
+/// The tabs of the header.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Section {
+    /// The visitor's own run.
+    Explore,
+    /// The built-in course, or an instructor's own lessons.
+    Course,
+    /// The built-in labs.
+    Labs,
+}
+
 /// The learner's phase in a step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Phase {
@@ -207,6 +226,12 @@ pub enum CourseAction {
     Open(CoursePage),
     /// Opens a built-in chapter by name or number, and a step by its number (0 for the beginning).
     Find(Rc<str>, usize),
+    /// Returns to where the visitor was in another section, or opens the list of the present one.
+    GoTo(Section),
+    /// Opens the page that a link names, as it was left if that is known.
+    Follow(Rc<str>),
+    /// Opens the page that was asked for last, now that a download has ended.
+    Retry,
     /// Opens an instructor's own lessons.
     Load(Shared<ParsedLessons>),
     /// Opens the lesson editor: on these files, or else on the saved draft or the template.
@@ -247,8 +272,9 @@ pub enum CourseAction {
     SetKeyword(Rc<str>),
     /// Imports a result code (a learner's exported progress).
     ImportCode(Rc<str>),
-    /// Restores the exported progress (result code) that a URL contains.
-    Restore(Rc<str>),
+    /// Restores the exported progress (result code) that a URL contains. The flag says whether the
+    /// URL also names a page, which opens next.
+    Restore(Rc<str>, bool),
     /// Stops viewing imported progress, and returns to the progress saved in this browser.
     EndViewing,
     /// Saves the imported progress that is being viewed: merged into the local progress if `true`,
@@ -265,7 +291,7 @@ pub enum CourseAction {
     SyncTabs,
     /// Deletes all progress in the open lessons.
     DeleteProgress,
-    /// Leaves the course.
+    /// Leaves the course, and forgets its open page.
     Leave,
 }
 
@@ -338,6 +364,38 @@ impl Study {
     #[must_use]
     pub fn is_labs(&self) -> bool {
         self.own.is_none() && self.curriculum.id == labs::ID
+    }
+
+    /// Its tab in the header.
+    #[must_use]
+    pub fn section(&self) -> Section {
+        if self.is_labs() {
+            Section::Labs
+        } else {
+            Section::Course
+        }
+    }
+
+    /// Whether a step has been edited since it was answered, and is therefore asked again.
+    #[must_use]
+    pub fn asks_again(&self, step: &str) -> bool {
+        let record = self.progress.steps.get(step);
+        self.edited
+            .iter()
+            .any(|(name, then)| name == step && record == Some(then))
+    }
+
+    /// The progress without the steps that are asked again. Their answers stay in the result code
+    /// until new ones replace them.
+    #[must_use]
+    pub fn answers(&self) -> Rc<Progress> {
+        let mut progress = Rc::clone(&self.progress);
+        for (name, _) in self.edited.iter().filter(|it| self.asks_again(&it.0)) {
+            let progress = Rc::make_mut(&mut progress);
+            progress.steps.remove(name);
+            progress.words.remove(name);
+        }
+        progress
     }
 
     /// Whether the learner works on an assignment.

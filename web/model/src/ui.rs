@@ -162,6 +162,10 @@ impl BottomPanel {
 pub enum PageRegion {
     /// The stage.
     Stage,
+    /// The place that the visitor has come to.
+    Place,
+    /// The caption, and then the playback controls.
+    Playback,
     /// The side panel.
     Panel,
     /// The verdict above the stage.

@@ -39,6 +39,7 @@ use quorumscope_core::engine::scenario::{OwnedNote, Scenario};
 use quorumscope_core::engine::text::language::decimal;
 use quorumscope_core::engine::trace::{Event, EventId, Transit};
 use quorumscope_core::engine::world::Awaited;
+use quorumscope_core::export::exercise;
 use quorumscope_core::systems::{charts_of, presets_of};
 use quorumscope_core::{t, text};
 use std::rc::Rc;
@@ -111,8 +112,10 @@ pub struct View {
     pub can_redo: bool,
     /// The current preset, if it is unmodified.
     pub preset: Option<&'static Preset>,
-    /// The link to this run, fragment only; empty if the run is too long for one.
+    /// The link to this run, fragment only; empty if the run is too long for one, or a secret.
     pub link: Rc<str>,
+    /// The query and the fragment that open this place as a full page; empty if there are none.
+    pub place_link: Rc<str>,
     /// The trace hash at the run's end, once known. It identifies the run.
     pub final_hash: Option<u64>,
     /// Whether the trace hash matches that in the link.
@@ -199,6 +202,19 @@ impl View {
         let scale = &self.diagram_scale;
         let window = self.ui.bottom.window.at(self.present.now, scale);
         [0.0, 1.0].map(|edge| window.time_at(edge, scale))
+    }
+
+    /// The scenario and the format of an export; `None` if the format would reveal hidden faults.
+    #[must_use]
+    pub fn export(&self, format: &'static str) -> Option<(Rc<Scenario>, &'static str)> {
+        if !self.ui.mode.is_exercise() {
+            return Some((Rc::clone(&self.scenario), format));
+        }
+        let format = exercise::variant_of(format)?;
+        Some((
+            Rc::new(self.reader.with_world(|it| it.scenario().clone())),
+            format,
+        ))
     }
 
     /// The runs beside the main one.
@@ -295,7 +311,7 @@ impl View {
         ui.shown_panel()
             .is_some_and(|it| it == Panel::Presets || !ui.offers(Panel::Overview))
             && !ui.mode.embed
-            && ui.study.is_none()
+            && ui.place.study.is_none()
             && self.is_global_view()
             && !self.has_commentary()
     }
@@ -452,7 +468,7 @@ impl View {
                 || scenario.settings != plain.settings
                 || scenario.workload != plain.workload
         };
-        !(mode.embed || mode.hides_faults || self.ui.study.is_some() || self.preset.is_some())
+        !(mode.embed || mode.hides_faults || self.ui.place.study.is_some() || self.preset.is_some())
             && states_something()
     }
 }

@@ -16,6 +16,10 @@ impl Environment for Window {
         window::address()
     }
 
+    fn entry_state(&self) -> Option<String> {
+        window::entry_state()
+    }
+
     fn stored(&self, key: &str) -> Option<String> {
         window::stored(key)
     }

@@ -77,11 +77,6 @@ pub fn switch_to(code: &str) {
         Some(_) => url.search_params().delete("lang"),
         None => url.search_params().set("lang", code),
     }
-    let history = web_sys::window().and_then(|window| window.history().ok());
-    if let Some(history) = history {
-        let href = url.href();
-        let _: Result<(), JsValue> =
-            history.replace_state_with_url(&JsValue::NULL, "", Some(&href));
-    }
+    super::window::replace_address(&url.href());
     super::window::reload();
 }

@@ -4,7 +4,6 @@
 
 use super::window;
 use quorumscope_core::export::link;
-use wasm_bindgen::JsValue;
 
 /// The interface of the chunk.
 trait Repairer {
@@ -44,7 +43,5 @@ pub(crate) async fn link_in(text: &str) -> Option<String> {
 pub(crate) async fn replace_address(address: &str) {
     let repaired = link_in(address).await;
     let url = repaired.map_or_else(|| address.into(), |link| window::base_url() + &link);
-    if let Some(history) = web_sys::window().and_then(|window| window.history().ok()) {
-        let _: Result<(), JsValue> = history.replace_state_with_url(&JsValue::NULL, "", Some(&url));
-    }
+    window::replace_address(&url);
 }

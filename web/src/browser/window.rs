@@ -180,24 +180,29 @@ fn with_offline_note(message: &str) -> String {
     }
 }
 
-/// Removes a one-shot parameter from the address.
-pub(crate) fn remove_parameter(name: &str) {
-    let Ok(url) = web_sys::Url::new(&address()) else {
-        return;
-    };
-    url.search_params().delete(name);
-    if let Some(history) = web_sys::window().and_then(|window| window.history().ok()) {
-        let _: Result<(), JsValue> =
-            history.replace_state_with_url(&JsValue::NULL, "", Some(&url.href()));
+/// The browser's history.
+pub(crate) fn history() -> Option<web_sys::History> {
+    web_sys::window()?.history().ok()
+}
+
+/// The state that the page has written to the current history entry.
+pub(crate) fn entry_state() -> Option<String> {
+    history()?.state().ok()?.as_string()
+}
+
+/// Replaces the address of the current history entry, and keeps its state.
+pub(crate) fn replace_address(url: &str) {
+    if let Some(history) = history() {
+        drop(history.replace_state_with_url(&history.state().unwrap_or_default(), "", Some(url)));
     }
 }
 
 thread_local! {
-    /// The document's original title, saved while a scenario's title replaces it.
+    /// The document's original title, saved while another replaces it.
     static PAGE_TITLE: Cell<Option<String>> = const { Cell::new(None) };
 }
 
-/// Names the browser's tab and bookmarks after a scenario's title, if it has one.
+/// Names the browser's tab and bookmarks; an empty title restores the page's own.
 pub(crate) fn set_title(title: &str) {
     let Some(document) = document() else {
         return;

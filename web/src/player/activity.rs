@@ -48,7 +48,7 @@ impl Component for ActivityProbe {
         let app = scope.as_ref().and_then(Scope::get_component);
         let activity = if app
             .as_ref()
-            .is_none_or(|app| app.state.is_updating() || app.browser.is_address_pending())
+            .is_none_or(|app| app.state.is_updating() || app.browser.history.is_pending())
         {
             "updating"
         } else if tasks::any_pending() || app.is_some_and(|app| app.loading.is_unfinished()) {

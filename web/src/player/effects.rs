@@ -24,9 +24,9 @@ impl App {
                 }
             }
             Effect::Store(key, value) => window::store(&key, value),
-            Effect::WriteAddress(address) => self.browser.schedule_address(&address),
-            Effect::RemoveParameter(name) => window::remove_parameter(&name),
-            Effect::SetTitle(title) => window::set_title(&title),
+            Effect::ReplaceEntry(entry) => self.browser.history.replace(entry),
+            Effect::PushEntry(entry) => self.browser.history.push(entry),
+            Effect::SetTitle(title) => self.browser.history.set_title(title),
             Effect::SetTheme(chosen) => {
                 theme::apply(chosen);
                 self.theme = None;
@@ -36,7 +36,10 @@ impl App {
                 self.theme = None;
             }
             Effect::Shortcuts(on) => self.browser.enable_shortcuts(on),
-            Effect::SwitchLanguage(code) => language::switch_to(code),
+            Effect::SwitchLanguage(code) => {
+                self.browser.history.flush();
+                language::switch_to(code);
+            }
             Effect::Reload => window::reload(),
             Effect::LoadSystem(absent, then) => tasks::spawn(async move {
                 match parts::fetch(absent).await {

@@ -31,7 +31,7 @@ pub(super) fn page(
     let (view, context) = (&state.view, &PageContext::of(state));
     let fill = |slot| loader::fill(slot, context);
     let is_loading = loading.awaited().next().is_some();
-    let is_waiting = is_loading && (view.ui.dialogs.open.is_some() || state.is_waiting());
+    let is_waiting = is_loading && (view.ui.place.dialog.is_some() || state.is_waiting());
     let is_bottom_loading = loading
         .awaited()
         .any(|id| matches!(id, Id::Diagram | Id::Charts | Id::Logs));
@@ -42,7 +42,7 @@ pub(super) fn page(
             { header::header(context) }
             { notice::notices(context, loading.has_failed().then_some(retry)) }
             { memory_limit::memory_limit(context) }
-            <main class="main" data-trace-hash={hash} data-events={view.present.events.to_string()} data-ended={view.present.ended.to_string()} data-end-hash={end}>
+            <main class="main" tabindex="-1" data-trace-hash={hash} data-events={view.present.events.to_string()} data-ended={view.present.ended.to_string()} data-end-hash={end}>
                 <div class="top">{ fill(Slot::Banner) }{ commentary::banner(context) }{ headline::headline(context) }{ phase_bar::phase_bar(context) }{ legend::beside(context) }</div>
                 <div class="stages">{ ring::ring(context, canvas, [Slot::SelectedNode, Slot::Overlay].map(fill)) }{ fill(Slot::SecondStage) }</div>
                 <div class="notes">{ fill(Slot::Notes) }{ note::or_caption(context, caption::caption(context)) }</div>

@@ -19,7 +19,7 @@ pub(crate) const CHALLENGE: &str = "challenge";
 /// counterexample search, and are hidden in lessons, which have their own goals.
 pub(crate) fn offers_challenges(context: &PageContext) -> bool {
     let ui = &context.view.ui;
-    ui.study.is_none() && ui.may_open(Dialog::Counterexample { searches: false })
+    ui.place.study.is_none() && ui.may_open(Dialog::Counterexample { searches: false })
 }
 
 /// A click handler that opens a scenario with `rule` removed, for the user to cause a violation by

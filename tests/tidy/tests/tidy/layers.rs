@@ -42,7 +42,7 @@ const ENGINE: &[&[&str]] = &[
 /// The same for the page's model.
 const MODEL: &[&[&str]] = &[
     &["geometry", "gesture", "study", "text", "ui"],
-    &["run"],
+    &["place", "run"],
     &["scene", "edit"],
     &["narration", "evidence"],
     &["view"],

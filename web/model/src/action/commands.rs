@@ -2,7 +2,7 @@
 
 use super::{Action, Change, History, Navigation, Pacing, Pointer, UiAction};
 use crate::run::playback::Pace;
-use crate::study::{CourseAction, CoursePage};
+use crate::study::{CourseAction, Section};
 use crate::ui::{
     BottomPanel, Dialog, EditorStart, LANGUAGES, LoopMark, PageRegion, Panel, StepDirection,
     StepUnit, SweepRequest, Theme,
@@ -98,6 +98,23 @@ pub fn history(view: &View) -> Vec<Command> {
     }
 }
 
+/// The other sections. A narrow screen has them in the menu, since its header has no room for all.
+pub fn sections(view: &View) -> Vec<Command> {
+    let ui = &view.ui;
+    let all = [
+        (Section::Explore, text!("Explore")),
+        (Section::Course, text!("Course")),
+        (Section::Labs, text!("Labs")),
+    ];
+    let is_listed = ui.viewport.narrow && !ui.mode.locked;
+    let others = all
+        .into_iter()
+        .filter(|it| is_listed && it.0 != ui.place.section());
+    others
+        .map(|(section, title)| Command::new(title, Change::Study(CourseAction::GoTo(section))))
+        .collect()
+}
+
 /// The links at the foot of the overview.
 ///
 /// Where the line of the bound is a control, the event log gives up its link, so that the first
@@ -166,12 +183,9 @@ pub fn audit(view: &View) -> Command {
 
 /// The command that opens the game, with the cases of another system if this one has none.
 pub fn game(view: &View) -> Command {
-    let case = view.ui.dialogs.case.unwrap_or(1);
-    Command::dialog(view, text!("Find the traitor"), Dialog::Game)
-        .then(UiAction::Case(case))
-        .keywords(text!(
-            "which node is the traitor, game, case, accuse, puzzle"
-        ))
+    Command::dialog(view, text!("Find the traitor"), Dialog::Game).keywords(text!(
+        "which node is the traitor, game, case, accuse, puzzle"
+    ))
 }
 
 /// The command that opens the map of n against f, for a system with a bound on traitors.
@@ -331,7 +345,7 @@ fn unlisted(view: &View) -> Vec<Command> {
         .enabled(!view.ui.mode.locked),
         Command::new(
             text!("Take the course"),
-            Change::Study(CourseAction::Open(CoursePage::Contents)),
+            Change::Study(CourseAction::Find("".into(), 0)),
         )
         .enabled(!view.ui.mode.locked),
         Command::dialog(

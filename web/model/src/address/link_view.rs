@@ -2,7 +2,7 @@
 //!
 //! Defaults are omitted, so that the same view gives the same link. Unknown values are ignored.
 
-use crate::ui::{BottomPanel, Dialog, Level, Panel, Target};
+use crate::ui::{BottomPanel, Level, Panel, Target};
 use crate::view::Ui;
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::scenario::Scenario;
@@ -67,9 +67,6 @@ pub fn encode_panels(ui: &Ui, scenario: &Scenario) -> Option<Value> {
     if ui.mode.audits {
         let is_pooled = |node: &u16| ui.selection.witnesses >> node & 1 == 1;
         view.insert("audit".into(), (0..64).filter(is_pooled).collect());
-    }
-    if let (Some(Dialog::Game), Some(case)) = (ui.dialogs.open, ui.dialogs.case) {
-        view.insert("case".into(), case.into());
     }
     if let Some(variation) = &ui.comparison {
         view.insert("beside".into(), variation.to_string().into());

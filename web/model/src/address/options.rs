@@ -207,7 +207,7 @@ fn read(options: &mut Options, name: &str, value: &str) -> Result<(), String> {
         }
         "lesson" => options.request_custom_lesson(),
         "chapter" => options.lesson.get_or_insert_default().0 = value.chars().take(60).collect(),
-        "step" => options.lesson.get_or_insert_default().1 = number((1.0, 999.0), value)? as usize,
+        "step" => options.lesson.get_or_insert_default().1 = number((0.0, 999.0), value)? as usize,
         "beside" => options.comparison = Some(value.trim().parse()?),
         "projector" => options.projector = parse_bool(value)?,
         "pace" => options.events = one_of(&["steady", "events"], value)? == "events",
@@ -228,9 +228,8 @@ fn read(options: &mut Options, name: &str, value: &str) -> Result<(), String> {
             strip_region(value),
         )?),
         "runonclick" => drop(parse_bool(value)?),
-        // Read elsewhere: `term` by the search dialog, `lesson-editor` by the files dialog, and
-        // `checker` by the `links` module.
-        "controls" | "s" | "term" | "lesson-editor" | "checker" => {}
+        // These open dialogs, or are read elsewhere.
+        "controls" | "s" | "term" | "editor" | "lesson-editor" | "checker" => {}
         // The game reads this.
         "case" if value.is_empty() => {}
         "case" => drop(number((1.0, MAX_CASE.into()), value)?),

@@ -74,6 +74,12 @@ pub fn link(base: &str, run: &str, link_options: &LinkOptions) -> Result<String,
     Ok(format!("{base}{query}{}", fragment(&scenario, &extras)?))
 }
 
+/// Builds a share link to a page of the course, from its query and fragment.
+#[must_use]
+pub fn lesson_link(base: &str, page: &str, is_framed: bool) -> String {
+    super::of_place(base, if is_framed { "embed=1" } else { "" }, page, true)
+}
+
 /// Merges the view state into the link's existing view object.
 fn merge_views(run: Option<Value>, view: Option<Value>) -> Option<Value> {
     match (run, view) {

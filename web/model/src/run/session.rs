@@ -43,6 +43,8 @@ pub struct Session {
     branch: Branch,
     undo: Vec<Branch>,
     redo: Vec<Branch>,
+    /// How many changes lead to the current branch, including those too old to undo.
+    depth: usize,
     pending_move: Option<PendingMove>,
     version: u64,
     budget: Budget,
@@ -78,6 +80,7 @@ impl Session {
             branch: Branch::open(scenario, budget),
             undo: Vec::new(),
             redo: Vec::new(),
+            depth: 0,
             pending_move: None,
             version: 0,
             budget,
@@ -181,6 +184,21 @@ impl Session {
         (!self.undo.is_empty(), !self.redo.is_empty())
     }
 
+    /// How many changes lead to this run, and whether the last one opened an unrelated run.
+    pub(crate) const fn last_change(&self) -> (usize, bool) {
+        (self.depth, self.branch.unrelated)
+    }
+
+    /// Frees what a replay can recompute, while another session is on the stage.
+    pub(crate) fn shrink(&mut self) {
+        if self.branch.bytes() > MAX_GHOST_BYTES {
+            let (now, unrelated) = (self.destination(), self.branch.unrelated);
+            self.branch = Branch::open(&self.scenario(), self.budget);
+            self.branch.unrelated = unrelated;
+            self.seek(now);
+        }
+    }
+
     /// The scenario, with all injected actions.
     #[must_use]
     pub fn scenario(&self) -> Scenario {
@@ -195,6 +213,14 @@ impl Session {
         match idle_until > world.now() && world.ended() {
             true => idle_until,
             false => world.now(),
+        }
+    }
+
+    /// The instant that a seek is on its way to, or else the present one.
+    pub(crate) fn destination(&self) -> Time {
+        match self.pending_move {
+            Some(PendingMove::Seek(SeekTarget::Time(at))) => at,
+            _ => self.now(),
         }
     }
 
@@ -405,6 +431,7 @@ impl Session {
         (self.pending_move, self.target) = (None, Time::ZERO);
         self.redo.clear();
         let back = self.previous_scenario().as_ref() == Some(scenario);
+        self.depth -= usize::from(back);
         self.branch = match self.undo.pop_if(|_| back) {
             Some(last) => last,
             None => Branch::open(scenario, self.budget),
@@ -439,6 +466,7 @@ impl Session {
         let now = self.now();
         let mut previous = self.swap_branch(new_branch);
         previous.resume_at = now;
+        self.depth += 1;
         self.undo.push(previous);
         self.redo.clear();
         let mut bytes = 0;
@@ -500,6 +528,7 @@ impl Session {
             return false;
         };
         let mut previous = self.swap_branch(next);
+        self.depth = if back { self.depth - 1 } else { self.depth + 1 };
         previous.resume_at = if back { now } else { before };
         match back {
             true => self.redo.push(previous),

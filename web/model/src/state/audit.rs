@@ -64,10 +64,8 @@ impl State {
             self.ui.side.panel = Panel::Overview;
         }
         let is_open = self.ui.shown_panel() == Some(Panel::Audit);
-        let was_open = std::mem::replace(&mut self.ui.mode.audits, is_open);
-        // A lesson may have replaced the session, and hidden its faults itself.
+        self.ui.mode.audits = is_open;
         if is_open == self.track.session.hides_only_marks() {
-            self.ui.mode.hides_faults &= !was_open || self.track.session.hides_faults();
             return;
         }
         self.track.session.hide_marks(is_open);

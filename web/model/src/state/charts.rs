@@ -69,7 +69,7 @@ fn update_plots(state: &mut State) {
         _ => None,
     };
     if let Some(comparison) = &mut state.comparison {
-        let both = chart.filter(|_| state.ui.study.is_some());
+        let both = chart.filter(|_| state.ui.place.study.is_some());
         comparison.update_plot(both.map(|chart| chart.name), state.ui.bottom.revealed);
     }
     if let Some((name, Source::Sweep(sweep))) = chart.map(|chart| (chart.name, chart.plot)) {

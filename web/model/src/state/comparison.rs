@@ -288,18 +288,15 @@ pub(crate) fn paired_variation(preset: Option<&Preset>) -> Option<Variation> {
 
 impl State {
     /// After another run is opened, opens or closes the comparison that its preset defines.
-    pub(crate) fn apply_preset_comparison(&mut self) {
-        let previous = paired_variation(self.view.preset);
+    pub(crate) fn apply_preset_comparison(&mut self, previous: Option<&Preset>) {
+        let previous = paired_variation(previous);
         let chosen = self.ui.comparison.take().filter(|_| previous.is_none());
         self.ui.comparison = paired_variation(self.track.preset).or(chosen);
     }
 
     /// Brings the comparison runs to the main run's time.
     pub(crate) fn sync_comparison(&mut self) {
-        if self.ui.study.is_some() || self.ui.mode.hides_faults {
-            self.ui.comparison = None;
-        }
-        if let Some(variation) = self.ui.comparison.clone()
+        if let Some(variation) = self.ui.shown_comparison().cloned()
             && let Some(absent) = variation
                 .systems()
                 .iter()
@@ -335,7 +332,7 @@ impl State {
         if self.has_three_runs() {
             run.look_ahead(&stop);
         }
-        let study = self.ui.study.as_ref();
+        let study = self.ui.place.study.as_ref();
         let event = study.and_then(|study| study.runs.highlighted);
         let flights = &run.present.flights;
         let focus = |log: &EventLog| Focus::of(event.map(Target::Event), log, flights);
@@ -345,17 +342,17 @@ impl State {
 
     /// The sources of the second and the third run.
     fn origins(&self) -> [Option<Origin>; 2] {
-        if let Some(study) = &self.ui.study {
+        if let Some(study) = &self.ui.place.study {
             let label = Rc::clone(&study.runs.labels[1]);
             let second = self.ui.second_run().cloned();
             return [second.map(|it| Origin::Lesson(it, label)), None];
         }
-        let (second, third) = self.ui.comparison.as_ref().map(Variation::runs).unzip();
+        let (second, third) = self.ui.shown_comparison().map(Variation::runs).unzip();
         [second, third.flatten()].map(|it| it.map(Origin::Variation))
     }
 
-    const fn has_three_runs(&self) -> bool {
-        matches!(self.ui.comparison, Some(Variation::Systems(_)))
+    fn has_three_runs(&self) -> bool {
+        matches!(self.ui.shown_comparison(), Some(Variation::Systems(_)))
     }
 
     /// What the other runs ask of the playback; nothing unless there are three.
@@ -378,7 +375,7 @@ impl State {
         let is_steady = self.track.steady_since().is_some_and(|since| now >= since);
         let is_over =
             self.track.session.due().is_none() || is_steady && comparison.scenario.clients() > 0;
-        match !is_over || self.ui.study.is_some() || self.has_three_runs() {
+        match !is_over || self.ui.place.study.is_some() || self.has_three_runs() {
             true => now,
             false => comparison
                 .last_response_time()
@@ -388,7 +385,7 @@ impl State {
 
     /// Whether a comparison run has yet to catch up.
     pub(crate) fn comparison_lags(&self) -> bool {
-        let wanted = self.ui.comparison.is_some() || self.ui.second_run().is_some();
+        let wanted = self.ui.shown_comparison().is_some() || self.ui.second_run().is_some();
         match &self.comparison {
             Some(_) => !wanted || self.compared_runs().any(|it| it.lags(self.target_time(it))),
             None => wanted && self.loading.can_compare,

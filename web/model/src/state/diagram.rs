@@ -48,6 +48,7 @@ fn compress_idle_time(state: &mut State) {
 fn fit_window(state: &mut State) {
     let (ui, track) = (&mut state.ui, &state.track);
     let stop = ui
+        .place
         .study
         .as_ref()
         .and_then(Study::rests_at)
@@ -63,7 +64,10 @@ fn fit_window(state: &mut State) {
     }
     let (hidden, scale) = (hides_future(ui), &track.marks.scale);
     let first = Extent::of(&track.session, &track.present, hidden).on(scale);
-    let second = state.comparison.as_ref().filter(|_| ui.study.is_some());
+    let second = state
+        .comparison
+        .as_ref()
+        .filter(|_| ui.place.study.is_some());
     let second = second.map_or(first, |run| Extent::of(&run.session, &run.present, hidden));
     ui.bottom.window = ui.bottom.window.fitted(
         &[first, second],
@@ -76,6 +80,7 @@ fn fit_window(state: &mut State) {
 fn include_named_events(state: &mut State) {
     let (now, ui) = (state.track.session.now(), &mut state.ui);
     let study = ui
+        .place
         .study
         .as_ref()
         .filter(|it| it.rests_at().is_some_and(|at| now <= at));

@@ -1,50 +1,57 @@
-//! The addresses of dialogs: the checker, a sweep, a case, a glossary term and the lesson editor.
+//! The addresses of dialogs: the tools, a sweep and a glossary term.
 
-use super::{Effect, State};
-use crate::action::Change;
+use super::State;
 use crate::address::{self, RequestedRun, share::LinkOptions};
-use crate::study::CourseAction;
+use crate::place::TOOLS;
 use crate::ui::{Dialog, MAX_CASE, SweepRequest};
 use crate::view::Ui;
 use quorumscope_core::export::link::query_of;
 use serde_json::{Value, json};
 use std::rc::Rc;
 
-/// The parameter of the address that opens the checker.
-const CHECKER: &str = "checker";
-
 impl State {
+    /// Opens the tool that the address names, if the place offers it.
+    pub(super) fn restore_tool(&mut self) {
+        for (name, value) in query_of(&self.address.url) {
+            match TOOLS
+                .iter()
+                .find(|it| it.1.eq_ignore_ascii_case(&name))
+                .map(|it| it.0)
+            {
+                // Their runs depend on the lesson, and it may not allow them.
+                Some(Dialog::Game | Dialog::Editor(_)) if self.address.followed.is_some() => {}
+                Some(Dialog::Game) => {
+                    self.open_case(value.trim().parse().unwrap_or(u64::from(value.is_empty())))
+                }
+                Some(tool) if self.ui.may_open(tool) => {
+                    // The lesson editor continues its draft.
+                    self.ui.dialogs.lesson_to_edit = None;
+                    self.show_dialog(Some(tool));
+                }
+                _ => {}
+            }
+        }
+    }
+
     /// Opens the dialog that the address asks for.
     pub(super) fn restore_dialog(&mut self, requested: &RequestedRun) {
         self.ui
-            .dialogs
-            .open
+            .place
+            .dialog
             .take_if(|open| matches!(open, Dialog::Sweep | Dialog::Game));
         if let Some(number) = requested.view.as_ref().and_then(|it| it["case"].as_u64()) {
             self.open_case(number);
         }
-        for (name, value) in query_of(&self.environment.address()) {
-            match &*name.to_ascii_lowercase() {
-                CHECKER => self.show_dialog(Some(Dialog::Checker)),
-                "case" => {
-                    self.open_case(value.trim().parse().unwrap_or(u64::from(value.is_empty())));
-                    self.emit(Effect::RemoveParameter(name));
-                }
-                "term" => {
-                    self.define(value);
-                    self.emit(Effect::RemoveParameter(name));
-                }
-                "lesson-editor" if !self.ui.mode.locked => {
-                    self.delegate(Change::Study(CourseAction::Edit(None)).into());
-                    self.emit(Effect::RemoveParameter(name));
-                }
-                _ => {}
+        self.restore_tool();
+        for (name, value) in query_of(&self.address.url) {
+            if name.eq_ignore_ascii_case("term") {
+                self.define(value);
             }
         }
         let packed = requested.view.as_ref().map(|view| view["sweep"].clone());
         if let Some(document) = packed
             .filter(Value::is_object)
-            .or_else(|| self.take_sweep_parameters())
+            .or_else(|| self.sweep_parameters())
             && self.ui.may_open(Dialog::Sweep)
         {
             self.ui.dialogs.sweep = Some(SweepRequest::new(
@@ -58,14 +65,14 @@ impl State {
     /// Opens the game at a case, if there is one of this number.
     fn open_case(&mut self, number: u64) {
         if (1..=MAX_CASE.into()).contains(&number) {
-            self.ui.dialogs.case = Some(number as u32);
+            self.ui.place.case = number as u32;
             self.show_dialog(Some(Dialog::Game));
         }
     }
 
-    /// Builds a sweep from the URL parameters `vary`, `seeds` and `metric`, and removes them: the
+    /// Builds a sweep from the URL parameters `vary`, `seeds` and `metric`. The
     /// fragment holds the sweep from then on.
-    fn take_sweep_parameters(&mut self) -> Option<Value> {
+    fn sweep_parameters(&self) -> Option<Value> {
         let (mut document, mut vary) = (json!({}), Vec::new());
         for (name, text) in query_of(&self.environment.address()) {
             match &*name.to_ascii_lowercase() {
@@ -75,23 +82,13 @@ impl State {
                 }),
                 "seeds" => document["seeds"] = text.parse::<u64>().map_or(text.into(), Value::from),
                 "metric" => document["metrics"] = json!([text]),
-                _ => continue,
+                _ => {}
             }
-            self.emit(Effect::RemoveParameter(name));
         }
         (!vary.is_empty()).then(|| {
             document["vary"] = vary.into();
             document
         })
-    }
-}
-
-/// The query and fragment that open the checker on top of a course page.
-pub(super) fn checker_link(lesson_link: Option<Rc<str>>) -> Rc<str> {
-    let lesson_link = lesson_link.unwrap_or_default();
-    match lesson_link.is_empty() || lesson_link.starts_with('#') {
-        true => format!("{CHECKER}{lesson_link}").into(),
-        false => format!("{CHECKER}&{lesson_link}").into(),
     }
 }
 
@@ -101,7 +98,7 @@ pub(super) fn sweep_link(ui: &Ui) -> Option<(Rc<str>, LinkOptions)> {
         .dialogs
         .sweep
         .as_ref()
-        .filter(|_| ui.dialogs.open == Some(Dialog::Sweep))?;
+        .filter(|_| ui.place.dialog == Some(Dialog::Sweep))?;
     let options = LinkOptions {
         view: Some(json!({ "sweep": request.document })),
         ..LinkOptions::default()

@@ -120,7 +120,7 @@ impl State {
             UiAction::Compare(variation) => self.ui.comparison = variation,
             UiAction::Viewpoint(node) => self.ui.selection.viewpoint = node,
             UiAction::Witnesses(witnesses) => self.ui.selection.pool(witnesses),
-            UiAction::Case(number) => self.ui.dialogs.case = Some(number),
+            UiAction::Case(number) => self.ui.place.case = number,
             UiAction::Follow(follow) => {
                 let window = self.window();
                 self.ui.bottom.window = Window { follow, ..window };
@@ -136,6 +136,7 @@ impl State {
             UiAction::MenuHere(node) => self.open_menu_at_node(node),
             UiAction::Notify(notice) => self.notice = notice,
             UiAction::Reject(file) => self.ui.dialogs.rejected = Some(file),
+            UiAction::SaveDraft(text) => self.ui.dialogs.draft = text,
             UiAction::ShowGhost(shown) => self.track.session.show_ghost(shown),
             UiAction::SetLanguage(code) => self.emit(Effect::SwitchLanguage(code)),
             UiAction::PickInto(list) => self.ui.tools.picking = Some(list),
@@ -156,7 +157,7 @@ impl State {
     /// Opens a dialog if the page offers it, or closes the open one.
     pub(super) fn show_dialog(&mut self, dialog: Option<Dialog>) {
         let dialog = dialog.filter(|it| self.ui.may_open(*it));
-        (self.ui.dialogs.open, self.ui.dialogs.term) = (dialog, None);
+        (self.ui.place.dialog, self.ui.dialogs.term) = (dialog, None);
         // These dialogs execute runs of their own, which playback would slow down.
         let computes = matches!(
             dialog,
@@ -198,11 +199,18 @@ impl State {
         self.player.stepped = false;
         self.edits.field = None;
         let previous = Rc::clone(&self.track.scenario);
+        let before = self.track.session.last_change();
         match step {
             History::Undo => self.track.session.undo(),
             History::Redo => self.track.session.redo(),
             History::Flip => self.track.session.flip(),
         }
+        // An edit keeps the comparison, but each unrelated run has its own.
+        let after = self.track.session.last_change();
+        if before.max(after).1 {
+            self.ui.comparison = self.track.comparisons.get(after.0).cloned().flatten();
+        }
+        self.address.keeps_entry = true;
         self.continue_seek();
         self.on_run_changed();
         self.signal(Signal::HistoryMoved(

@@ -72,7 +72,7 @@ impl State {
 
     /// Opens another scenario, paused at a moment.
     fn open_at(&mut self, scenario: &Scenario, moment: Time) {
-        self.leave_course();
+        self.explore();
         self.open_scenario(scenario);
         self.playback.set_playing(false);
         self.navigate(&Navigation::Seek(moment));
@@ -98,16 +98,6 @@ impl State {
         self.on_run_changed();
     }
 
-    /// Leaves the course, if it is open.
-    pub fn leave_course(&mut self) {
-        if self.ui.study.take().is_some() {
-            self.lesson.evaluation = None;
-            self.track.has_goal = false;
-            self.load_notes();
-            self.reveal_faults();
-        }
-    }
-
     /// Reveals the faults that an exercise had hidden.
     pub(crate) fn reveal_faults(&mut self) {
         if std::mem::take(&mut self.ui.mode.hides_faults) {
@@ -119,8 +109,9 @@ impl State {
 
     /// Opens another scenario at its start, if it is valid.
     pub(crate) fn open_scenario(&mut self, scenario: &Scenario) {
+        let preset = self.track.preset;
         if *scenario == *self.track.scenario {
-            return self.apply_preset_comparison();
+            return self.apply_preset_comparison(preset);
         }
         if let Err(problem) = check(scenario) {
             return self.show_problem(&problem);
@@ -133,7 +124,7 @@ impl State {
         self.on_run_changed();
         self.fit_speed();
         self.apply_opening_speed();
-        self.apply_preset_comparison();
+        self.apply_preset_comparison(preset);
         if self.track.preset.is_some() && !self.ui.preferences.reduced_motion {
             self.playback.set_playing(true);
         }

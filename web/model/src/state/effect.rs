@@ -1,6 +1,6 @@
 //! Effects: what the model asks the browser to do.
 
-use super::State;
+use super::{HistoryEntry, State};
 use crate::action::Action;
 use crate::ui::{PageRegion, Picture, Theme};
 use quorumscope_core::systems::Absent;
@@ -18,11 +18,11 @@ pub enum Effect {
     Cursor(Picture, bool),
     /// Writes a key and its value to local storage.
     Store(String, &'static str),
-    /// Replaces the address, without adding a history entry.
-    WriteAddress(String),
-    /// Removes a parameter from the address.
-    RemoveParameter(String),
-    /// Names the tab after a scenario's title; an empty one restores the page's own.
+    /// Replaces the current history entry.
+    ReplaceEntry(HistoryEntry),
+    /// Adds a history entry.
+    PushEntry(HistoryEntry),
+    /// Names the tab; an empty title restores the page's own.
     SetTitle(String),
     /// Applies and saves a colour theme.
     SetTheme(Theme),

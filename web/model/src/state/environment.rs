@@ -9,6 +9,8 @@ pub trait Environment {
     fn now_ms(&self) -> f64;
     /// The page's full URL.
     fn address(&self) -> String;
+    /// The state of the current [history entry](super::HistoryEntry), if the page has written one.
+    fn entry_state(&self) -> Option<String>;
     /// A value in local storage.
     fn stored(&self, key: &str) -> Option<String>;
     /// Whether the page is in a frame.

@@ -2,11 +2,11 @@
 
 use super::Controller;
 use super::editing::no_effect::NoEffectReason;
+use super::history::Written;
 use super::narration::announcer::Announcer;
 use super::narration::notes::Notes;
 use crate::action::Action;
 use crate::address::RequestedRun;
-use crate::address::share::LinkOptions;
 use crate::narration::narrator::Line;
 use crate::narration::narrator::caption::Violation;
 use crate::view::{ComparisonRun, Explanation, Harmless};
@@ -53,11 +53,17 @@ pub struct EditState {
 /// The state of the browser's URL.
 #[derive(Default)]
 pub(crate) struct AddressState {
-    /// The link and the view that were written last.
-    pub(crate) written: Option<(Rc<str>, LinkOptions)>,
-    /// The scenario and course page that were open when a lesson URL was followed. The URL is kept
-    /// until either changes, so that a reload retries it.
-    pub(crate) held: Option<(Rc<Scenario>, Option<Rc<str>>)>,
+    /// The address that was written or followed last. The browser's may lag behind it.
+    pub(crate) url: String,
+    /// What that was written from.
+    pub(crate) written: Option<Written>,
+    /// Whether the next write replaces the history entry, even if the place has changed.
+    pub(crate) keeps_entry: bool,
+    /// While the place in the address has yet to open: the run on the stage. The address stays until
+    /// that run changes, so that a reload tries again.
+    pub(crate) followed: Option<Rc<Scenario>>,
+    /// See [`View::place_link`](crate::view::View::place_link).
+    pub(crate) place_link: Rc<str>,
 }
 
 /// The text that accompanies the run.
@@ -74,8 +80,6 @@ pub(crate) struct NarrationState {
 /// The evaluation of a lesson's step.
 #[derive(Default)]
 pub(crate) struct LessonState {
-    /// The address names a lesson, which has neither opened nor failed to.
-    pub(crate) is_awaited: bool,
     /// The running `Evaluation`, or the tests of a lab. Its type is erased, so that its code loads only with the course.
     pub(crate) evaluation: Option<Box<dyn Any>>,
     /// The scenario that was last compared with the step's.

@@ -29,6 +29,7 @@ impl State {
             steady_from: self.track.steady_since(),
             halt: self
                 .ui
+                .place
                 .study
                 .as_ref()
                 .and_then(Study::stop_at)
@@ -81,7 +82,9 @@ impl State {
 
     /// Whether a comparison run is shown or requested.
     pub fn has_comparison(&self) -> bool {
-        self.ui.comparison.is_some() || self.comparison.is_some() || self.ui.second_run().is_some()
+        self.ui.shown_comparison().is_some()
+            || self.comparison.is_some()
+            || self.ui.second_run().is_some()
     }
 
     /// The runs beside the main one.
@@ -106,6 +109,7 @@ impl State {
             || self.view.clock.busy != self.track.session.busy()
             || self.view.announcement != *self.narration.announcer.text()
             || self.view.ui != self.ui
+            || self.has_unsaved_bookmarks()
             || self.view.diagram_scale != self.track.marks.scale
             || self.is_comparison_stale()
     }

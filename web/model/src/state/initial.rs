@@ -1,16 +1,16 @@
 //! The state when the page opens.
 
-use super::fields::{LoadState, PlayerState};
+use super::fields::{AddressState, LoadState, PlayerState};
 use super::startup::Startup;
 use super::track::Track;
+use super::workspace::Owner;
 use super::{Effect, Environment, State, view_model};
-use crate::action::Change;
 use crate::address;
 use crate::address::options::Options;
+use crate::place::Place;
 use crate::run::delay::sampled_mean;
 use crate::scene::spacetime::Window;
 use crate::state::startup::from_seconds;
-use crate::study::CourseAction;
 use crate::ui::{BottomPanel, Level, Panel, StepUnit, Theme};
 use crate::view::state::{
     BottomState, Dialogs, FaultTools, Mode, Preferences, Selection, SideState, Timeline, Ui,
@@ -59,7 +59,12 @@ impl State {
             narration: Default::default(),
             derived: Default::default(),
             pointers: Default::default(),
-            address: Default::default(),
+            address: AddressState {
+                url: environment.address(),
+                ..AddressState::default()
+            },
+            bookmarks: Default::default(),
+            workspaces: Default::default(),
             rendered_at: 0.0,
             track,
             playback,
@@ -76,23 +81,12 @@ impl State {
         }
         state.ui.side.panel = state.ui.shown_panel().unwrap_or(Panel::Overview);
         state.on_run_changed();
-        state.request_lesson();
-        state
-    }
-
-    /// Opens the lesson that the address names, unless the page is read-only.
-    fn request_lesson(&mut self) {
-        let Some((chapter, step)) = self.options.lesson.clone().filter(|_| !self.options.locked)
-        else {
-            return;
-        };
-        self.lesson.is_awaited = true;
-        // If the lesson does not arrive, a reload must ask for it again.
-        self.address.held = Some((Rc::clone(&self.track.scenario), None));
-        match self.options.custom_lesson {
-            true => self.follow_lesson_address(),
-            false => self.delegate(Change::Study(CourseAction::Find(chapter.into(), step)).into()),
+        // A read-only page opens no lesson.
+        if state.options.lesson.is_some() && !state.options.locked {
+            state.workspaces.owner = Owner::Nobody;
+            state.follow_lesson(state.environment.address().into());
         }
+        state
     }
 }
 
@@ -143,7 +137,7 @@ fn ui(options: &Options, scenario: &Scenario, reduced_motion: bool, theme: Theme
         dialogs: Dialogs::default(),
         comparison: options.comparison.clone(),
         tour: None,
-        study: None,
+        place: Place::EXPLORE,
     }
 }
 

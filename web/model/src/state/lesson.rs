@@ -12,7 +12,7 @@ use std::rc::Rc;
 impl State {
     /// Changes the state of the open course.
     pub fn update_study(&mut self, change: impl FnOnce(&mut Study)) {
-        if let Some(study) = &mut self.ui.study {
+        if let Some(study) = &mut self.ui.place.study {
             change(study);
         }
     }
@@ -20,7 +20,7 @@ impl State {
     /// Changes the learner's progress, which the lesson's controller then saves and reports.
     pub fn record(&mut self, change: impl FnOnce(&mut Progress)) {
         self.signal(Signal::Recording);
-        let Some(study) = &mut self.ui.study else {
+        let Some(study) = &mut self.ui.place.study else {
             return;
         };
         let before = Rc::clone(&study.progress);

@@ -1,20 +1,19 @@
 //! Links and the address: follows a new address, writes the current one, and checks that a shared
 //! run ends with the trace hash that its link carries.
 
-use super::dialog_links::{checker_link, sweep_link};
+use super::history::Bookmarks;
+use super::workspace::Owner;
 use super::{Controller, Effect, Signal, State};
 use crate::action::{Action, Change, External, Navigation};
-use crate::address::share::{LinkOptions, link};
 use crate::address::{self, RequestedRun, link_view};
 use crate::run::trail::Trail;
 use crate::state::comparison::paired_variation;
-use crate::study::{CourseAction, OwnLessons, Study};
-use crate::ui::{Dialog, Notice};
+use crate::study::{CourseAction, Section};
+use crate::ui::{Notice, PageRegion, Panel};
 use quorumscope_core::analysis::preset::Preset;
-use quorumscope_core::course::curriculum::MARK;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::engine::trace::event_log::EventLog;
-use quorumscope_core::export::link::{missing_systems, warnings};
+use quorumscope_core::export::link::{find_in, missing_systems, warnings};
 use quorumscope_core::systems::{self, presets};
 use quorumscope_core::t;
 use std::cell::RefCell;
@@ -29,6 +28,7 @@ impl Controller for Links {
         if state.loading.parser_failed && state.view.version > 0 {
             return state.emit(Effect::Reload);
         }
+        state.restore_bookmarks();
         state.identify_scenario();
         if let Some(requested) = state.loading.opening.take() {
             state.restore(&requested);
@@ -49,7 +49,20 @@ impl Controller for Links {
     fn on(&self, state: &mut State, signal: Signal<'_>) {
         match signal {
             _ if !state.is_restored() => {}
-            Signal::RunChanged | Signal::SystemLoaded => state.identify_scenario(),
+            Signal::RunChanged => {
+                // Whoever changes a vacant stage makes it their own.
+                if state.workspaces.owner == Owner::Nobody && state.track.session.can_undo_redo().0
+                {
+                    state.workspaces.owner = Owner::Visitor;
+                }
+                state.identify_scenario();
+            }
+            Signal::SystemLoaded => {
+                if state.address.followed.is_none() {
+                    state.show_own_run();
+                }
+                state.identify_scenario();
+            }
             Signal::Refreshing => {
                 if !state.track.link_has_hash && state.track.session.final_hash().is_some() {
                     state.verify_trace();
@@ -65,9 +78,6 @@ impl Controller for Links {
 thread_local! {
     /// The parsed presets of the systems that are loaded so far.
     static PRESETS: RefCell<Vec<(&'static Preset, Scenario)>> = const { RefCell::new(Vec::new()) };
-    /// A cache of the last encoded lessons and their URL fragment; `None` if they do not fit in
-    /// one.
-    static PACKED: RefCell<Option<(Rc<OwnLessons>, Option<String>)>> = const { RefCell::new(None) };
 }
 
 /// The preset that equals a scenario, ignoring commentary and node names.
@@ -84,29 +94,11 @@ fn preset_of(scenario: &Scenario) -> Option<&'static Preset> {
     })
 }
 
-/// The query and fragment that reopen the current course page.
-///
-/// Lessons that are not hosted on the site are encoded in the fragment; if they do not fit, the
-/// link is empty.
-fn lesson_link(study: &Study) -> Rc<str> {
-    let Some(own) = study.own.as_ref().filter(|own| own.path.is_none()) else {
-        return Rc::clone(&study.address);
-    };
-    PACKED.with_borrow_mut(|packed| {
-        packed.take_if(|(cached, _)| !Rc::ptr_eq(cached, own));
-        let pack = || (Rc::clone(own), own.bundle.fragment().ok());
-        let (_, fragment) = packed.get_or_insert_with(pack);
-        let link = fragment.as_ref().map(|it| format!("{}{it}", study.address));
-        link.unwrap_or_default().into()
-    })
-}
-
 impl State {
     /// Updates what is derived from the scenario: its preset, its estimated size and its link.
     fn identify_scenario(&mut self) {
         let revealed = !self.ui.mode.is_exercise() && !self.ui.hides_future();
         self.track.preset = revealed.then(|| preset_of(&self.track.scenario)).flatten();
-        self.emit(Effect::SetTitle(self.track.visible_scenario.title()));
         self.apply_opening_speed();
         self.track.forecast = self.track.session.forecast();
         self.write_link();
@@ -144,49 +136,79 @@ impl State {
         self.verify_trace();
     }
 
-    /// Opens the run that the address names, after loading its system if necessary.
-    pub(crate) fn follow_address(&mut self) {
-        let address = self.environment.address();
-        if address::has_course_fragment(&address) && !self.ui.mode.locked {
-            return self.follow_lesson_address();
+    /// Reads the bookmarks of the page before a reload.
+    fn restore_bookmarks(&mut self) {
+        self.bookmarks = Bookmarks::read(self.environment.entry_state());
+        self.bookmarks.set(Bookmarks::PAGE, "");
+        self.ui.dialogs.draft = self.bookmarks.get(Bookmarks::DRAFT).unwrap_or_default();
+        if self.workspaces.owner != Owner::Nobody {
+            return;
+        }
+        let key = Bookmarks::key(Section::Explore);
+        match self.bookmarks.get(key) {
+            Some(own) => self.fetch_in_background(missing_systems(&own)),
+            None => {
+                let own = address::read(&self.address.url)
+                    .unwrap_or_default()
+                    .scenario;
+                self.bookmarks
+                    .set(key, &address::link(&own, None).unwrap_or_default());
+            }
+        }
+    }
+
+    /// Goes to the place that the address names: after Back, Forward, or a new fragment.
+    fn follow_address(&mut self) {
+        let (address, entry) = (self.environment.address(), self.environment.entry_state());
+        let is_return = entry.is_some();
+        self.address.url.clone_from(&address);
+        self.workspaces.wanted = None;
+        self.loading.queued.retain(|it| !it.is_for_course());
+        let page = Bookmarks::read(entry).get(Bookmarks::PAGE);
+        let page = page.or_else(|| address::is_lesson(&address).then(|| address.as_str().into()));
+        if let Some(page) = page.filter(|_| !self.ui.mode.locked) {
+            self.ui.place.dialog = None;
+            return self.follow_lesson(page);
         }
         if let Some(&absent) = missing_systems(&address).first() {
+            self.hold_address();
             return self.load_then(absent, External::Address.into());
         }
         match address::read(&address) {
-            Ok(requested) => self.open_requested(&requested),
+            Ok(mut requested) => {
+                self.explore();
+                // The run was too long for a link.
+                if is_return && find_in(&address).is_none() && self.track.link.is_empty() {
+                    requested.scenario = Scenario::clone(&self.track.scenario);
+                }
+                self.open_requested(&requested, is_return);
+            }
             Err(problem) => self.show_problem(&problem),
         }
     }
 
-    /// Opens the instructor's lessons that the address names or contains.
-    pub(crate) fn follow_lesson_address(&mut self) {
-        let address = self.environment.address();
-        let location = self.ui.study.as_ref().map(|it| Rc::clone(&it.address));
-        self.address.held = Some((Rc::clone(&self.track.scenario), location));
-        self.address.written = None;
-        self.emit(Effect::WriteAddress(address.clone()));
-        self.dispatch(Change::Study(CourseAction::OpenLink(address.into())).into());
+    /// Opens the page of the course that a link names, in place of the current history entry.
+    pub(super) fn follow_lesson(&mut self, link: Rc<str>) {
+        self.hold_address();
+        self.delegate(Change::Study(CourseAction::Follow(link)).into());
     }
 
-    /// Whether the browser's URL must stay on the lesson link that the user opened: true until the
-    /// scenario or the course page changes.
-    fn holds_address(&mut self) -> bool {
-        let location = self.ui.study.as_ref().map(|it| it.address.as_ptr());
-        self.address.held.take_if(|(run, held)| {
-            let same_page = held.as_deref().map(str::as_ptr) == location;
-            !same_page || *run != self.track.scenario
-        });
-        self.address.held.is_some()
-    }
-
-    fn open_requested(&mut self, requested: &RequestedRun) {
-        self.leave_course();
-        self.open_scenario(&requested.scenario);
+    /// Opens a link's run in Explore. After Back or Forward, the panels and the focus follow.
+    fn open_requested(&mut self, requested: &RequestedRun, is_return: bool) {
+        (self.address.followed, self.address.written) = (None, None);
+        self.workspaces.owner = Owner::Visitor;
+        if is_return {
+            self.ui.place.dialog = None;
+            self.ui.side.panel = Panel::Overview;
+            self.emit(Effect::ScrollTo(PageRegion::Place));
+        }
+        if requested.scenario != *self.track.scenario {
+            self.open_scenario(&requested.scenario);
+        }
+        self.ui.comparison = None;
         self.show_default_bottom_panel();
         if let Some(moment) = requested.moment {
-            self.playback.set_playing(false);
-            self.navigate(&Navigation::Seek(moment));
+            self.navigate(&Navigation::PauseAt(moment));
         }
         self.restore(requested);
     }
@@ -243,54 +265,5 @@ impl State {
             });
         }
         self.track.link = link.unwrap_or_default().into();
-    }
-
-    /// Writes the page's state to the address, so that a reload restores it.
-    ///
-    /// During playback the address has no time, so a reload starts from the beginning.
-    fn write_address(&mut self) {
-        if self.track.session.busy() || self.holds_address() {
-            return;
-        }
-        let is_checking = self.ui.dialogs.open == Some(Dialog::Checker);
-        let location = match &self.ui.study {
-            study if is_checking => (
-                checker_link(study.as_ref().map(lesson_link)),
-                LinkOptions::default(),
-            ),
-            Some(study) => (lesson_link(study), LinkOptions::default()),
-            None => sweep_link(&self.ui)
-                .unwrap_or_else(|| (Rc::clone(&self.track.link), self.link_options())),
-        };
-        if self.address.written.as_ref() == Some(&location) {
-            return;
-        }
-        let url = self.environment.address();
-        let address = match self.ui.study.is_some() || is_checking {
-            true => {
-                let (query, fragment) = location
-                    .0
-                    .split_at(location.0.find(MARK).unwrap_or(location.0.len()));
-                address::with_lesson(&url, Some(query)) + fragment
-            }
-            false => {
-                let link = link("", &location.0, &location.1).unwrap_or_default();
-                let base = address::is_lesson(&url).then(|| address::with_lesson(&url, None));
-                base.unwrap_or_default() + &link
-            }
-        };
-        self.emit(Effect::WriteAddress(address));
-        self.address.written = Some(location);
-    }
-
-    /// The view state that a link restores.
-    fn link_options(&self) -> LinkOptions {
-        let paused = self.player.paused_by_user && !self.playback.playing;
-        let shown = link_view::encode_panels(&self.ui, &self.track.scenario);
-        LinkOptions {
-            moment: paused.then(|| self.track.session.now()),
-            view: link_view::merge(shown, link_view::encode_selection(&self.ui)),
-            frame: None,
-        }
     }
 }

@@ -26,25 +26,30 @@ impl State {
     pub fn has_need(&self, need: Need) -> bool {
         match need {
             Need::Always => true,
-            Need::Panel(panel) => self.ui.shown_panel() == Some(panel) && !self.lesson.is_awaited,
+            Need::Panel(panel) => self.ui.shown_panel() == Some(panel) && !self.awaits_lesson(),
             Need::Dialog(dialog) => {
-                self.ui.dialogs.open.as_ref().map(discriminant) == Some(discriminant(&dialog))
+                self.ui.place.dialog.as_ref().map(discriminant) == Some(discriminant(&dialog))
             }
             Need::Action(is_own) => self.loading.queued.iter().any(is_own),
             Need::If(holds) => holds(self),
         }
     }
 
+    /// Whether the address names a lesson, which has neither opened nor failed to.
+    const fn awaits_lesson(&self) -> bool {
+        self.address.followed.is_some() && self.ui.place.study.is_none() && self.notice.is_none()
+    }
+
     /// Whether the side panel shows the main settings.
     #[must_use]
     pub fn shows_main_settings(&self) -> bool {
-        self.ui.offers(Panel::Overview) && !self.lesson.is_awaited
+        self.ui.offers(Panel::Overview) && !self.awaits_lesson()
     }
 
     /// Whether the side panel may suggest a next step.
     #[must_use]
     pub fn shows_suggestion(&self) -> bool {
-        self.view.has_room_for_suggestion() && !self.lesson.is_awaited
+        self.view.has_room_for_suggestion() && !self.awaits_lesson()
     }
 
     /// Whether the page shows the context menu, handles of script actions, the buttons of a node or
@@ -64,14 +69,14 @@ impl State {
     /// Withdraws the dialog and the actions that wait for a feature that failed to load, so that
     /// they do not surprise the user when it arrives after all. Returns whether there were any.
     pub fn withdraw(&mut self, needs: &[Need]) -> bool {
-        let before = (self.ui.dialogs.open, self.loading.queued.len());
+        let before = (self.ui.place.dialog, self.loading.queued.len());
         for need in needs {
             match need {
-                Need::Dialog(_) if self.has_need(*need) => self.ui.dialogs.open = None,
+                Need::Dialog(_) if self.has_need(*need) => self.ui.place.dialog = None,
                 Need::Action(is_own) => self.loading.queued.retain(|it| !is_own(it)),
                 _ => {}
             }
         }
-        before != (self.ui.dialogs.open, self.loading.queued.len())
+        before != (self.ui.place.dialog, self.loading.queued.len())
     }
 }

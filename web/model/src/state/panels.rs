@@ -16,7 +16,7 @@ impl State {
     /// Whether the layout is the user's own, and not that of a host page, a lesson or the address.
     fn is_user_layout(&self) -> bool {
         let ui = &self.ui;
-        !self.is_framed() && !ui.mode.embed && ui.mode.hidden.is_empty() && ui.study.is_none()
+        !self.is_framed() && !ui.mode.embed && ui.mode.hidden.is_empty() && ui.place.study.is_none()
     }
 
     fn save_panel<T: Copy + PartialEq>(

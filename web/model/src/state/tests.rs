@@ -2,13 +2,16 @@
 
 mod audit;
 mod conclusions;
+mod course;
 mod editing;
 mod experiments;
+mod journeys;
 mod lesson;
 mod links;
 mod loading;
 mod narration;
 mod outcome;
+mod places;
 mod playback;
 mod services;
 mod systems;
@@ -29,7 +32,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 const SITE: &str = "https://quorumscope.example/";
-const CONTROLLERS: [&dyn Controller; 8] = [
+const CONTROLLERS: [&dyn Controller; 9] = [
     &super::links::Links,
     &super::comparison::Comparing,
     &super::editing::Editing,
@@ -38,6 +41,7 @@ const CONTROLLERS: [&dyn Controller; 8] = [
     &super::outcome::Explaining,
     &super::audit::Auditing,
     &super::diagram::Diagram,
+    &course::Lessons,
 ];
 const LINKS: usize = 0;
 const EDITING: usize = 2;
@@ -46,13 +50,23 @@ const EDITING: usize = 2;
 #[derive(Default)]
 struct Browser {
     wall: Cell<f64>,
-    address: RefCell<String>,
+    /// The history entries, each with its address and its state, and the index of the current one.
+    entries: RefCell<Vec<(String, Option<String>)>>,
+    current: Cell<usize>,
+    title: RefCell<String>,
     storage: RefCell<BTreeMap<String, String>>,
     is_framed: bool,
     ms_per_reading: f64,
 }
 
 impl Browser {
+    fn push(&self, address: String, state: Option<String>) {
+        let mut entries = self.entries.borrow_mut();
+        entries.truncate(self.current.get() + 1);
+        self.current.set(entries.len());
+        entries.push((address, state));
+    }
+
     /// Each reading of its clock takes time, so long work is spread over frames.
     fn slow() -> Rc<Self> {
         Rc::new(Self {
@@ -67,7 +81,10 @@ impl Environment for Browser {
         self.wall.replace(self.wall.get() + self.ms_per_reading)
     }
     fn address(&self) -> String {
-        self.address.borrow().clone()
+        self.entries.borrow()[self.current.get()].0.clone()
+    }
+    fn entry_state(&self) -> Option<String> {
+        self.entries.borrow()[self.current.get()].1.clone()
     }
     fn stored(&self, key: &str) -> Option<String> {
         self.storage.borrow().get(key).cloned()
@@ -94,9 +111,17 @@ struct Page {
 impl Page {
     /// A page on which no feature has loaded.
     fn bare(browser: &Rc<Browser>, path: &str) -> Self {
-        let url = format!("{SITE}{path}");
-        let startup = Startup::of(options(&query_of(&url)), address::read(&url), &**browser);
-        browser.address.replace(url);
+        browser.push(format!("{SITE}{path}"), None);
+        Self::start(browser)
+    }
+
+    fn start(browser: &Rc<Browser>) -> Self {
+        let url = browser.address();
+        let mut options = options(&query_of(&url));
+        if address::has_course_fragment(&url) {
+            options.request_custom_lesson();
+        }
+        let startup = Startup::of(options, address::read(&url), &**browser);
         let mut page = Self {
             state: State::new(startup, browser.clone()),
             browser: browser.clone(),
@@ -106,11 +131,14 @@ impl Page {
     }
 
     fn open_in(browser: &Rc<Browser>, path: &str) -> Self {
-        let mut page = Self::bare(browser, path);
+        Self::bare(browser, path).loaded()
+    }
+
+    fn loaded(mut self) -> Self {
         for rank in 0..CONTROLLERS.len() {
-            page.load(rank);
+            self.load(rank);
         }
-        page
+        self
     }
 
     fn open(path: &str) -> Self {
@@ -119,7 +147,18 @@ impl Page {
 
     /// Opens the address that this page has written.
     fn reload(&self) -> Self {
-        Self::open_in(&self.browser, &self.browser.address()[SITE.len()..])
+        Self::start(&self.browser).loaded()
+    }
+
+    /// Presses Back or Forward; false if there is no such entry.
+    fn go(&mut self, entries: isize) -> bool {
+        let index = self.browser.current.get().wrapping_add_signed(entries);
+        let exists = index < self.browser.entries.borrow().len();
+        if exists {
+            self.browser.current.set(index);
+            self.act(External::Address);
+        }
+        exists
     }
 
     fn load(&mut self, rank: usize) -> Vec<Effect> {
@@ -137,9 +176,14 @@ impl Page {
                         .borrow_mut()
                         .insert(key.clone(), (*value).into());
                 }
-                Effect::WriteAddress(link) if link.starts_with('#') => {
-                    self.browser.address.replace(format!("{SITE}{link}"));
+                Effect::ReplaceEntry(it) => {
+                    self.browser.entries.borrow_mut()[self.browser.current.get()] =
+                        (it.address.clone(), Some(it.state.clone()));
                 }
+                Effect::PushEntry(it) => self
+                    .browser
+                    .push(it.address.clone(), Some(it.state.clone())),
+                Effect::SetTitle(title) => title.clone_into(&mut self.browser.title.borrow_mut()),
                 _ => {}
             }
         }

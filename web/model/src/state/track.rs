@@ -3,6 +3,7 @@
 //! Playback, the selection and the panels are elsewhere, because a comparison run shares them.
 
 use crate::address::RunFingerprint;
+use crate::edit::variation::Variation;
 use crate::narration::narrator::caption::{Captioner, Violation, fallback, violations};
 use crate::narration::narrator::story::Story;
 use crate::narration::narrator::{Line, Narrator, Tone};
@@ -88,6 +89,8 @@ pub struct Track {
     pub(crate) explanation: Option<Explained>,
     /// How many violations were announced.
     pub(crate) announced_violations: usize,
+    /// The comparison that was beside the run after each change.
+    pub(crate) comparisons: Vec<Option<Variation>>,
 }
 
 /// What the choice of a caption depends on.
@@ -139,6 +142,7 @@ impl Track {
             captioner: Captioner::default(),
             explanation: None,
             announced_violations: 0,
+            comparisons: Vec::new(),
         }
     }
 
@@ -152,6 +156,15 @@ impl Track {
         self.session.precompute(more);
         self.scenario = Rc::new(self.session.scenario());
         self.visible_scenario = visible_scenario(&self.session, &self.scenario);
+    }
+
+    /// Keeps the comparison beside this run, for an undo or a redo that returns to it.
+    pub(crate) fn note_comparison(&mut self, comparison: Option<&Variation>) {
+        let (depth, _) = self.session.last_change();
+        while self.comparisons.len() <= depth {
+            self.comparisons.push(None);
+        }
+        self.comparisons[depth] = comparison.cloned();
     }
 
     /// The default playback speed for this run.

@@ -15,7 +15,7 @@ use std::rc::Rc;
 impl State {
     /// Rebuilds the view.
     pub fn refresh(&mut self) {
-        self.lesson.is_awaited &= self.ui.study.is_none() && self.notice.is_none();
+        self.track.note_comparison(self.ui.comparison.as_ref());
         self.sync_notes();
         self.track.refresh(self.flash_span());
         self.update_focus();
@@ -52,7 +52,11 @@ impl State {
             can_undo,
             can_redo,
             preset: track.preset,
-            link: Rc::clone(&track.link),
+            link: match self.ui.mode.is_exercise() {
+                true => "".into(),
+                false => Rc::clone(&track.link),
+            },
+            place_link: Rc::clone(&self.address.place_link),
             final_hash: track.session.final_hash(),
             matches_link: track.matches_link,
             clock: self.clock(),
@@ -179,6 +183,7 @@ pub(crate) fn initial(track: &Track, playback: &Playback, ui: &Ui) -> View {
         can_redo: false,
         preset: None,
         link: "".into(),
+        place_link: "".into(),
         final_hash: None,
         matches_link: false,
         clock: clock(track, playback),

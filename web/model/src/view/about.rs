@@ -16,7 +16,7 @@ impl View {
     /// Whether the author's commentary is shown instead of the page's suggestions.
     #[must_use]
     pub fn has_commentary(&self) -> bool {
-        self.ui.study.is_none() && self.scenario.has_commentary()
+        self.ui.place.study.is_none() && self.scenario.has_commentary()
     }
 
     /// The notes that are shown now, all of one moment.
@@ -45,7 +45,7 @@ impl View {
     pub fn compared_system(&self) -> Option<&'static str> {
         let spec = self.present.spec;
         let differs = self.compared_runs().any(|it| it.present.spec != spec);
-        (differs && self.ui.study.is_none()).then(|| short_title(spec))
+        (differs && self.ui.place.study.is_none()).then(|| short_title(spec))
     }
 
     /// A summary of the cluster: `4 replicas, 1 Byzantine node`.

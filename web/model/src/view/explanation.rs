@@ -67,7 +67,7 @@ impl View {
     pub fn volunteers_reason(&self) -> bool {
         let ui = &self.ui;
         ui.bottom.reason == ReasonMode::Automatic
-            && ui.study.is_none()
+            && ui.place.study.is_none()
             && ui.bottom.panel == BottomPanel::of(&self.scenario)
     }
 

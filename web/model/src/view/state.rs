@@ -4,6 +4,7 @@ use super::ReasonMode;
 use crate::edit::forms::Draft;
 use crate::edit::variation::Variation;
 use crate::geometry::{Point, Stroke};
+use crate::place::Place;
 use crate::scene::layout::zoom;
 use crate::scene::spacetime::Window;
 use crate::study::{Shared, Study};
@@ -41,20 +42,20 @@ pub struct Ui {
     pub timeline: Timeline,
     /// The fault that is being entered.
     pub tools: FaultTools,
-    /// The dialogs.
+    /// The inputs of dialogs.
     pub dialogs: Dialogs,
     /// How the comparison run differs, if there is one.
     pub comparison: Option<Variation>,
     /// The tour, on a first visit.
     pub tour: Option<Tour>,
-    /// The course, while it is open.
-    pub study: Option<Study>,
+    /// Where the visitor is.
+    pub place: Place,
 }
 
 impl Ui {
     /// Whether the page offers a side panel.
     pub fn offers(&self, panel: Panel) -> bool {
-        let (mode, in_course) = (&self.mode, self.study.is_some());
+        let (mode, in_course) = (&self.mode, self.place.study.is_some());
         let hides = |name| mode.hidden.contains(&name);
         let is_hidden = Panel::ALL
             .iter()
@@ -86,20 +87,31 @@ impl Ui {
     /// Whether the future of the run is hidden, because it answers an open question.
     #[must_use]
     pub fn hides_future(&self) -> bool {
-        self.study.as_ref().is_some_and(Study::hides_future)
+        self.place.study.as_ref().is_some_and(Study::hides_future)
+    }
+
+    /// How the comparison run differs, unless the course or hidden faults keep it off the stage.
+    #[must_use]
+    pub fn shown_comparison(&self) -> Option<&Variation> {
+        let is_shown = self.place.study.is_none() && !self.mode.hides_faults;
+        self.comparison.as_ref().filter(|_| is_shown)
     }
 
     /// A lesson's comparison run, unless the main run's faults are hidden.
     #[must_use]
     pub fn second_run(&self) -> Option<&Shared<Scenario>> {
-        let study = self.study.as_ref().filter(|_| !self.mode.hides_faults)?;
+        let study = self
+            .place
+            .study
+            .as_ref()
+            .filter(|_| !self.mode.hides_faults)?;
         study.runs.second.as_ref()
     }
 
     /// The evidence that a lesson shows in its first run, and in the run beside it.
     #[must_use]
     pub fn exhibits(&self) -> [Vec<&Exhibit>; 2] {
-        let study = self.study.as_ref();
+        let study = self.place.study.as_ref();
         let all = study.map_or(&[][..], Study::exhibits);
         let beside = study.and_then(|it| it.step()?.beside());
         [Some(0), beside].map(|run| {
@@ -112,7 +124,7 @@ impl Ui {
     /// Whether a lesson withholds the open chart until its question is answered.
     #[must_use]
     pub fn withholds_chart(&self) -> bool {
-        let study = self.study.as_ref();
+        let study = self.place.study.as_ref();
         study.is_some_and(|study| study.hides_chart(self.bottom.panel))
     }
 
@@ -135,13 +147,14 @@ impl Ui {
         }
     }
 
-    /// Whether a dialog is available: links and files would reveal the script of an exercise.
+    /// Whether a dialog is available. Most would reveal the script of an exercise.
     #[must_use]
     pub fn may_open(&self, dialog: Dialog) -> bool {
         if matches!(dialog, Dialog::LessonEditor | Dialog::Checker) {
             // An author must be able to return from a step that hides its faults.
             return !self.mode.locked
                 && self
+                    .place
                     .study
                     .as_ref()
                     .map_or(!self.mode.is_exercise(), |it| !it.has_keyword());
@@ -154,10 +167,18 @@ impl Ui {
             let is_assessing = |study: &Study| study.hides_future() || study.is_assigned();
             return !self.mode.locked
                 && !self.mode.is_exercise()
-                && !self.study.as_ref().is_some_and(is_assessing);
+                && !self.place.study.as_ref().is_some_and(is_assessing);
         }
-        let refused = self.mode.locked && matches!(dialog, Dialog::Editor(_));
-        !refused && (!self.mode.is_exercise() || matches!(dialog, Dialog::Help | Dialog::Search))
+        let in_course = self.place.study.is_some();
+        match dialog {
+            Dialog::Help | Dialog::Search => true,
+            Dialog::Editor(_) if self.mode.locked => false,
+            // Neither takes the run along: one shares the step, and the other leaves it.
+            Dialog::Share | Dialog::Systems if in_course => true,
+            // An exercise offers the formats that hide its faults.
+            Dialog::Files if !in_course => true,
+            _ => !self.mode.is_exercise(),
+        }
     }
 }
 
@@ -387,17 +408,15 @@ pub struct FaultTools {
     pub stroke: Option<Stroke>,
 }
 
-/// The open dialog, and the inputs of dialogs.
+/// The inputs of dialogs.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Dialogs {
-    /// The open dialog.
-    pub open: Option<Dialog>,
     /// The parameter sweep that is open, or that a run was opened from.
     pub sweep: Option<Rc<SweepRequest>>,
-    /// The number of the game's case, once one has been chosen.
-    pub case: Option<u32>,
     /// The glossary term that the search was opened at.
     pub term: Option<Shared<String>>,
+    /// The scenario editor's unapplied text; empty if there is none.
+    pub draft: Rc<str>,
     /// The last scenario file that had an error.
     pub rejected: Option<Rc<Rejected>>,
     /// The files that the lesson editor was last asked to open.

@@ -154,7 +154,7 @@ fn OnDemand(context: &PageContext) -> Html {
 }
 
 fn is_open(context: &PageContext) -> bool {
-    context.view.ui.dialogs.open == Some(Dialog::LessonEditor)
+    context.view.ui.place.dialog == Some(Dialog::LessonEditor)
 }
 
 impl Component for LessonEditor {

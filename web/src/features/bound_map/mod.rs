@@ -36,7 +36,7 @@ impl Feature for Entry {
 #[component]
 fn MapDialog(context: &PageContext) -> Html {
     let view = &context.view;
-    let is_open = view.ui.dialogs.open == Some(Dialog::BoundMap);
+    let is_open = view.ui.place.dialog == Some(Dialog::BoundMap);
     let dialog = use_dialog(is_open);
     let scenario = Some(&view.scenario).filter(|it| is_open && traitor_bound(it).is_some());
     let survey = use_survey(scenario.cloned());

@@ -62,7 +62,7 @@ fn chart_text(context: &PageContext) -> Html {
         .cursor
         .and_then(|cursor| plot.read(cursor));
     // When a lesson compares two runs, the caption names this chart's run.
-    let study = context.view.ui.study.as_ref();
+    let study = context.view.ui.place.study.as_ref();
     let study = study.filter(|_| context.view.comparison.is_some());
     let caption = study.map_or(t(chart.asks), |study| &study.runs.labels[0]);
     html! {

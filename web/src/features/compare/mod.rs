@@ -71,7 +71,7 @@ impl Feature for Entry {
 fn bottom_subject(view: &View) -> Option<Html> {
     view.comparison.as_ref()?;
     let is_sweep = (view.chart()).is_some_and(|it| matches!(it.plot, Source::Sweep(_)));
-    if view.ui.study.is_some() || view.ui.bottom.panel == BottomPanel::Hidden || is_sweep {
+    if view.ui.place.study.is_some() || view.ui.bottom.panel == BottomPanel::Hidden || is_sweep {
         return None;
     }
     let text = view.compared_system().map_or_else(
@@ -84,7 +84,12 @@ fn bottom_subject(view: &View) -> Option<Html> {
 /// The stages of the comparison runs. The second run's canvas stays mounted for the renderer.
 fn stages(context: &PageContext) -> Html {
     let view = &context.view;
-    let is_before = view.ui.study.as_ref().is_some_and(Study::is_second_before);
+    let is_before = view
+        .ui
+        .place
+        .study
+        .as_ref()
+        .is_some_and(Study::is_second_before);
     STAGES.with_borrow(|[(second, _), (third, _)]| html! {
         <>
             <section class={classes!("stage", "beside", is_before.then_some("before"))} hidden={view.comparison.is_none()} aria-label={t!("The second run")}>
@@ -123,7 +128,7 @@ fn footer(context: &PageContext, other: Option<&ComparisonRun>) -> Html {
     let present = other.map_or(&view.present, |it| &it.present);
     // The canvas shows only the system's name, so any other variation needs a title. One of three
     // canvases may have no room even for that.
-    let study = view.ui.study.as_ref();
+    let study = view.ui.place.study.as_ref();
     let title = other.filter(|_| present.spec == view.present.spec && study.is_none());
     let name = view.third_run.as_ref().map(|_| short_title(present.spec));
     let title = name.or(title.map(|it| &*it.title));

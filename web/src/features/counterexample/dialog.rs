@@ -10,7 +10,7 @@ use yew::prelude::*;
 #[component]
 pub(super) fn CounterexampleDialog(context: &PageContext) -> Html {
     let open = matches!(
-        context.view.ui.dialogs.open,
+        context.view.ui.place.dialog,
         Some(Dialog::Counterexample { .. })
     );
     let dialog = use_dialog(open);

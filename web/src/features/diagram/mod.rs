@@ -65,7 +65,7 @@ fn diagrams(context: &PageContext) -> Html {
 fn first_label(context: &PageContext) -> Option<String> {
     let ui = &context.view.ui;
     let both = context.view.comparison.is_some() && ui.bottom.panel == BottomPanel::SpaceTime;
-    let study = ui.study.as_ref().filter(|_| both)?;
+    let study = ui.place.study.as_ref().filter(|_| both)?;
     Some(study.runs.labels[0].to_string())
 }
 

@@ -33,17 +33,15 @@ impl Feature for Entry {
     }
 
     fn view(&self, slot: Slot, context: &PageContext) -> Option<Html> {
-        (slot == Slot::Dialogs
-            && context
-                .view
-                .ui
-                .may_open(Dialog::Editor(EditorStart::Resume)))
-        .then(|| html! { <EditorDialog ..context.clone() /> })
+        (slot == Slot::Dialogs).then(|| html! { <EditorDialog ..context.clone() /> })
     }
 }
 
 /// The source is checked after this many milliseconds without typing.
 const CHECK_AFTER: u32 = 300;
+
+/// A draft of more bytes does not outlast a reload.
+const MAX_SAVED: usize = 100_000;
 
 /// The editor's tabs.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -111,7 +109,7 @@ struct EditorDialog {
 
 /// How the editor was opened, if it is open.
 fn start(context: &PageContext) -> Option<EditorStart> {
-    match context.view.ui.dialogs.open {
+    match context.view.ui.place.dialog {
         Some(Dialog::Editor(start)) => Some(start),
         _ => None,
     }
@@ -123,11 +121,17 @@ impl Component for EditorDialog {
 
     fn create(ctx: &Context<Self>) -> Self {
         let run = Rc::clone(&ctx.props().view.scenario);
+        let saved = &ctx.props().view.ui.dialogs.draft;
+        let previous = (!saved.is_empty()).then(|| {
+            let mut draft = EditorDraft::of(&run);
+            draft.edit_source(saved);
+            draft
+        });
         let mut editor = Self {
             dialog: NodeRef::default(),
             draft: EditorDraft::of(&run),
             run,
-            previous: None,
+            previous,
             revision: 0,
             tab: Tab::Form,
             names_page: 0,
@@ -192,6 +196,7 @@ impl Component for EditorDialog {
             Message::Download => self.download(ctx.link()),
             Message::Report(text) => self.report = text,
         }
+        self.save_draft(ctx.props());
         true
     }
 
@@ -236,6 +241,22 @@ impl EditorDialog {
             (EditorStart::Source | EditorStart::Rejected, _) => self.tab = Tab::Source,
         }
         self.synchronize(ctx.link());
+    }
+
+    /// Hands the text with unapplied changes to the model, so that it can be restored after a reload.
+    fn save_draft(&self, context: &PageContext) {
+        let draft = Some(&self.draft)
+            .filter(|it| it.modified)
+            .or(self.previous.as_ref());
+        let text = match draft.map(|it| (it.state, &it.scenario, &it.source)) {
+            Some((SourceState::Outdated, Ok(scenario), source)) => yaml::update(source, scenario),
+            Some((SourceState::Outdated, Err(_), _)) => return,
+            Some((.., source)) if source.len() <= MAX_SAVED => source.clone(),
+            _ => String::new(),
+        };
+        if text != *context.view.ui.dialogs.draft {
+            context.act.emit(UiAction::SaveDraft(text.into()).into());
+        }
     }
 
     /// Borrows the draft for editing, and invalidates any check in progress.

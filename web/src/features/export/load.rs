@@ -29,7 +29,7 @@ impl Controller for Importer {
         }
         // While the checker is open, dropped or pasted data must not replace the run.
         if let Some(it) =
-            transfer::take().filter(|_| state.ui.dialogs.open != Some(Dialog::Checker))
+            transfer::take().filter(|_| state.ui.place.dialog != Some(Dialog::Checker))
         {
             match it.files.is_empty() {
                 true => text(PageContext::of(state), it.name.into(), it.text),
@@ -149,6 +149,8 @@ fn follow(context: &PageContext, name: &str, text: &str, opened: Result<Opened, 
             // equal fragment fires no event.
             match location.hash().is_ok_and(|current| current == hash) {
                 true => context.act.emit(External::Address.into()),
+                // A frame shares the history of its host page.
+                false if crate::browser::window::parent().is_some() => _ = location.replace(&hash),
                 false => _ = location.set_hash(&hash),
             }
         }

@@ -15,7 +15,7 @@ use crate::widgets::{Choice, NumberField, PageContext};
 use formats::{EXPORT_FORMATS, ExportFormat};
 use load::Importer;
 use quorumscope_core::engine::base::time::{Span, Time};
-use quorumscope_core::export::{Size, Stretch, supports};
+use quorumscope_core::export::{Size, Stretch, exercise, supports};
 use quorumscope_core::{t, text};
 use quorumscope_model::action::UiAction;
 use quorumscope_model::run::request::focused_request;
@@ -64,7 +64,7 @@ fn Files(context: &PageContext) -> Html {
     let job = use_state(|| Job::Idle);
     let stop: CancelToken = use_mut_ref(Rc::default);
     let chosen = use_state(|| None::<(f64, f64)>);
-    let open = context.view.ui.dialogs.open == Some(Dialog::Files);
+    let open = context.view.ui.place.dialog == Some(Dialog::Files);
     let dialog = use_dialog(open);
     {
         let (job, stop) = (job.clone(), Rc::clone(&stop));
@@ -102,7 +102,7 @@ fn Files(context: &PageContext) -> Html {
     };
     let group = |title: &'static str, formats: &'static [ExportFormat]| {
         let fits = |format: &&ExportFormat| is_offered(format, context, saved);
-        html! { <section key={title}><h3>{ t(title) }</h3><div class="cards">{ for formats.iter().filter(fits).map(card) }</div></section> }
+        html! { <section key={title} hidden={!formats.iter().any(|it| fits(&it))}><h3>{ t(title) }</h3><div class="cards">{ for formats.iter().filter(fits).map(card) }</div></section> }
     };
     html! {
         <dialog ref={dialog.clone()} class="files" aria-labelledby="files-title" oncancel={dismissed(context)} onclose={dismissed(context)}>
@@ -136,6 +136,8 @@ fn is_offered(format: &ExportFormat, context: &PageContext, saved: &PageContext)
     // The open chart belongs to the main run, so the comparison run cannot export it.
     let is_main = Rc::ptr_eq(&saved.view, &context.view);
     match format.name {
+        "stage-svg" | "stage-png" | "diagram-png" => true,
+        name if context.view.ui.mode.is_exercise() => exercise::variant_of(name).is_some(),
         "reason-svg" => context.view.explanation.is_some(),
         name if name.starts_with("chart") => {
             !saved.view.charts().is_empty() && (is_main || !format.is_on_screen())

@@ -139,6 +139,19 @@ pub(super) struct Options {
     pub(super) compress: bool,
 }
 
+/// Exports a time range of the run, without its faults if those are hidden.
+async fn export_run(
+    view: &View,
+    format: &'static str,
+    part: (Stretch, Option<Size>),
+    progress: &ProgressFn,
+) -> Result<worker::File, String> {
+    let (scenario, format) = view
+        .export(format)
+        .ok_or(t!("it would reveal the hidden faults"))?;
+    worker::export(&scenario, format, part, progress).await
+}
+
 /// Generates and downloads a file.
 pub(super) async fn export_file(
     context: &PageContext,
@@ -166,7 +179,7 @@ pub(super) async fn export_file(
             record_video(context, export_format.name == "gif", range, progress).await?
         }
         format => {
-            let file = worker::export(&view.scenario, format, (range, size), &*progress).await?;
+            let file = export_run(view, format, (range, size), &*progress).await?;
             warnings = file.warnings;
             let (blob, extension) = (file.blob, file.extension);
             match options.compress {
@@ -341,7 +354,7 @@ async fn diagram(
     part: (Stretch, Option<Size>),
     progress: &ProgressFn,
 ) -> Result<String, String> {
-    let file = worker::export(&view.scenario, "svg", part, progress).await?;
+    let file = export_run(view, "svg", part, progress).await?;
     Ok(file.text().await?.as_string().unwrap_or_default())
 }
 

@@ -38,7 +38,7 @@ fn faults(context: &PageContext) -> Html {
         awaiting || !choices::dictates(fault) || view.ui.tools.fault == Some(fault.name)
     });
     // In a lesson or on a phone, the other buttons are hidden to save space.
-    let alone = selected.filter(|_| view.ui.study.is_some() || view.ui.viewport.narrow);
+    let alone = selected.filter(|_| view.ui.place.study.is_some() || view.ui.viewport.narrow);
     let offered = offered.filter(|fault| alone.is_none_or(|it| it.name == fault.name));
     let button = |fault: &'static Fault| {
         let open = view.ui.tools.fault == Some(fault.name);

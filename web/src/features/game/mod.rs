@@ -50,12 +50,9 @@ struct Answer {
 #[component]
 fn Game(context: &PageContext) -> Html {
     let view = &context.view;
-    let is_open = view.ui.dialogs.open == Some(Dialog::Game);
+    let is_open = view.ui.place.dialog == Some(Dialog::Game);
     let dialog = use_dialog(is_open);
-    let key: Key = (
-        cases::host(view.scenario.spec.name),
-        view.ui.dialogs.case.unwrap_or(1),
-    );
+    let key: Key = (cases::host(view.scenario.spec.name), view.ui.place.case);
     let waiting = use_auditor(key.0, is_open);
     let file = use_memo(Some(key).filter(|_| is_open && waiting.is_none()), |key| {
         File::open((*key)?)

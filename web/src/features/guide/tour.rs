@@ -3,6 +3,7 @@
 use crate::widgets::{PageContext, glossed};
 use quorumscope_core::{systems, t};
 use quorumscope_model::action::{Action, Navigation, UiAction};
+use quorumscope_model::ui::PageRegion;
 use yew::prelude::*;
 
 /// Explains the phase that begins now, while the tour is stopped at it.
@@ -29,6 +30,8 @@ pub(crate) fn reason(context: &PageContext) -> Html {
 fn resume(context: &PageContext, end_tour: bool) -> Callback<MouseEvent> {
     let (act, is_paused) = (context.act.clone(), !context.view.clock.playing);
     Callback::from(move |_| {
+        // The button is about to disappear.
+        act.emit(UiAction::ScrollTo(PageRegion::Playback).into());
         if end_tour {
             act.emit(Action::Ui(UiAction::EndTour));
         }

@@ -60,7 +60,7 @@ const KEYS: [(&str, &str); 19] = [
 /// The help dialog.
 #[component]
 fn Help(context: &PageContext) -> Html {
-    let open = context.view.ui.dialogs.open == Some(Dialog::Help);
+    let open = context.view.ui.place.dialog == Some(Dialog::Help);
     let dialog = use_dialog(open);
     // Memoized, and rendered only while open, because playback rerenders the dialog.
     let pages = use_memo(

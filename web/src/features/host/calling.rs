@@ -81,12 +81,7 @@ impl Calling<'_> {
             Call::Play(_) => Action::Navigation(Navigation::Toggle),
             Call::Seek(at) => Action::Navigation(Navigation::Seek(at)),
             Call::GetState => return Ok(self.state()),
-            Call::GetScenario => {
-                let link = Some(&*self.page.track.link).filter(|link| !link.is_empty());
-                return Ok(
-                    json!({ "scenario": self.page.track.scenario.to_value(), "link": link }),
-                );
-            }
+            Call::GetScenario => return Ok(self.page.scenario_for_host()),
             Call::GetMetrics(_) | Call::Export(..) => return Ok(Value::Null),
             Call::Screenshot => return Self::screenshot().map_err(refused),
             Call::Subscribe(topics) => {
@@ -110,7 +105,10 @@ impl Calling<'_> {
     /// Exports in time slices, and replies with the file.
     fn export(&self, id: &Value, origin: &str, format: &'static str, range: Stretch) {
         let channel = self.host.channel.clone();
-        let scenario = Rc::clone(&self.page.track.scenario);
+        let Some((scenario, format)) = self.page.export_for_host(format) else {
+            let problem = Problem::new("", t!("it would reveal the hidden faults"));
+            return self.reply(&calls::response(id, Err(refused(problem))), origin);
+        };
         let (id, origin) = (id.clone(), origin.to_owned());
         tasks::spawn(async move {
             let (result, text) = match export_reply(&scenario, format, range).await {

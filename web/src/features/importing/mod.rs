@@ -73,7 +73,7 @@ async fn open_link(address: Rc<str>) {
         send(CourseAction::Find(list.into(), usize::MAX));
         CourseAction::Find(lesson.into(), step)
     };
-    send(CourseAction::Restore(address));
+    send(CourseAction::Restore(address, is_named));
     if is_named {
         send(named);
     }

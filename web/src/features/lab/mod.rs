@@ -73,7 +73,7 @@ fn pause_at<E: 'static>(context: &PageContext, at: Time) -> Callback<E> {
 
 /// Whether the open lab asks for a violation, which is then no counterexample to the program.
 fn seeks_violation(context: &PageContext) -> bool {
-    let study = context.view.ui.study.as_ref();
+    let study = context.view.ui.place.study.as_ref();
     let goal = study.and_then(|it| it.step()?.goal());
     goal.is_some_and(|it| it.is_lab() && it.needs_violation())
 }
@@ -169,7 +169,7 @@ impl Component for Lab {
             self.prefetch_polyfills();
         }
         let (context, is_edited) = (ctx.props(), self.is_edited());
-        if let Some(study) = &context.view.ui.study
+        if let Some(study) = &context.view.ui.place.study
             && study.runs.is_edited != is_edited
             && study.step().is_some_and(|step| step.is_lab())
         {
@@ -255,7 +255,7 @@ impl Component for Lab {
                 <p id="lab-keys">{ t!("Ctrl+Enter runs. Esc, then Tab, leaves the editor.") }</p>
                 if is_editable {
                     <div class="lab-actions">
-                        <button type="button" class={classes!("button", context.view.ui.study.is_none().then_some("strong"))} aria-keyshortcuts="Control+Enter" title={t!("Run this program with the same seed and faults (Ctrl+Enter)")} onclick={link.callback(|_| Message::Run)}>{ icon("play") }{ t(text!("verb" | "Run")) }</button>
+                        <button type="button" class={classes!("button", context.view.ui.place.study.is_none().then_some("strong"))} aria-keyshortcuts="Control+Enter" title={t!("Run this program with the same seed and faults (Ctrl+Enter)")} onclick={link.callback(|_| Message::Run)}>{ icon("play") }{ t(text!("verb" | "Run")) }</button>
                         if !seeks_violation(context) { <search::SearchButton context={context.clone()} revision={self.revision} {prepare} /> }
                     </div>
                 }
@@ -316,7 +316,7 @@ impl Lab {
 
     /// Stores the draft. The version before it stays too, unless this one `continues` it.
     fn save(&mut self, continues: Option<&Draft>) {
-        let study = self.context.view.ui.study.as_ref();
+        let study = self.context.view.ui.place.study.as_ref();
         self.draft.lesson = study.map(|it| it.title.to_string());
         self.draft.running = fingerprint(&self.running);
         self.draft.edited_ms = js_sys::Date::now() as u64;

@@ -77,7 +77,7 @@ pub(super) fn AccusationForm(context: &PageContext) -> Html {
         }
     };
     let servers = (0..given.servers()).map(|node| Some(NodeId(node)));
-    let first = study.progress.typed(&step.name).and_then(Accusation::read);
+    let first = study.answers().typed(&step.name).and_then(Accusation::read);
     let first = first.map(|it| answer_text(&it, &given.cast).into());
     let action = accused.as_ref().map_or(CourseAction::Reveal, |it| {
         CourseAction::Accuse(Accusation::written(it).into())

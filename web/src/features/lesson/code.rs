@@ -77,7 +77,7 @@ fn file_name(progress: &Progress) -> String {
 pub(super) fn Code(props: &CodeProps) -> Html {
     let (field, status) = (use_node_ref(), use_state(String::new));
     let context = &props.context;
-    let study = context.view.ui.study.as_ref();
+    let study = context.view.ui.place.study.as_ref();
     let saved = study.map(|it| {
         (
             Rc::clone(&it.progress),
@@ -207,7 +207,7 @@ fn Transfer(context: &PageContext) -> Html {
         let confirming = confirming.clone();
         Callback::from(move |_: MouseEvent| confirming.set(true))
     };
-    let study = context.view.ui.study.as_ref();
+    let study = context.view.ui.place.study.as_ref();
     let nothing = study.is_none_or(|it| it.progress.steps.is_empty());
     html! {
         <>

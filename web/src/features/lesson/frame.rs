@@ -4,11 +4,11 @@
 use super::code::Code;
 use super::unsaved::shows_code;
 use crate::browser::lms::Package;
-use crate::browser::{saving, window};
+use crate::browser::saving;
 use crate::widgets::{PageContext, home_link};
 use js_sys::Reflect;
+use quorumscope_core::course::code;
 use quorumscope_core::course::progress::Progress;
-use quorumscope_core::course::{code, curriculum};
 use quorumscope_core::t;
 use quorumscope_model::study::Study;
 use std::cell::RefCell;
@@ -32,11 +32,8 @@ fn is_at_risk() -> bool {
 }
 
 /// The link that opens the lesson as a full page, with the work if that page would not find it.
-pub(super) fn link(study: &Study) -> Html {
-    let here = window::address();
-    let lessons = here.find(curriculum::MARK).map_or("", |at| &here[at..]);
-    let lessons = lessons.split_once(code::MARK).map_or(lessons, |it| it.0);
-    let mut address = format!("?{}{lessons}", study.address);
+pub(super) fn link(place: &str, study: &Study) -> Html {
+    let mut address = place.to_owned();
     if is_at_risk() && !study.progress.steps.is_empty() {
         ENCODED.with_borrow_mut(|cached| {
             cached.take_if(|(known, _)| !Rc::ptr_eq(known, &study.progress));

@@ -11,7 +11,7 @@ use yew::prelude::*;
 #[component]
 pub(super) fn GoalSettings(context: &PageContext) -> Html {
     let has_failed = loader::use_feature(Id::Settings);
-    let study = context.view.ui.study.as_ref();
+    let study = context.view.ui.place.study.as_ref();
     let step = study.and_then(|it| it.step());
     let given = study.and_then(|it| it.runs.given.clone());
     let fields = use_memo(given.clone(), |given| {

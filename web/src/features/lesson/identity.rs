@@ -73,7 +73,7 @@ fn needs_claim(study: &Study, keyword: &str, who: &str) -> bool {
 /// The form.
 #[component]
 pub(super) fn Identity(context: &PageContext) -> Html {
-    let study = context.view.ui.study.as_ref();
+    let study = context.view.ui.place.study.as_ref();
     let entry = use_state(|| study.map(Entry::first));
     let assignment = study.and_then(|it| it.ownership.assignment.as_ref());
     let (Some(study), Some(assignment), Some(now)) = (study, assignment, &*entry) else {

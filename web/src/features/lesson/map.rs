@@ -29,7 +29,7 @@ pub(super) fn map(context: &PageContext, study: &Study) -> Html {
         }
     };
     let lessons = || course.lessons.iter().map(|entry| &entry.lesson);
-    let done: usize = lessons().map(|it| study.progress.done_in(it)).sum();
+    let done: usize = lessons().map(|it| study.answers().done_in(it)).sum();
     let all: usize = lessons().map(|it| it.steps.len()).sum();
     html! {
         <>
@@ -71,7 +71,7 @@ pub(super) fn tools(context: &PageContext) -> Html {
 
 /// A lesson's button, which opens its beginning or the first step that is not done.
 fn entry(context: &PageContext, study: &Study, index: usize) -> Html {
-    let (lesson, progress) = (&study.curriculum.lessons[index].lesson, &study.progress);
+    let (lesson, progress) = (&study.curriculum.lessons[index].lesson, &study.answers());
     let (done, all) = (progress.done_in(lesson), lesson.steps.len());
     let state = match done {
         0 => String::new(),

@@ -4,6 +4,7 @@ mod accusation;
 mod buttons;
 mod code;
 mod controller;
+mod edited;
 mod exhibits;
 mod frame;
 mod goal_settings;
@@ -57,8 +58,11 @@ impl Feature for Entry {
                 lesson(context)
             }
             Slot::SecondStage => plot::placed(context, plot::Place::MainArea)?,
-            Slot::Notes => exhibits::exhibits(context.view.ui.study.as_ref()?),
-            Slot::Home => frame::link(context.view.ui.study.as_ref()?),
+            Slot::Notes => exhibits::exhibits(context.view.ui.place.study.as_ref()?),
+            Slot::Home => frame::link(
+                &context.view.place_link,
+                context.view.ui.place.study.as_ref()?,
+            ),
             _ => return None,
         })
     }
@@ -66,7 +70,7 @@ impl Feature for Entry {
 
 /// The open page of the course, or only its task while another panel is open.
 fn lesson(context: &PageContext) -> Html {
-    let Some(study) = &context.view.ui.study else {
+    let Some(study) = &context.view.ui.place.study else {
         return Html::default();
     };
     if context.view.ui.shown_panel() != Some(Panel::Lesson) {
@@ -91,7 +95,8 @@ fn lesson(context: &PageContext) -> Html {
             { unsaved::warning(study) }
             { unsaved::storage_warning(context, study) }
             { viewing::banner(context, study) }
-            <div key={format!("{:?}{}", study.page, study.address)} class="lesson-page">{ page }</div>
+            { edited::warning(context, study) }
+            <div key={Rc::clone(&study.link)} class="lesson-page">{ page }</div>
             { frame::warning(context, study) }
         </section>
     }
@@ -124,7 +129,7 @@ struct Page<'a> {
 
 impl<'a> Page<'a> {
     fn of(context: &'a PageContext) -> Option<Self> {
-        let study = context.view.ui.study.as_ref()?;
+        let study = context.view.ui.place.study.as_ref()?;
         let index = study.page.lesson()?;
         let entry = study.curriculum.lessons.get(index)?;
         Some(Self {
@@ -197,7 +202,7 @@ impl<'a> Page<'a> {
         );
         // Do not reveal whether the answer is correct before the run does.
         let pending = matches!(self.study.phase, Phase::Evaluating(_) | Phase::Running(_));
-        let progress = &self.study.progress;
+        let progress = &self.study.answers();
         let done = progress.is_done(&step.name) && !(pending && page == self.study.page);
         let right = progress.steps.get(&step.name).is_some_and(|it| it.right);
         let (number, all) = (index + 1, self.lesson.steps.len());
@@ -247,7 +252,7 @@ fn follow_link(context: &PageContext) -> Callback<MouseEvent> {
             .closest("[data-chapter]");
         let address = link.ok()??.get_attribute("data-chapter")?;
         let (name, step) = address.split_once("&step=").unwrap_or((&address, "0"));
-        let curriculum = &view.ui.study.as_ref()?.curriculum;
+        let curriculum = &view.ui.place.study.as_ref()?.curriculum;
         let lesson = curriculum.find(name)?;
         Some(CoursePage::numbered(curriculum, lesson, step.parse().ok()?))
     };

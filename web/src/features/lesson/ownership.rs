@@ -1,7 +1,7 @@
 //! Tracks which student's progress is active: starts assignments, imports exported progress, and
 //! archives other students' progress.
 
-use super::controller::Course;
+use super::controller::{Course, Lessons};
 use super::{records, storage};
 use crate::browser::lms::Package;
 use quorumscope_core::course::code;
@@ -38,7 +38,7 @@ impl Course<'_> {
     /// Starts the assignment as `who`. If `is_theirs`, the current progress is kept under that
     /// name.
     pub(super) fn start_assignment(&mut self, who: &str, is_theirs: bool) {
-        let Some(study) = self.ui.study.clone() else {
+        let Some(study) = self.ui.place.study.clone() else {
             return;
         };
         let Some(mut assignment) = study.ownership.assignment.clone() else {
@@ -77,7 +77,7 @@ impl Course<'_> {
 
     /// Changes the student name or assignment keyword of the current progress.
     pub(super) fn rename_work(&mut self, who: Option<&str>, keyword: Option<&str>) {
-        let Some(study) = self.ui.study.clone() else {
+        let Some(study) = self.ui.place.study.clone() else {
             return;
         };
         let who = who.unwrap_or(&study.progress.who);
@@ -98,7 +98,7 @@ impl Course<'_> {
 
     /// Opens the archived work at this index.
     pub(super) fn resume_work(&mut self, index: usize) {
-        let Some(study) = self.ui.study.clone() else {
+        let Some(study) = self.ui.place.study.clone() else {
             return;
         };
         let mut others = others(&study);
@@ -125,7 +125,7 @@ impl Course<'_> {
 
     /// Opens `next` and archives `previous`. Returns false, changing nothing, if archiving fails.
     fn replace_work(&mut self, next: Work, previous: Option<Work>, mut others: Vec<Work>) -> bool {
-        let Some(study) = &self.ui.study else {
+        let Some(study) = &self.ui.place.study else {
             return false;
         };
         let previous = previous.filter(|it| !it.progress.steps.is_empty());
@@ -172,7 +172,7 @@ impl Course<'_> {
             }
         };
         self.end_viewing();
-        let Some(study) = &self.ui.study else {
+        let Some(study) = &self.ui.place.study else {
             return;
         };
         if let Some(lessons) = work::foreign_lessons(&imported, &study.curriculum) {
@@ -204,7 +204,7 @@ impl Course<'_> {
     }
 
     fn add_progress(&mut self, imported: Progress) {
-        if let Some(study) = &self.ui.study {
+        if let Some(study) = &self.ui.place.study {
             let mut progress = (*study.progress).clone();
             let withdrawn = work::merge(&mut progress, imported, &study.curriculum);
             self.replace_progress(progress);
@@ -240,7 +240,7 @@ impl Course<'_> {
     /// Saves the imported progress that is being viewed: merges it into the local progress if
     /// `merge`, otherwise switches to it.
     pub(super) fn keep_viewed_work(&mut self, merge: bool) {
-        let Some(study) = self.ui.study.clone() else {
+        let Some(study) = self.ui.place.study.clone() else {
             return;
         };
         let Some(own) = study.ownership.suspended.clone() else {
@@ -265,10 +265,8 @@ impl Course<'_> {
 
     /// Reopens the current page, so that its runs get the learner's seeds.
     pub(super) fn reopen_page(&mut self) {
-        if let Some(study) = self.ui.study.clone() {
-            let (spot, notice) = (study.page, self.notice.take());
-            self.open_page(study, spot, &CourseAction::Open(spot));
-            self.notice = self.notice.take().or(notice);
+        if let Some(page) = self.ui.place.study.as_ref().map(|it| it.page) {
+            self.apply_in_course(&CourseAction::Open(page), &Lessons);
         }
     }
 

@@ -23,7 +23,7 @@ pub(super) enum Place {
 /// The plot of the open step, if it is answered and the layout puts the plot in this place.
 pub(super) fn placed(context: &PageContext, place: Place) -> Option<Html> {
     let ui = &context.view.ui;
-    let study = ui.study.as_ref()?;
+    let study = ui.place.study.as_ref()?;
     let step = study.step().filter(|step| step.plot.is_some())?;
     let has_room = !ui.viewport.narrow && !ui.mode.embed && !ui.mode.hidden.contains(&"stage");
     let is_answered = matches!(study.phase, Phase::Explained(_) | Phase::Reached(_));

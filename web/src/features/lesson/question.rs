@@ -85,7 +85,11 @@ pub(super) fn Choices(context: &PageContext) -> Html {
             </>
         }
     };
-    let first = study.progress.steps.get(&step.name).and_then(|it| it.first);
+    let first = study
+        .answers()
+        .steps
+        .get(&step.name)
+        .and_then(|it| it.first);
     let first = first.and_then(|first| options.get(usize::from(first)));
     html! {
         <form class="question" onsubmit={submit(context, move || checked.map_or(CourseAction::Reveal, CourseAction::Choose))}>
@@ -121,7 +125,7 @@ pub(super) fn NumberEntry(context: &PageContext) -> Html {
         "" => CourseAction::Reveal,
         typed => CourseAction::EnterNumber(typed.into()),
     };
-    let first = study.progress.typed(&step.name).map(str::to_owned);
+    let first = study.answers().typed(&step.name).map(str::to_owned);
     html! {
         <form class="question" onsubmit={submit(context, move || entry.clone())}>
             <label for="number-answer">{ t!("Your answer") }</label>
@@ -140,7 +144,7 @@ pub(super) fn NumberEntry(context: &PageContext) -> Html {
 #[hook]
 fn use_unsaved_text(context: &PageContext) -> UseStateHandle<Option<String>> {
     let draft = use_state(|| None::<String>);
-    let saved = context.view.ui.study.as_ref().and_then(|study| {
+    let saved = context.view.ui.place.study.as_ref().and_then(|study| {
         Some((
             study.page,
             study.progress.typed(&study.step()?.name)?.to_owned(),
@@ -163,7 +167,7 @@ fn use_unsaved_text(context: &PageContext) -> UseStateHandle<Option<String>> {
 #[component]
 pub(super) fn OwnWords(context: &PageContext) -> Html {
     let draft = use_unsaved_text(context);
-    let Some(study) = &context.view.ui.study else {
+    let Some(study) = &context.view.ui.place.study else {
         return Html::default();
     };
     let (Some(step), CoursePage::Step(_, index)) = (study.step(), study.page) else {

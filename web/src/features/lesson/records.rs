@@ -7,7 +7,7 @@ use crate::browser::{app, saving, window};
 use gloo_events::EventListener;
 use quorumscope_core::course::code;
 use quorumscope_core::course::curriculum::Curriculum;
-use quorumscope_core::course::lesson::{Step, Task};
+use quorumscope_core::course::lesson::{Step, Task, fingerprint};
 use quorumscope_core::course::progress::{Progress, Record};
 use quorumscope_model::action::Change;
 use quorumscope_model::state::Signal;
@@ -88,7 +88,10 @@ fn lms_message(study: &Study, last: Option<&Step>) -> Value {
     let progress = &*study.progress;
     let mut short = progress.clone();
     for (name, record) in &progress.steps {
-        let (run, record) = (None, record.clone());
+        let (run, record) = (
+            record.run.clone().filter(|it| fingerprint::is_one(it)),
+            record.clone(),
+        );
         short.steps.insert(name.clone(), Record { run, ..record });
     }
     let lessons = study.curriculum.lessons.iter();
@@ -122,7 +125,7 @@ impl Course<'_> {
     pub(super) fn merge_other_tabs(&mut self) -> bool {
         let is_stored =
             |it: &&mut Study| it.ownership.suspended.is_none() && Package::launched().is_none();
-        let Some(study) = self.ui.study.as_mut().filter(is_stored) else {
+        let Some(study) = self.ui.place.study.as_mut().filter(is_stored) else {
             return false;
         };
         let Some(Work { progress, journal }) = storage::merged(&study.curriculum, &study.work())
@@ -137,7 +140,7 @@ impl Course<'_> {
 
     /// Saves the changed progress where that is allowed, and reports it.
     pub(super) fn save_change(&mut self, before: &Progress) {
-        let Some(study) = &mut self.ui.study else {
+        let Some(study) = &mut self.ui.place.study else {
             return;
         };
         let progress = &*study.progress;
@@ -147,7 +150,12 @@ impl Course<'_> {
                 || progress.typed(name) != before.typed(name)
         });
         // A question's xAPI statement records only the first answer.
-        let is_repeated = |step: &Step| step.task.is_question() && before.is_done(&step.name);
+        let is_repeated = |step: &Step| {
+            let asked = |it: &Progress| it.steps.get(&step.name)?.run.clone();
+            step.task.is_question()
+                && before.is_done(&step.name)
+                && asked(before) == asked(progress)
+        };
         if let Some(step) = changed.as_deref().filter(|step| !is_repeated(step)) {
             let now = js_sys::Date::new_0().to_iso_string().into();
             study.change_ownership(|it| drop(it.journal.times.insert(step.name.clone(), now)));
@@ -177,7 +185,7 @@ impl Course<'_> {
 
     /// Saves a free-text answer to a step of the open lesson.
     pub(super) fn save_free_text(&mut self, step: usize, text: &str) {
-        let name = self.ui.study.as_ref().and_then(|study| {
+        let name = self.ui.place.study.as_ref().and_then(|study| {
             let entry = study.curriculum.lessons.get(study.page.lesson()?)?;
             Some(entry.lesson.steps.get(step)?.name.clone())
         });

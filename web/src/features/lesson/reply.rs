@@ -63,10 +63,16 @@ impl Verdict {
 #[component]
 pub(super) fn Reply(context: &PageContext) -> Html {
     let element = use_node_ref();
-    let step = context.view.ui.study.as_ref().and_then(|it| it.step());
+    let step = context
+        .view
+        .ui
+        .place
+        .study
+        .as_ref()
+        .and_then(|it| it.step());
     use_scroll_and_focus(
         &element,
-        context.view.ui.study.as_ref().map(|it| it.phase),
+        context.view.ui.place.study.as_ref().map(|it| it.phase),
         step.is_some_and(|it| it.is_lab()),
     );
     let (Some(page), Some(step)) = (Page::of(context), step) else {

@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 #[component]
 pub(super) fn CheckerDialog(context: &PageContext) -> Html {
-    let open = matches!(context.view.ui.dialogs.open, Some(Dialog::Checker));
+    let open = matches!(context.view.ui.place.dialog, Some(Dialog::Checker));
     let dialog = use_dialog(open);
     // Otherwise the browser would navigate to a file that is dropped outside the drop zone.
     let ondragover = Callback::from(|event: DragEvent| {

@@ -47,8 +47,8 @@ impl Feature for Entry {
 /// stays lazily loaded.
 fn checker(context: &PageContext) -> Html {
     let ui = &context.view.ui;
-    let own = ui.study.as_ref().and_then(|study| study.own.clone());
-    html! { <Checker {own} open={ui.dialogs.open == Some(Dialog::Checker)} /> }
+    let own = ui.place.study.as_ref().and_then(|study| study.own.clone());
+    html! { <Checker {own} open={ui.place.dialog == Some(Dialog::Checker)} /> }
 }
 
 #[derive(PartialEq, Properties)]

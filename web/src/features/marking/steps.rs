@@ -46,7 +46,9 @@ fn row(report: &Report, student: &Student, mark: &Mark) -> Html {
     let class = mark.right.map(|it| if it { "right" } else { "missed" });
     let record = student.progress().and_then(|it| it.steps.get(&mark.step));
     let seed = student.progress().and_then(|it| it.seed(&mark.step));
-    let chosen = step.and_then(|step| chosen_option(step, record?.first?, seed));
+    // The options of another version are not known.
+    let current = step.filter(|_| mark.finding != Finding::OtherVersion);
+    let chosen = current.and_then(|step| chosen_option(step, record?.first?, seed));
     let run = record.and_then(|record| record.run.as_ref());
     // Link only to a valid encoded scenario: arbitrary text in the fragment would let a student
     // choose what the link opens.

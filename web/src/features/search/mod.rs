@@ -34,7 +34,7 @@ impl Feature for Entry {
 fn Search(context: &PageContext) -> Html {
     let (dialog, field) = (use_node_ref(), use_node_ref());
     let (query, rerender) = (use_state(String::new), use_force_update());
-    let open = context.view.ui.dialogs.open == Some(Dialog::Search);
+    let open = context.view.ui.place.dialog == Some(Dialog::Search);
     use_effect_with(context.view.ui.dialogs.term.clone(), {
         let query = query.setter();
         let field = field.clone();
@@ -85,7 +85,7 @@ fn Search(context: &PageContext) -> Html {
             </div>
             if open {
                 <results::Results query={(*query).clone()} {loaded} locked={context.view.ui.mode.locked} ask={set_query} act={context.act.clone()}
-                    system={context.view.scenario.spec.name} in_course={context.view.ui.study.is_some()}
+                    system={context.view.scenario.spec.name} in_course={context.view.ui.place.study.is_some()}
                     commands={commands::find(&context.view, &query)} />
             }
         </dialog>

@@ -10,7 +10,7 @@ use quorumscope_core::systems::presets;
 use quorumscope_core::{systems, t};
 use quorumscope_model::action::commands::Command;
 use quorumscope_model::action::{Action, Change, UiAction};
-use quorumscope_model::study::CourseAction;
+use quorumscope_model::study::{CourseAction, Section};
 use quorumscope_model::ui::{BottomPanel, Notice, PageRegion, Panel};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -161,7 +161,7 @@ fn open_callback(props: &Props, entry: Entry) -> Callback<MouseEvent> {
     Callback::from(move |_| {
         act.emit(UiAction::ShowDialog(None).into());
         if in_course && !matches!(entry, Entry::Chapter(_)) {
-            act.emit(Change::Study(CourseAction::Leave).into());
+            act.emit(Change::Study(CourseAction::GoTo(Section::Explore)).into());
         }
         match entry {
             Entry::Term(term) => term

@@ -1,4 +1,4 @@
-//! The share dialog: the run's link in several forms, with a choice of what it restores.
+//! The share dialog: the link to the run or to the page of the course, in several forms, with a choice of what it restores.
 
 mod code;
 mod options;
@@ -16,6 +16,7 @@ use quorumscope_core::{t, text};
 use quorumscope_model::action::UiAction;
 use quorumscope_model::address::link_view;
 use quorumscope_model::address::share::{self, LinkOptions};
+use quorumscope_model::study::Study;
 use quorumscope_model::ui::{Dialog, EditorStart};
 use quorumscope_model::view::View;
 use serde_json::Value;
@@ -77,6 +78,24 @@ fn use_snapshot(view: &View, open: bool) -> Rc<ViewSnapshot> {
     })
 }
 
+/// The page of the course that is shared, unless the run alone is.
+fn shared_page<'a>(view: &'a View, chosen: &ShareOptions) -> Option<&'a Study> {
+    view.ui
+        .place
+        .study
+        .as_ref()
+        .filter(|_| !(chosen.run_alone && offers_run_alone(view)))
+}
+
+/// Whether the open step has a run, and hides nothing of it.
+fn offers_run_alone(view: &View) -> bool {
+    let has_run =
+        |study: &Study| study.runs.given.is_some() && study.step().is_some_and(|it| !it.withheld);
+    view.ui.place.study.as_ref().is_some_and(has_run)
+        && !view.ui.mode.is_exercise()
+        && !view.ui.hides_future()
+}
+
 /// The link with the selected options, or why there is none; empty while the dialog is closed.
 #[hook]
 fn use_link(
@@ -86,29 +105,42 @@ fn use_link(
     sharing: &ShareState,
 ) -> Rc<Result<String, &'static str>> {
     let chosen = (*sharing.chosen).clone();
-    use_memo((open, view.link.clone(), chosen), |(open, run, chosen)| {
-        let [moment, shown, selected] = chosen.includes;
-        let choice = LinkOptions {
-            moment: moment.then_some(snapshot.0),
-            view: link_view::merge(
-                match shown {
-                    true => snapshot.1.clone(),
-                    false => snapshot.1.as_ref().and_then(link_view::comparison_of),
+    let page = shared_page(view, &chosen)
+        .filter(|_| open)
+        .map(Study::shared_link);
+    use_memo(
+        (open, view.link.clone(), page, chosen),
+        |(open, run, page, chosen)| {
+            let [moment, shown, selected] = chosen.includes;
+            let choice = LinkOptions {
+                moment: moment.then_some(snapshot.0),
+                view: link_view::merge(
+                    match shown {
+                        true => snapshot.1.clone(),
+                        false => snapshot.1.as_ref().and_then(link_view::comparison_of),
+                    },
+                    snapshot.2.clone().filter(|_| selected),
+                ),
+                frame: chosen.frame().cloned(),
+            };
+            match window::home().filter(|_| *open) {
+                Some(home) => match page {
+                    Some(Some(page)) => Ok(share::lesson_link(&home, page, chosen.is_markup())),
+                    Some(None) => Err(LESSON_TOO_LONG),
+                    None => share::link(&home, run, &choice).map_err(|_| TOO_LONG),
                 },
-                snapshot.2.clone().filter(|_| selected),
-            ),
-            frame: chosen.frame().cloned(),
-        };
-        match window::home().filter(|_| *open) {
-            Some(home) => share::link(&home, run, &choice).map_err(|_| TOO_LONG),
-            None if *open => Err(LOCAL_FILE),
-            None => Ok(String::new()),
-        }
-    })
+                None if *open => Err(LOCAL_FILE),
+                None => Ok(String::new()),
+            }
+        },
+    )
 }
 
 /// The link's title and description; those of an exercise do not reveal the faults.
 fn title_and_description(view: &View, chosen: &ShareOptions) -> (String, String) {
+    if let Some(study) = shared_page(view, chosen) {
+        return (study.title.to_string(), format!("{}.", study.title));
+    }
     match chosen.frame().is_some_and(|frame| frame.exercise) {
         true => {
             let title = t!(
@@ -125,17 +157,41 @@ const TOO_LONG: &str = text!(
     "With all its actions, this run is too long for a link. Share it as a file: whoever opens it \
         sees the same run, event for event."
 );
+const LESSON_TOO_LONG: &str = text!("These lessons are too long for a link. Share their files.");
+
 const LOCAL_FILE: &str = text!(
     "This page is a local file, so a link would not work for others. Share the run as a file: \
         any Quorumscope page opens it."
 );
+
+/// Says what is shared, or why it is `refused`.
+fn heading(view: &View, is_page: bool, refused: Option<&'static str>) -> Html {
+    let (title, lead) = match is_page {
+        true => (
+            t!("Share this page"),
+            t!("The link opens this page of the course, without your name and your answers."),
+        ),
+        false => (
+            t!("Share this run"),
+            t!("The link contains the whole run: whoever opens it sees the same, event for event."),
+        ),
+    };
+    let name = view.run_id().filter(|_| !is_page && refused.is_none());
+    html! {
+        <>
+            <h2 id="share-title" tabindex="-1">{ title }</h2>
+            <p class="lead">{ refused.map_or(lead, t) }
+                <span hidden={name.is_none()}>{ " " }{ t!("It is {name}.", name = name.unwrap_or_default()) }</span></p>
+        </>
+    }
+}
 
 /// The share dialog.
 #[component]
 fn Share(context: &PageContext) -> Html {
     let field = use_node_ref();
     let view = &context.view;
-    let open = view.ui.dialogs.open == Some(Dialog::Share);
+    let open = view.ui.place.dialog == Some(Dialog::Share);
     let (dialog, sharing) = (use_dialog(open), use_sharing(open));
     let snapshot = use_snapshot(view, open);
     let link = use_link(view, open, &snapshot, &sharing);
@@ -157,17 +213,16 @@ fn Share(context: &PageContext) -> Html {
     let onclick = if_valid(&dialog, on_error, copy_callback(form, &field, status));
     let on_share = web_share(title, description, link.to_owned(), status.clone());
     let editor = Dialog::Editor(EditorStart::Form);
-    let name = view.run_id().filter(|_| !none);
+    let is_page = shared_page(view, chosen).is_some();
     html! {
         <dialog ref={dialog} class="share" aria-labelledby="share-title" oncancel={dismissed(context)} onclose={dismissed(context)}>
-            <h2 id="share-title" tabindex="-1">{ t!("Share this run") }</h2>
-            <p class="lead">{ refused.map_or(t!("The link contains the whole run: whoever opens it sees the same, event for event."), t) }
-                <span hidden={name.is_none()}>{ " " }{ t!("It is {name}.", name = name.unwrap_or_default()) }</span></p>
-            <button type="button" class="button strong" hidden={!none} onclick={context.on(UiAction::ShowDialog(Some(Dialog::Files)))}>{ t!("Save as a file…") }</button>
+            { heading(view, is_page, refused) }
+            <div class="boxes" hidden={!offers_run_alone(view)}>{ options::run_alone(&sharing) }</div>
+            <button type="button" class="button strong" hidden={!none || is_page} onclick={context.on(UiAction::ShowDialog(Some(Dialog::Files)))}>{ t!("Save as a file…") }</button>
             <div hidden={none}>
                 <div class="menu" role="group" aria-label={t!("Format")}>{ options::forms(&sharing) }</div>
-                <div class="boxes" role="group" aria-label={t!("Also include in the link")}>{ options::boxes(&sharing, &snapshot) }</div>
-                { options::frame(&sharing) }
+                <div class="boxes" hidden={is_page} role="group" aria-label={t!("Also include in the link")}>{ options::boxes(&sharing, &snapshot) }</div>
+                { options::frame(&sharing, is_page) }
                 <textarea ref={field} id="share-text" readonly=true rows="4" aria-label={t(form)} value={text} />
                 <div class="menu">
                     <button type="button" class="button strong" {onclick}>{ t!("Copy") }</button>
@@ -179,7 +234,7 @@ fn Share(context: &PageContext) -> Html {
                 { open.then(localhost_warning).flatten() }
             </div>
             <p class="end">
-                <button type="button" class="button" hidden={!view.ui.may_open(editor)} onclick={context.on(UiAction::ShowDialog(Some(editor)))}>{ icon("edit") }{ t!("Add a title or notes") }</button>
+                <button type="button" class="button" hidden={is_page || !view.ui.may_open(editor)} onclick={context.on(UiAction::ShowDialog(Some(editor)))}>{ icon("edit") }{ t!("Add a title or notes") }</button>
                 <button type="button" class="button" onclick={context.on(UiAction::ShowDialog(None))}>{ t!("Close") }</button>
             </p>
         </dialog>

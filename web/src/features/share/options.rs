@@ -16,6 +16,8 @@ pub(super) struct ShareOptions {
     pub(super) includes: [bool; 3],
     /// Whether the link opens in embed mode, which shows only the run.
     pub(super) embed: bool,
+    /// Whether the run of a step is shared, and not the step.
+    pub(super) run_alone: bool,
     /// The name of the share format.
     pub(super) form: &'static str,
     /// The embedding options.
@@ -27,6 +29,7 @@ impl Default for ShareOptions {
         Self {
             includes: [true; 3],
             embed: false,
+            run_alone: false,
             form: FORMATS[0],
             frame: Frame::default(),
         }
@@ -94,6 +97,17 @@ pub(super) fn boxes(sharing: &ShareState, snapshot: &ViewSnapshot) -> Html {
     }
 }
 
+/// The checkbox that shares a step's run instead of the step.
+pub(super) fn run_alone(sharing: &ShareState) -> Html {
+    let label = t!("Only this run, without the lesson").into();
+    checkbox(
+        sharing,
+        ("share-run", label),
+        (sharing.chosen.run_alone, false),
+        |chosen, on| chosen.run_alone = on,
+    )
+}
+
 /// The format buttons.
 pub(super) fn forms(sharing: &ShareState) -> Html {
     let one = |name: &&'static str| {
@@ -104,8 +118,8 @@ pub(super) fn forms(sharing: &ShareState) -> Html {
     FORMATS.iter().map(one).collect()
 }
 
-/// The fields of the embedding options.
-pub(super) fn frame(sharing: &ShareState) -> Html {
+/// The fields of the embedding options. A page of the course has only a size.
+pub(super) fn frame(sharing: &ShareState, is_page: bool) -> Html {
     let Frame {
         size: (width, height),
         autoplay: plays,
@@ -116,9 +130,9 @@ pub(super) fn frame(sharing: &ShareState) -> Html {
     let wide = change(sharing, |chosen, px: f64| chosen.frame.size.0 = px as u16);
     let high = change(sharing, |chosen, px: f64| chosen.frame.size.1 = px as u16);
     html! {
-        <fieldset hidden={sharing.chosen.frame().is_none()}>
+        <fieldset hidden={sharing.chosen.frame().is_none() || is_page && !sized}>
             <legend>{ t!("Embedded frame") }</legend>
-            <div class="boxes">
+            <div class="boxes" hidden={is_page}>
                 { checkbox(sharing, ("frame-plays", t!("Autoplay").into()), (plays, false), |chosen, on| chosen.frame.autoplay = on) }
                 { checkbox(sharing, ("frame-controls", t!("Without controls").into()), (!controls, false), |chosen, on| chosen.frame.controls = !on) }
                 { checkbox(sharing, ("frame-exercise", t!("As an exercise: hide faults and Byzantine nodes").into()), (exercise, false), |chosen, on| chosen.frame.exercise = on) }

@@ -11,7 +11,7 @@ use yew::prelude::*;
 
 #[component]
 pub(super) fn SweepDialog(context: &PageContext) -> Html {
-    let open = matches!(context.view.ui.dialogs.open, Some(Dialog::Sweep));
+    let open = matches!(context.view.ui.place.dialog, Some(Dialog::Sweep));
     let dialog = use_dialog(open);
     let request = context.view.ui.dialogs.sweep.as_ref();
     let missing = request.and_then(|it| {

@@ -157,7 +157,7 @@ struct Props {
 #[component]
 fn SweepView(props: &Props) -> Html {
     let Props { context, request } = props;
-    let is_open = context.view.ui.dialogs.open == Some(Dialog::Sweep);
+    let is_open = context.view.ui.place.dialog == Some(Dialog::Sweep);
     let plan = use_memo(request.clone(), |it| plan(it).map(Rc::new));
     let valid = plan.as_ref().as_ref().ok();
     let job = use_job(valid.map(|it| &it.empty), is_open);

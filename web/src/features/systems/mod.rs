@@ -30,7 +30,7 @@ const PICTURES: &str = include_str!("pictures.html");
 /// The dialog with all systems.
 #[component]
 fn Systems(context: &PageContext) -> Html {
-    let open = context.view.ui.dialogs.open == Some(Dialog::Systems);
+    let open = context.view.ui.place.dialog == Some(Dialog::Systems);
     let dialog = use_dialog(open);
     html! {
         <dialog ref={dialog} class="systems" aria-labelledby="systems-title" oncancel={dismissed(context)} onclose={dismissed(context)}>

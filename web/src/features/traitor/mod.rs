@@ -114,7 +114,7 @@ fn win_status(context: &PageContext) -> Html {
         .any(|one| !one.holds() && !one.promise.is_state_based());
     let mut script = context.view.scenario.script.iter();
     let moved = script.any(|action| action.fault.name == "dictate");
-    let in_lesson = context.view.ui.study.is_some();
+    let in_lesson = context.view.ui.place.study.is_some();
     let known = context.view.choice_outcomes.filter(|_| !won && !in_lesson);
     let live = if known.is_some_and(|known| known.over) {
         "polite"

@@ -1,9 +1,10 @@
-//! Browser event listeners: animation frames, keys, resizing and address changes.
+//! Browser event listeners: animation frames, keys, pointers and resizing.
 
+use super::history::History;
 use super::{click_guard, keys, number_fields, terms};
 use crate::browser::loader::SIGHT_CHANGED;
 use crate::browser::theme::{self, Theme};
-use crate::browser::{app, transfer};
+use crate::browser::{app, transfer, window};
 use gloo_events::{EventListener, EventListenerOptions};
 use gloo_render::{AnimationFrame, request_animation_frame};
 use quorumscope_model::action::{Action, Change, External, Pointer, UiAction};
@@ -13,15 +14,13 @@ use std::rc::Rc;
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{
-    Element, Event, HtmlCanvasElement, HtmlElement, MouseEvent, PointerEvent, ResizeObserver,
+    Element, Event, FocusOptions, HtmlCanvasElement, HtmlElement, MouseEvent, PointerEvent,
+    ResizeObserver,
 };
 use yew::{Callback, NodeRef};
 
 /// The style sheet's media query for the one-column layout.
 const NARROW: &str = "(max-width: 36rem), (max-width: 60rem) and (orientation: portrait)";
-
-/// The minimum interval between updates of the browser's URL, in milliseconds.
-const WRITE_INTERVAL_MS: f64 = 300.0;
 
 /// A shorter movement, in CSS pixels, is a click and not a drag.
 const DRAG_THRESHOLD: i32 = 8;
@@ -161,7 +160,6 @@ pub(crate) struct Browser {
     _keys: Option<[EventListener; 2]>,
     _pointers: Option<[EventListener; 4]>,
     _context_menu: Option<EventListener>,
-    _address: Option<EventListener>,
     _sight: Option<EventListener>,
     _click_guard: Option<[EventListener; 2]>,
     _numbers: Option<[EventListener; 2]>,
@@ -169,8 +167,7 @@ pub(crate) struct Browser {
     _transfers: Option<[EventListener; 6]>,
     observer: Option<(ResizeObserver, Closure<dyn FnMut()>)>,
     letters: Rc<Cell<bool>>,
-    pending_url: Option<String>,
-    written_at: f64,
+    pub(crate) history: History,
 }
 
 impl Browser {
@@ -217,15 +214,11 @@ impl Browser {
         });
         let guard = document.as_ref().map(click_guard::listen);
         let numbers = document.as_ref().map(number_fields::listen);
-        let address = window
-            .as_ref()
-            .map(|window| EventListener::new(window, "hashchange", on_hash_change));
         Self {
             frame: None,
             _keys: keys,
             _pointers: pointers,
             _context_menu: menu,
-            _address: address,
             _sight: window
                 .map(|it| EventListener::new(&it, SIGHT_CHANGED, move |_| on_sight.emit(()))),
             _click_guard: guard,
@@ -234,8 +227,7 @@ impl Browser {
             _transfers: document.as_ref().map(transfer::listen),
             observer: None,
             letters,
-            pending_url: None,
-            written_at: f64::NEG_INFINITY,
+            history: History::new(),
         }
     }
 
@@ -254,21 +246,7 @@ impl Browser {
 
     pub(crate) fn on_frame(&mut self, wall: f64) {
         self.frame = None;
-        if wall - self.written_at >= WRITE_INTERVAL_MS
-            && let Some(link) = self.pending_url.take()
-        {
-            self.written_at = wall;
-            replace_url(&link);
-        }
-    }
-
-    /// Whether an address update is pending.
-    pub(crate) fn is_address_pending(&self) -> bool {
-        self.pending_url.is_some()
-    }
-
-    pub(crate) fn schedule_address(&mut self, link: &str) {
-        self.pending_url = Some(link.to_string());
+        self.history.on_frame(wall);
     }
 
     /// Notifies the app whenever the stage is resized.
@@ -307,6 +285,8 @@ impl Drop for Browser {
 pub(crate) fn scroll_to(region: PageRegion) {
     let selector = match region {
         PageRegion::Stage => ".page",
+        PageRegion::Place => ".main",
+        PageRegion::Playback => ".reason .button, .transport .play",
         PageRegion::Panel => ".side [aria-selected=true], .panel-list button",
         PageRegion::Verdict => ".phase-bar .verdict",
         PageRegion::Reason => ".explanation",
@@ -318,6 +298,15 @@ pub(crate) fn scroll_to(region: PageRegion) {
     let Some(found) = found.and_then(|found| found.dyn_into::<HtmlElement>().ok()) else {
         return;
     };
+    if matches!(region, PageRegion::Place | PageRegion::Playback) {
+        // A frame must not take the focus from its host page.
+        if window::document().is_some_and(|it| it.has_focus() == Ok(true)) {
+            let options = FocusOptions::new();
+            options.set_prevent_scroll(region == PageRegion::Place);
+            drop(found.focus_with_options(&options));
+        }
+        return;
+    }
     if region != PageRegion::Stage {
         let _: Result<(), JsValue> = found.focus();
     }
@@ -325,33 +314,4 @@ pub(crate) fn scroll_to(region: PageRegion) {
     if !matches!(region, PageRegion::Verdict | PageRegion::Reason) {
         found.scroll_into_view_with_bool(found.matches(".panel-list *") == Ok(false));
     }
-}
-
-/// Replaces the browser's URL with `link`, without adding a history entry.
-fn replace_url(link: &str) {
-    // With an empty URL, `replaceState` would keep the previous run's fragment.
-    let address = crate::browser::window::address();
-    let plain = address.split('#').next().unwrap_or_default();
-    let link = if link.is_empty() { plain } else { link };
-    if let Some(history) = web_sys::window().and_then(|window| window.history().ok()) {
-        let _: Result<(), JsValue> = history.replace_state_with_url(&JsValue::NULL, "", Some(link));
-    }
-}
-
-/// The event comes after the change, so a pending write may have replaced the new address since.
-fn on_hash_change(event: &Event) {
-    let url = js_sys::Reflect::get(event, &"newURL".into()).ok();
-    if let Some(url) = url.and_then(|it| it.as_string())
-        && url != crate::browser::window::address()
-    {
-        replace_url(&url);
-    }
-    let address = crate::browser::window::address();
-    if !quorumscope_core::export::link::needs_repair(&address) {
-        return app::send(Action::External(External::Address));
-    }
-    crate::browser::tasks::spawn(async move {
-        crate::browser::repair::replace_address(&address).await;
-        app::send(Action::External(External::Address));
-    });
 }

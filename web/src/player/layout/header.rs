@@ -1,13 +1,13 @@
 //! The header: the current system, Explore, Course and Labs, Search, Share and the menu.
 
 use crate::browser::icons::icon;
-use crate::browser::language::{current, switch_to};
+use crate::browser::language::current;
 use crate::widgets::PageContext;
 use crate::widgets::dropdown::{self, Dropdown};
 use quorumscope_core::t;
 use quorumscope_model::action::{Change, UiAction, commands};
-use quorumscope_model::study::{CourseAction, CoursePage, Study};
-use quorumscope_model::ui::{Dialog, LANGUAGES};
+use quorumscope_model::study::{CourseAction, Section};
+use quorumscope_model::ui::{Dialog, LANGUAGES, PageRegion};
 use quorumscope_model::view::View;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
@@ -34,7 +34,7 @@ fn short(title: &str) -> &str {
 
 /// The title of the chapter or scenario, or else the node counts.
 fn title(view: &View) -> String {
-    match (&view.ui.study, view.preset) {
+    match (&view.ui.place.study, view.preset) {
         (Some(study), _) => study.title.to_string(),
         (None, None) if view.given_title().is_none() => view.membership_summary(),
         (None, _) => view.title(),
@@ -42,12 +42,13 @@ fn title(view: &View) -> String {
 }
 
 /// The choice of language; each is listed by its own name.
-fn languages() -> Html {
+fn languages(context: &PageContext) -> Html {
     let now = current();
-    let onchange = Callback::from(|event: Event| {
-        switch_to(&event.target_unchecked_into::<HtmlSelectElement>().value());
+    let onchange = context.act.reform(|event: Event| {
+        let chosen = event.target_unchecked_into::<HtmlSelectElement>().value();
+        let known = LANGUAGES.into_iter().find(|it| it.0 == chosen);
+        UiAction::SetLanguage(known.unwrap_or(LANGUAGES[0]).0).into()
     });
-
     let option = |(code, name): &(&'static str, &'static str)| {
         html! { <option key={*code} value={*code} lang={*code} selected={now == *code}>{ *name }</option> }
     };
@@ -62,6 +63,7 @@ fn languages() -> Html {
 /// The menu's contents.
 fn menu(context: &PageContext) -> Html {
     let groups = [
+        commands::sections,
         commands::history,
         commands::tools,
         commands::teaching,
@@ -74,7 +76,7 @@ fn menu(context: &PageContext) -> Html {
     html! {
         <>
             { for groups.map(|group| html! { <>{ dropdown::items(context, group) }<hr /></> }) }
-            { languages() }
+            { languages(context) }
             { name(context) }
         </>
     }
@@ -82,18 +84,15 @@ fn menu(context: &PageContext) -> Html {
 
 /// The switch between free exploration, the course and the labs.
 fn modes(context: &PageContext) -> Html {
-    let in_course = context.view.ui.study.is_some();
-    let leave = in_course.then(|| context.on(Change::Study(CourseAction::Leave)));
-    let in_labs = context.view.ui.study.as_ref().is_some_and(Study::is_labs);
-    let course = match in_labs {
-        true => CourseAction::Find("".into(), 0),
-        false => CourseAction::Open(CoursePage::Contents),
+    let current = context.view.ui.place.section();
+    let tab = |section, label: &'static str| {
+        let is_idle = (current, section) == (Section::Explore, Section::Explore);
+        let onclick = (!is_idle).then(|| context.on(Change::Study(CourseAction::GoTo(section))));
+        html! { <button type="button" aria-current={(section == current).then_some("page")} {onclick}>{ label }</button> }
     };
     html! {
         <nav class="modes" aria-label={t!("Mode")} hidden={context.view.ui.mode.locked}>
-            <button type="button" aria-current={(!in_course).then_some("page")} onclick={leave}>{ t!("Explore") }</button>
-            <button type="button" aria-current={(in_course && !in_labs).then_some("page")} onclick={context.on(Change::Study(course))}>{ t!("Course") }</button>
-            <button type="button" aria-current={in_labs.then_some("page")} onclick={context.on(Change::Study(CourseAction::Find("labs".into(), 0)))}>{ t!("Labs") }</button>
+            { tab(Section::Explore, t!("Explore")) }{ tab(Section::Course, t!("Course")) }{ tab(Section::Labs, t!("Labs")) }
         </nav>
     }
 }
@@ -103,6 +102,7 @@ pub(crate) fn header(context: &PageContext) -> Html {
     let view = &context.view;
     html! {
         <header class="head">
+            <button type="button" class="button skip-link" onclick={context.on(UiAction::ScrollTo(PageRegion::Playback))}>{ t!("Skip to the run") }</button>
             <h1 class="brand">
                 <svg viewBox="0 0 32 32" aria-hidden="true">
                     <circle cx="16" cy="16" r="11" fill="none" stroke="var(--kind-2)" stroke-width="3.5" stroke-dasharray="52 17.1" transform="rotate(-90 16 16)" />

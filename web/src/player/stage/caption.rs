@@ -51,6 +51,7 @@ pub(crate) fn caption(context: &PageContext) -> Html {
     let study = context
         .view
         .ui
+        .place
         .study
         .as_ref()
         .filter(|_| context.view.comparison.is_some());

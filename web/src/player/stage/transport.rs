@@ -52,10 +52,9 @@ pub(crate) fn transport(context: &PageContext, action_handles: Html) -> Html {
 /// The link that opens an embedded lesson or run as a full page.
 fn home(context: &PageContext) -> Html {
     let view = &context.view;
-    match view.ui.study {
+    match view.ui.place.study {
         Some(_) => loader::fill(Slot::Home, context),
-        None if view.ui.mode.hides_faults => home_link(""),
-        None => home_link(&view.link),
+        None => home_link(&view.place_link),
     }
 }
 

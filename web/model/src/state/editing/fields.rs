@@ -99,7 +99,7 @@ impl State {
     /// The notice about script actions that an edit made invalid and dropped.
     fn dropped_actions_notice(&self, before: &Scenario, changed: &Scenario) -> Option<Notice> {
         let lost = script_losses(before, changed.cast);
-        if lost.is_empty() || before.spec != changed.spec {
+        if lost.is_empty() || before.spec != changed.spec || self.ui.mode.is_exercise() {
             return None;
         }
         let narrator = Narrator {

@@ -119,10 +119,12 @@ impl State {
         if *current == *previous {
             return;
         }
-        let (removed, added) = (
-            self.describe_added_actions(previous, &current),
-            self.describe_added_actions(&current, previous),
-        );
+        // An edit may have moved or removed a hidden action.
+        let describe = |one, other| {
+            self.describe_added_actions(one, other)
+                .filter(|_| !self.ui.mode.is_exercise())
+        };
+        let (removed, added) = (describe(previous, &current), describe(&current, previous));
         let text = match (is_undo, removed, added) {
             (true, Some(removed), _) => t!("Undone: {gone}", gone = removed),
             (true, None, Some(added)) => t!("Undone. Restored: {came}", came = added),

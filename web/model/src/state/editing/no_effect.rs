@@ -46,6 +46,7 @@ impl State {
     /// An action that never begins has its warning at the start and at the end of the run.
     fn script_warning(&self) -> Option<Harmless> {
         if self.track.preset.is_some()
+            || self.ui.mode.hides_faults
             || self.ui.selection.viewpoint.is_some()
             || self.ui.hides_future()
         {

@@ -40,7 +40,7 @@ impl State {
 
     /// Closes what belongs to the current system: the course, a comparison, a loop and the speed.
     pub(crate) fn leave_system(&mut self) {
-        self.leave_course();
+        self.explore();
         if matches!(
             self.ui.side.panel,
             Panel::Lesson | Panel::Comparison | Panel::Inspect | Panel::Audit
@@ -82,7 +82,7 @@ impl State {
         };
         if let Some(speed) = opening
             .speed
-            .filter(|_| is_opening_run && self.ui.study.is_none())
+            .filter(|_| is_opening_run && self.ui.place.study.is_none())
         {
             self.track.opening_speed = Some(speed);
             if !self.player.speed_chosen {

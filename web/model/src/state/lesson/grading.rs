@@ -7,13 +7,16 @@ use crate::narration::narrator::Narrator;
 use crate::state::State;
 use crate::study::{Answer, Phase, Shared, Study};
 use crate::ui::{Panel, Target};
-use quorumscope_core::course::lesson::{Accusation, Evaluation, Outcome, Step, Task, Verdict};
+use quorumscope_core::course::lesson::{
+    Accusation, Evaluation, Outcome, Step, Task, Verdict, fingerprint,
+};
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::engine::trace::event_log::{EventLog, NoEffectActions};
 use quorumscope_core::engine::trace::{EventId, EventKind};
 use quorumscope_core::export::link::{ENGINE, LinkExtras, decode, encode};
 use quorumscope_core::t;
+use serde_json::json;
 use std::rc::Rc;
 
 /// The milliseconds of a frame that the background runs may take.
@@ -69,7 +72,7 @@ fn recorded_stars(study: &Study, step: &Rc<Step>) -> Option<u8> {
 impl State {
     /// The open step, with a copy of the course's state.
     fn current_step(&self) -> Option<(Rc<Step>, Study)> {
-        let study = self.ui.study.as_ref()?;
+        let study = self.ui.place.study.as_ref()?;
         Some((Rc::clone(study.step()?), study.clone()))
     }
 
@@ -120,7 +123,7 @@ impl State {
             .evaluation
             .as_mut()
             .and_then(|running| running.downcast_mut::<Evaluation>());
-        let (Some(evaluation), Some(study)) = (running, &mut self.ui.study) else {
+        let (Some(evaluation), Some(study)) = (running, &mut self.ui.place.study) else {
             return;
         };
         evaluation.go_on(more);
@@ -157,7 +160,13 @@ impl State {
     /// After each edit, compares the scenario with the step's original and re-evaluates the goal.
     fn on_scenario_change(&mut self, step: &Rc<Step>) {
         let scenario = Rc::clone(&self.track.scenario);
-        let Some(study) = self.ui.study.as_mut().filter(|study| is_evaluated(study)) else {
+        let Some(study) = self
+            .ui
+            .place
+            .study
+            .as_mut()
+            .filter(|study| is_evaluated(study))
+        else {
             return;
         };
         let Some(given) = study.runs.given.clone() else {
@@ -184,6 +193,7 @@ impl State {
         if study.runs.rejection.is_none() && !goal.is_tested() {
             self.evaluate_attempt(step);
         }
+        self.save_attempt(step);
     }
 
     fn evaluate_attempt(&mut self, step: &Rc<Step>) {
@@ -231,34 +241,39 @@ impl State {
     fn grade(&mut self, step: &Step, study: &Study, answer: Answer) {
         let (runs, name) = (&study.runs, &step.name);
         let accused = Accusation::read(&runs.typed).unwrap_or_default();
+        if step.withheld && answer == Answer::Ungraded {
+            return self.set_phase(Phase::Open);
+        }
         if step.withheld {
-            self.record(|progress| match answer {
+            self.record_answer(step, &|progress| match answer {
                 Answer::Option(index) => progress.record_answer(name, index, false),
                 Answer::Number => progress.record_number(name, &runs.typed, false),
                 Answer::Accusation => progress.record_accusation(name, &accused, false),
                 Answer::Ungraded => {}
             });
-            return self.set_phase(if answer == Answer::Ungraded {
-                Phase::Open
-            } else {
-                Phase::Explained(answer)
-            });
+            return self.set_phase(Phase::Explained(answer));
         }
         let outcome = runs.outcome.as_deref();
         match (answer, &step.task, outcome.and_then(|it| it.number)) {
             (Answer::Option(index), Task::Choice(_), _) => {
                 if let Some(correct) = step.correct_option(outcome) {
-                    self.record(|progress| progress.record_answer(name, index, index == correct));
+                    self.record_answer(step, &|progress| {
+                        progress.record_answer(name, index, index == correct)
+                    });
                 }
             }
             (Answer::Number, Task::Number(number), Some(value)) => {
                 let right = number.accepts(&runs.typed, value);
-                self.record(|progress| progress.record_number(name, &runs.typed, right));
+                self.record_answer(step, &|progress| {
+                    progress.record_number(name, &runs.typed, right)
+                });
             }
             (Answer::Accusation, ..) => {
                 if let Some(ruling) = outcome.and_then(|it| it.ruling.as_ref()) {
                     let right = ruling.accepts(&runs.typed);
-                    self.record(|progress| progress.record_accusation(name, &accused, right));
+                    self.record_answer(step, &|progress| {
+                        progress.record_accusation(name, &accused, right)
+                    });
                 }
             }
             _ => {}
@@ -311,10 +326,14 @@ impl State {
     fn record_solution(&mut self, step: &Rc<Step>, attempt: &Outcome, stars: Option<u8>) {
         let extras = LinkExtras {
             engine: Some(ENGINE.into()),
+            view: self
+                .fingerprint(step)
+                .map(|it| json!({ fingerprint::KEY: it })),
             ..LinkExtras::default()
         };
         let study = self
             .ui
+            .place
             .study
             .as_ref()
             .filter(|_| matches!(stars, Some(..3)));
@@ -325,11 +344,14 @@ impl State {
         if step.is_lab() && self.refuse_if_too_large(step, run.clone()) {
             return;
         }
-        self.record(|progress| progress.record_attempt(&step.name, true, run));
+        self.record_answer(step, &|progress| {
+            progress.record_attempt(&step.name, true, run.clone())
+        });
         self.show_result(
             Phase::Reached(stars),
             attempt.evidence.filter(|_| !step.is_lab()),
         );
+        self.save_attempt(step);
         self.ui.side.panel = Panel::Lesson;
     }
 
@@ -356,7 +378,9 @@ impl State {
                 return self.record_solution(step, attempt, *stars);
             }
             Some((attempt, Verdict::FailedTest(scenario))) => {
-                self.record(|progress| progress.record_attempt(&step.name, false, None));
+                self.record_answer(step, &|progress| {
+                    progress.record_attempt(&step.name, false, None)
+                });
                 if step.is_lab() {
                     self.show_failed_run(scenario, attempt.stop);
                 }
@@ -396,11 +420,15 @@ impl State {
                 let matching = run.events.iter().filter(|it| is_selected(run, it.id));
                 matching.map(|it| it.id.to_string()).collect()
             });
-            self.record(|progress| progress.record_number(&step.name, &events.join(" "), false));
+            self.record_answer(&step, &|progress| {
+                progress.record_number(&step.name, &events.join(" "), false)
+            });
             return self.set_phase(Phase::Explained(Answer::Ungraded));
         }
         let right = reader.event_log(|run| outcome.accepted.iter().any(|id| is_selected(run, *id)));
-        self.record(|progress| progress.record_attempt(&step.name, right, None));
+        self.record_answer(&step, &|progress| {
+            progress.record_attempt(&step.name, right, None)
+        });
         match right {
             true => self.show_result(Phase::Reached(None), None),
             false => self.set_phase(Phase::Missed),

@@ -54,7 +54,10 @@ impl TestOrder {
 impl State {
     /// Takes the reports of a lab's tests. Returns an order if they are still to be started.
     pub fn advance_lab_tests(&mut self) -> Option<TestOrder> {
-        let (running, study) = (self.lesson.evaluation.as_mut()?, self.ui.study.as_mut()?);
+        let (running, study) = (
+            self.lesson.evaluation.as_mut()?,
+            self.ui.place.study.as_mut()?,
+        );
         if running.is::<TestRequest>() {
             let (step, inbox) = (study.step()?, Rc::<Cell<TestInbox>>::default());
             let recorded = step
@@ -96,7 +99,7 @@ impl State {
 
     /// Ends a lab's tests. If one has failed, the smallest failing run so far is their result.
     pub fn stop_lab_tests(&mut self) {
-        let study = self.ui.study.as_mut();
+        let study = self.ui.place.study.as_mut();
         if let Some(study) = study.filter(|it| it.phase == Phase::Testing) {
             self.lesson.evaluation = None;
             if study.runs.attempt.is_none() {
@@ -108,7 +111,7 @@ impl State {
 
     /// In a lab, the step's first run with the program that is on stage.
     pub(crate) fn submitted_program(&self, step: &Step) -> Option<Scenario> {
-        let given = self.ui.study.as_ref()?.runs.given.as_ref();
+        let given = self.ui.place.study.as_ref()?.runs.given.as_ref();
         given
             .filter(|_| step.is_lab())?
             .with_code(&self.track.scenario.code()?)
@@ -117,7 +120,7 @@ impl State {
 
     /// Tells the learner, and returns true, if their result code would be unreadable with this run.
     pub(crate) fn refuse_if_too_large(&mut self, step: &Step, run: Option<String>) -> bool {
-        let Some(study) = &mut self.ui.study else {
+        let Some(study) = &mut self.ui.place.study else {
             return false;
         };
         let mut progress = (*study.progress).clone();

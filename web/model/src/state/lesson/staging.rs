@@ -1,12 +1,7 @@
 //! Opens a step's runs and views, and plays to the instant that shows the answer.
 
 use crate::action::Navigation;
-use crate::run::delay::sampled_mean;
-use crate::run::memory;
-use crate::run::session::Session;
-use crate::scene::spacetime::Window;
 use crate::state::startup::default_speed;
-use crate::state::track::Track;
 use crate::state::{Effect, State};
 use crate::study::{Phase, Shared, Study};
 use crate::ui::{BottomPanel, Level, PageRegion, Target};
@@ -42,7 +37,7 @@ fn labels(step: &Step, scenarios: &[Scenario], second: usize) -> [Rc<str>; 2] {
 impl State {
     /// Shows the learner's runs of the step that was just opened, and starts to evaluate them.
     pub fn stage_step(&mut self, step: &Rc<Step>, scenarios: &[Scenario]) {
-        let Some(study) = &mut self.ui.study else {
+        let Some(study) = &mut self.ui.place.study else {
             return;
         };
         if let Some(second) = step.beside() {
@@ -82,21 +77,10 @@ impl State {
 
     /// Opens a run without an undo history.
     pub fn open_run(&mut self, step: &Step, scenario: &Scenario) {
-        let budget = memory::budget().on_device(self.environment.device_memory());
-        let mut session = Session::with_budget(budget, scenario);
         let viewpoint = step.through.filter(|node| node.0 < scenario.total_nodes());
-        let hides_faults = viewpoint.is_some() || step.accusation().is_some();
-        if hides_faults {
-            session.hide_faults();
-        }
-        self.track = Track::of(session);
-        self.on_system_changed();
-        (self.ui.mode.hides_faults, self.ui.selection.viewpoint) = (hides_faults, viewpoint);
-        (self.ui.tools.menu, self.ui.timeline.loop_range) = (None, (None, None));
+        self.start_session(scenario, viewpoint.is_some() || step.accusation().is_some());
+        self.ui.selection.viewpoint = viewpoint;
         self.lesson.last_checked = None;
-        self.playback.set_playing(false);
-        self.ui.bottom.window = Window::initial(scenario, sampled_mean(&scenario.latency));
-        self.on_run_changed();
         self.track.has_goal = step.goal().is_some();
         self.playback.set_speed(default_speed(scenario));
     }
@@ -135,7 +119,7 @@ impl State {
 
     /// Seeks to the instant that shows the answer.
     pub fn skip_to_result(&mut self) {
-        if let Some(stop) = self.ui.study.as_ref().and_then(Study::stop_at) {
+        if let Some(stop) = self.ui.place.study.as_ref().and_then(Study::stop_at) {
             self.navigate(&Navigation::Seek(stop));
         }
     }
@@ -156,7 +140,7 @@ impl State {
         self.reveal_faults();
         self.fit_speed();
         self.player.paused_by_user = true;
-        let step = self.ui.study.as_ref().and_then(Study::step);
+        let step = self.ui.place.study.as_ref().and_then(Study::step);
         let marks_events = self
             .ui
             .exhibits()
@@ -175,7 +159,7 @@ impl State {
 
     /// Goes to the event that proves the answer, and highlights it.
     pub fn go_to_evidence(&mut self) {
-        let study = self.ui.study.as_ref();
+        let study = self.ui.place.study.as_ref();
         let Some(evidence) = study.and_then(|study| study.shown_outcome()?.evidence) else {
             return;
         };

@@ -67,7 +67,7 @@ impl State {
 
     /// The end of a lesson's second run, or of the later of two comparison runs.
     fn other_runs_end(&self) -> Time {
-        let study = self.ui.study.as_ref();
+        let study = self.ui.place.study.as_ref();
         study.map_or(self.shared_clock.end, |study| study.runs.end)
     }
 }

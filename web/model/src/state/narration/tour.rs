@@ -31,7 +31,7 @@ impl State {
     pub(crate) fn start_tour(&mut self) {
         let system = self.track.scenario.spec.name;
         let skip = !self.narration.bare_address
-            || self.ui.study.is_some()
+            || self.ui.place.study.is_some()
             || self.stored(&storage_key(system)).is_some();
         self.ui.tour = (!skip).then(Tour::default);
     }

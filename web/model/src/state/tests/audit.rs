@@ -70,16 +70,16 @@ fn an_exercise_keeps_its_secret() {
     let mut page = Page::open("?preset=two-of-four&audit=true&reveal=0&autoplay=0&case=2");
     page.act(UiAction::OpenPanel(Panel::Audit));
     assert_ne!(page.state.ui.shown_panel(), Some(Panel::Audit));
-    assert!(page.state.ui.mode.is_exercise() && page.state.ui.dialogs.open.is_none());
+    assert!(page.state.ui.mode.is_exercise() && page.state.ui.place.dialog.is_none());
 }
 
 #[test]
 fn a_link_names_a_case_and_the_address_follows_the_game() {
     let mut page = Page::open("?case=7");
-    let shown = |page: &Page| (page.state.ui.dialogs.open, page.state.ui.dialogs.case);
-    assert_eq!(shown(&page), (Some(Dialog::Game), Some(7)));
+    let shown = |page: &Page| (page.state.ui.place.dialog, page.state.ui.place.case);
+    assert_eq!(shown(&page), (Some(Dialog::Game), 7));
     page.finish(UiAction::Case(8));
-    assert_eq!(shown(&page.reload()), (Some(Dialog::Game), Some(8)));
+    assert_eq!(shown(&page.reload()), (Some(Dialog::Game), 8));
     let page = Page::open("?case=0");
-    assert!(shown(&page) == (None, None) && page.notice().contains("case=0"));
+    assert!(shown(&page) == (None, 1) && page.notice().contains("case=0"));
 }

@@ -3,9 +3,8 @@
 mod at_rest;
 
 use super::*;
-use crate::action::{Navigation, UiAction};
-use crate::state::Signal;
-use crate::study::{Answer, CoursePage, Phase, Shared, Study};
+use crate::action::Navigation;
+use crate::study::{Answer, CourseAction, OwnLessons, ParsedLessons, Phase, Shared};
 use crate::ui::Panel;
 use quorumscope_core::course::curriculum::{Bundle, Curriculum};
 use quorumscope_core::course::library;
@@ -40,42 +39,21 @@ counts: crashes
 ```
 ";
 
-/// Grades in every frame, as the page's controller of lessons does.
-struct Grading;
-
-impl Controller for Grading {
-    fn on(&self, state: &mut State, signal: Signal<'_>) {
-        if matches!(signal, Signal::Advanced) {
-            state.advance_step();
-        }
-    }
-}
-
 impl Page {
     fn at_step(curriculum: &Shared<Curriculum>, lesson: usize, index: usize) -> Self {
+        course::SAVED.take();
         let mut page = Self::open_in(&Browser::slow(), "?autoplay=0");
-        page.state.install(CONTROLLERS.len(), &Grading);
-        let step = &curriculum.lessons[lesson].lesson.steps[index];
-        page.state.ui.study = Some(Study {
-            page: CoursePage::Step(lesson, index),
-            phase: Phase::Open,
-            title: "".into(),
-            address: "chapter=test".into(),
-            predicts: step.goal().is_none(),
-            curriculum: curriculum.clone(),
-            own: None,
-            progress: Rc::default(),
-            ownership: Shared::new(Default::default()),
-            asks_name: false,
-            runs: Default::default(),
-        });
-        page.state.stage_step(step, &step.scenarios().unwrap());
-        page.finish(UiAction::OpenPanel(Panel::Lesson));
+        let bundle = Bundle::new("course.md", "");
+        page.finish(Change::Study(CourseAction::Load(Shared::new(
+            ParsedLessons {
+                own: Rc::new(OwnLessons { bundle, path: None }),
+                curriculum: Curriculum::clone(curriculum),
+                lesson: (lesson + 1).to_string(),
+                step: index + 1,
+                link: None,
+            },
+        ))));
         page
-    }
-
-    fn study(&self) -> &Study {
-        self.state.ui.study.as_ref().unwrap()
     }
 }
 
@@ -95,7 +73,7 @@ fn the_future_is_hidden_until_the_run_has_shown_the_answer() {
         page.state.enter_number(&typed.into());
         assert!(page.state.ui.hides_future());
         page.settle();
-        let study = page.state.ui.study.as_ref().unwrap();
+        let study = page.state.ui.place.study.as_ref().unwrap();
         assert_eq!(study.phase, Phase::Explained(Answer::Number));
         assert_eq!(
             study.progress.steps.get("test.commits").unwrap().right,
@@ -108,7 +86,7 @@ fn the_future_is_hidden_until_the_run_has_shown_the_answer() {
 fn a_text_that_is_no_number_is_no_attempt() {
     let mut page = open_step(LESSON);
     page.state.enter_number(&"four".into());
-    let study = page.state.ui.study.as_ref().unwrap();
+    let study = page.state.ui.place.study.as_ref().unwrap();
     assert!(study.runs.rejection.is_some() && study.progress.steps.is_empty());
 }
 
@@ -169,16 +147,10 @@ fn a_run_that_misses_its_goal_is_told_so_at_its_end() {
 #[test]
 fn choosing_a_system_leaves_the_lesson() {
     let mut page = open_step(LESSON);
-    page.browser.address.replace(format!("{SITE}?chapter=test"));
-    let effects = page.act(Change::System("hadoop".into()));
+    assert!(address::is_lesson(&page.browser.address()));
+    page.act(Change::System("hadoop".into()));
     assert!(!page.state.view.ui.offers(Panel::Lesson));
-    let leaves = |link: &str| !link.starts_with('#') && !link.contains("chapter");
-    assert!(
-        effects
-            .iter()
-            .any(|it| matches!(it, Effect::WriteAddress(link) if leaves(link))),
-        "{effects:?}"
-    );
+    assert!(!address::is_lesson(&page.browser.address()));
 }
 
 #[test]

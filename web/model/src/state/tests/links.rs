@@ -23,7 +23,7 @@ fn a_reload_restores_the_run_the_instant_and_the_panel() {
 #[test]
 fn a_damaged_address_keeps_the_run() {
     let mut page = Page::open("?n=7");
-    page.browser.address.replace(format!("{SITE}#s=1.damaged"));
+    page.browser.push(format!("{SITE}#s=1.damaged"), None);
     page.act(External::Address);
     assert!(page.state.view.notice.as_ref().unwrap().is_error);
     assert_eq!(page.state.view.scenario.servers(), 7);
@@ -31,20 +31,16 @@ fn a_damaged_address_keeps_the_run() {
 
 #[test]
 fn parameters_open_dialogs() {
-    for (path, dialog, removed) in [
-        ("?checker", Dialog::Checker, None),
-        ("?term=quorum", Dialog::Search, Some("term")),
-        ("?vary=nodes", Dialog::Sweep, Some("vary")),
+    for (path, dialog, stays) in [
+        ("?checker", Dialog::Checker, true),
+        ("?case=7", Dialog::Game, true),
+        ("?lesson-editor", Dialog::LessonEditor, true),
+        ("?term=quorum", Dialog::Search, false),
+        ("?vary=nodes", Dialog::Sweep, false),
     ] {
-        let mut page = Page::bare(&Rc::default(), path);
-        let name = page.load(LINKS).into_iter().find_map(|it| match it {
-            Effect::RemoveParameter(name) => Some(name),
-            _ => None,
-        });
-        assert_eq!(
-            (page.state.view.ui.dialogs.open, name.as_deref()),
-            (Some(dialog), removed)
-        );
+        let page = Page::open(path);
+        assert_eq!(page.state.view.ui.place.dialog, Some(dialog));
+        assert_eq!(page.browser.address().contains(path), stays, "{path}");
     }
 }
 

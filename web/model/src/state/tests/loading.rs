@@ -66,7 +66,7 @@ fn a_failed_download_closes_only_its_own_dialog() {
     page.act(UiAction::ShowDialog(Some(Dialog::Help)));
     assert!(!page.state.withdraw(&[Need::Dialog(Dialog::Share)]));
     assert!(page.state.withdraw(&[Need::Dialog(Dialog::Help)]));
-    assert_eq!(page.state.ui.dialogs.open, None);
+    assert_eq!(page.state.ui.place.dialog, None);
 }
 
 #[test]

@@ -1,6 +1,7 @@
 //! What the diagram shows once the run of an answered step rests.
 
 use super::*;
+use crate::state::Signal;
 use crate::state::diagram::Diagram;
 use crate::ui::BottomPanel;
 

@@ -1,0 +1,96 @@
+//! Where the visitor is. The address, the window's title and shared links are functions of it.
+
+use crate::study::{CoursePage, Section, Study};
+use crate::ui::{Dialog, EditorStart};
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::systems::LISTED;
+use quorumscope_core::{t, text};
+
+/// The dialogs that are places of their own, each with its parameter in the address and its title.
+pub(crate) const TOOLS: [(Dialog, &str, &str); 4] = [
+    (Dialog::Game, "case", text!("Find the traitor")),
+    (
+        Dialog::Editor(EditorStart::Resume),
+        "editor",
+        text!("Edit scenario"),
+    ),
+    (
+        Dialog::LessonEditor,
+        "lesson-editor",
+        text!("Write a lesson"),
+    ),
+    (Dialog::Checker, "checker", text!("Check result codes")),
+];
+
+/// Where the visitor is.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Place {
+    /// The open list, lesson or lab; `None` while the visitor explores.
+    pub study: Option<Study>,
+    /// The dialog in front of it.
+    pub dialog: Option<Dialog>,
+    /// The number of the game's case.
+    pub case: u32,
+}
+
+impl Place {
+    /// Exploring, without a dialog.
+    pub(crate) const EXPLORE: Self = Self {
+        study: None,
+        dialog: None,
+        case: 1,
+    };
+
+    /// Its tab in the header.
+    #[must_use]
+    pub fn section(&self) -> Section {
+        self.study.as_ref().map_or(Section::Explore, Study::section)
+    }
+
+    /// The parameter and the title of the open dialog, if that is one of the [`TOOLS`].
+    fn tool(&self) -> Option<(&'static str, &'static str)> {
+        let open = std::mem::discriminant(&self.dialog?);
+        let tool = TOOLS
+            .iter()
+            .find(|it| std::mem::discriminant(&it.0) == open)?;
+        Some((tool.1, tool.2))
+    }
+
+    /// The parameter that opens its tool; empty without one.
+    pub(crate) fn tool_query(&self) -> String {
+        match self.tool() {
+            Some((name, _)) if self.dialog == Some(Dialog::Game) => format!("{name}={}", self.case),
+            tool => tool.map_or("", |it| it.0).into(),
+        }
+    }
+
+    /// What tells it from other places but for its tool: the page of the course, or else the
+    /// system of the run on the stage.
+    pub(crate) fn name(&self, run: &Scenario) -> String {
+        match &self.study {
+            Some(study) => format!("{} {}", study.curriculum.id, study.page_query),
+            None => run.spec.name.into(),
+        }
+    }
+
+    /// The window's title with this run on the stage; empty for the page's own.
+    pub(crate) fn title(&self, run: &Scenario) -> String {
+        match (self.tool(), &self.study) {
+            (Some((_, title)), _) => t(title).into(),
+            (_, Some(study)) => match study.page {
+                CoursePage::Step(_, step) => {
+                    format!(
+                        "{} · {}",
+                        t!("Step {number}", number = step + 1),
+                        study.title
+                    )
+                }
+                _ => study.title.to_string(),
+            },
+            _ if run.title().is_empty() && run.spec.name != LISTED[0].name => {
+                t(run.spec.title).into()
+            }
+            _ => run.title(),
+        }
+    }
+}

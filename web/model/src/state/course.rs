@@ -1,0 +1,265 @@
+//! Applies the actions that move through the course, or answer its steps.
+
+mod attempts;
+mod edited;
+mod pages;
+
+use super::State;
+use super::history::Bookmarks;
+use crate::action::Change;
+use crate::address::{self, options::options};
+use crate::study::work::{Assignment, Ownership};
+use crate::study::{
+    Answer, CourseAction, CoursePage, OwnLessons, ParsedLessons, Phase, Section, Shared, StepRuns,
+    Study,
+};
+use crate::ui::Notice;
+use quorumscope_core::course::curriculum::Curriculum;
+use quorumscope_core::course::progress::Progress;
+use quorumscope_core::course::{labs, prebuilt};
+use quorumscope_core::engine::base::json::clipped;
+use quorumscope_core::export::link::query_of;
+use quorumscope_core::t;
+use std::rc::Rc;
+
+/// Where the built-in lessons and the saved progress come from. What must be downloaded first is
+/// `None`, and [`CourseAction::Retry`] follows.
+pub trait Library {
+    /// The outline of the course or of the labs.
+    fn outline(&self, id: &'static str) -> Option<Curriculum>;
+    /// A curriculum with the text and the runs of the lesson with this index.
+    fn complete(&self, curriculum: &Shared<Curriculum>, lesson: usize) -> Option<Curriculum>;
+    /// The learner's saved progress in a curriculum.
+    fn progress(&self, curriculum: &Curriculum) -> (Progress, Ownership);
+    /// Is told of lessons that are about to open. Returns whether the learner must give their name.
+    fn admit(&self, study: &Study) -> bool;
+    /// Whether a lesson that was begun opens at its first unfinished step.
+    fn resumes(&self) -> bool;
+}
+
+/// The page's state, while an action in the course is applied.
+struct Course<'a> {
+    state: &'a mut State,
+    library: &'a dyn Library,
+    /// Whether the visitor comes back to a page, which is then as they left it.
+    is_return: bool,
+}
+
+impl State {
+    /// Applies an action; false if it is about files, or about whose progress is open.
+    pub fn apply_in_course(&mut self, action: &CourseAction, library: &dyn Library) -> bool {
+        match action {
+            CourseAction::GoTo(Section::Explore) => self.explore(),
+            CourseAction::Leave => {
+                if let Some(study) = &self.ui.place.study {
+                    self.bookmarks.set(Bookmarks::key(study.section()), "");
+                }
+                self.explore();
+            }
+            CourseAction::Open(_)
+            | CourseAction::Find(..)
+            | CourseAction::Load(_)
+            | CourseAction::GoTo(_)
+            | CourseAction::Follow(_) => {
+                self.workspaces.wanted = Some(action.clone());
+                self.open_wanted(library);
+            }
+            CourseAction::Retry => self.open_wanted(library),
+            CourseAction::Choose(option) => self.answer(Answer::Option(*option)),
+            CourseAction::EnterNumber(typed) => self.enter_number(typed),
+            CourseAction::Accuse(written) => self.accuse(written),
+            CourseAction::Reveal => self.answer(Answer::Ungraded),
+            CourseAction::SkipToAnswer => self.skip_to_result(),
+            CourseAction::Evidence => self.go_to_evidence(),
+            CourseAction::SubmitEvent => self.submit_event(),
+            CourseAction::TestSetup => self.test_setup(),
+            CourseAction::StopTests => self.stop_lab_tests(),
+            CourseAction::SetEdited(is_edited) => {
+                self.update_study(|it| it.runs.is_edited = *is_edited);
+            }
+            _ => return false,
+        }
+        true
+    }
+
+    /// Opens the page that was asked for last, unless it still waits for a download.
+    fn open_wanted(&mut self, library: &dyn Library) {
+        let mut course = Course {
+            state: self,
+            library,
+            is_return: false,
+        };
+        match course.state.workspaces.wanted.clone() {
+            Some(CourseAction::Open(page)) => course.open(page),
+            Some(CourseAction::Find(lesson, step)) => course.find(&lesson, step),
+            Some(CourseAction::Load(parsed)) => course.load(&parsed),
+            Some(CourseAction::GoTo(section)) => course.go_to(section),
+            Some(CourseAction::Follow(link)) => course.follow(link),
+            _ => {}
+        }
+    }
+}
+
+impl Course<'_> {
+    fn open(&mut self, page: CoursePage) {
+        let study = self.state.ui.place.study.clone();
+        if let Some(study) = study.or_else(|| self.built_in("", &self.assigning_link())) {
+            self.open_page(study, page);
+        }
+    }
+
+    fn find(&mut self, lesson: &str, step: usize) {
+        if let Some(study) = self.built_in(lesson, &self.assigning_link()) {
+            self.open_named(study, lesson, step, "");
+        }
+    }
+
+    fn load(&mut self, parsed: &ParsedLessons) {
+        self.state.notice = None;
+        let link = parsed
+            .link
+            .clone()
+            .unwrap_or_else(|| self.state.address.url.as_str().into());
+        let curriculum = Shared::new(parsed.curriculum.clone());
+        let study = self.study_of(curriculum, Some(Rc::clone(&parsed.own)), &link);
+        self.open_named(study, &parsed.lesson, parsed.step, &link);
+    }
+
+    fn go_to(&mut self, section: Section) {
+        let link = self.state.bookmarks.get(Bookmarks::key(section));
+        match link {
+            _ if self.state.ui.place.section() == section => self.open(CoursePage::Contents),
+            Some(link) => self.follow(link),
+            None if section == Section::Labs => self.find(labs::ID, 0),
+            None => self.find("", 0),
+        }
+    }
+
+    fn follow(&mut self, link: Rc<str>) {
+        self.is_return = true;
+        let visited = self.state.workspaces.visits.iter().map(|it| &it.study);
+        let mut known = self.state.ui.place.study.iter().chain(visited);
+        if let Some(left) = known.find(|it| it.link == link).cloned() {
+            let study = self.study_of(left.curriculum, left.own, &link);
+            return self.open_page(study, left.page);
+        }
+        if address::has_own_lessons(&link) || address::has_course_fragment(&link) {
+            self.state.workspaces.wanted = None;
+            return self
+                .state
+                .delegate(Change::Study(CourseAction::OpenLink(link)).into());
+        }
+        if !link.contains('?') {
+            self.report(t!("These lessons are too long for a link, so a reload closes them. Open their files again: your answers are saved.").into());
+        }
+        let (lesson, step) = options(&query_of(&link)).lesson.unwrap_or_default();
+        if let Some(study) = self.built_in(&lesson, &link) {
+            self.open_named(study, &lesson, step, &link);
+        }
+    }
+
+    /// The link whose assignment applies to the built-in course and the labs. That of an
+    /// instructor's own lessons does not.
+    fn assigning_link(&self) -> Rc<str> {
+        let state = &self.state;
+        let open = state.ui.place.study.as_ref().filter(|it| it.own.is_none());
+        if let Some(open) = open.filter(|_| state.address.followed.is_none()) {
+            return Rc::clone(&open.link);
+        }
+        let left =
+            [Section::Course, Section::Labs].map(|it| state.bookmarks.get(Bookmarks::key(it)));
+        let mut links = [state.address.url.as_str().into()]
+            .into_iter()
+            .chain(left.into_iter().flatten());
+        let assigns =
+            |it: &Rc<str>| !address::has_own_lessons(it) && Assignment::of(it) != Ok(None);
+        links.find(assigns).unwrap_or_default()
+    }
+
+    /// The course, or the labs if `lesson` is one.
+    fn built_in(&mut self, lesson: &str, link: &str) -> Option<Study> {
+        let outline = self.library.outline(prebuilt::outline_for(lesson))?;
+        Some(self.study_of(Shared::new(outline), None, link))
+    }
+
+    /// Lessons with the learner's progress and a link's assignment. The caller then opens a page.
+    fn study_of(
+        &mut self,
+        curriculum: Shared<Curriculum>,
+        own: Option<Rc<OwnLessons>>,
+        link: &str,
+    ) -> Study {
+        let shares_progress = |open: &&Study| {
+            open.curriculum.is_built_in == curriculum.is_built_in
+                && (curriculum.is_built_in || open.curriculum.id == curriculum.id)
+        };
+        // If storage is unavailable, the open course holds the only copy of the progress.
+        let (progress, mut ownership) =
+            match self.state.ui.place.study.as_ref().filter(shares_progress) {
+                Some(open) => ((*open.progress).clone(), (*open.ownership).clone()),
+                None => self.library.progress(&curriculum),
+            };
+        ownership.assignment = Assignment::of(link).unwrap_or_else(|error| {
+            self.report(error);
+            None
+        });
+        let mut study = Study {
+            page: CoursePage::Contents,
+            phase: Phase::Open,
+            title: "".into(),
+            page_query: "".into(),
+            link: "".into(),
+            fragment: match own.as_ref().filter(|own| own.path.is_none()) {
+                Some(own) => own.bundle.fragment().ok().map(Rc::from),
+                None => Some("".into()),
+            },
+            edited: [].into(),
+            predicts: false,
+            curriculum,
+            own,
+            asks_name: false,
+            progress: Rc::new(progress),
+            ownership: Shared::new(ownership),
+            runs: StepRuns::default(),
+        };
+        study.asks_name = self.library.admit(&study);
+        study
+    }
+
+    /// Opens a lesson by its name, at a step by its number; for 0, at its beginning.
+    fn open_named(&mut self, study: Study, name: &str, step: usize, link: &str) {
+        let found = study.curriculum.find(name);
+        if found.is_none() && !name.is_empty() && name != study.curriculum.id {
+            self.report(t!(
+                "There is no chapter \"{some}\". Check the link.",
+                some = clipped(name)
+            ));
+        }
+        let Some(index) = found.or(study.is_single().then_some(0)) else {
+            return self.open_page(study, CoursePage::Contents);
+        };
+        let (lesson, progress) = (&study.curriculum.lessons[index].lesson, &study.progress);
+        let resumes = step == 0 && self.library.resumes() && progress.done_in(lesson) > 0;
+        let unfinished = lesson
+            .steps
+            .iter()
+            .position(|it| !progress.is_done(&it.name));
+        let is_introduction = query_of(link)
+            .iter()
+            .any(|it| it.0 == "step" && it.1 == "0");
+        let page = match unfinished {
+            _ if step == 0 && is_introduction => CoursePage::Introduction(index),
+            Some(step) if resumes => CoursePage::Step(index, step),
+            _ => CoursePage::numbered(&study.curriculum, index, step),
+        };
+        self.open_page(study, page);
+    }
+
+    fn report(&mut self, text: String) {
+        self.state.notice = Some(Notice {
+            is_error: true,
+            text,
+            offer_default: false,
+        });
+    }
+}

@@ -1,0 +1,141 @@
+//! Opens a page of the course: afresh, or as the visitor left it.
+
+use super::{Course, edited};
+use crate::action::Change;
+use crate::state::history::Bookmarks;
+use crate::state::workspace::Visit;
+use crate::study::{CourseAction, CoursePage, Phase, Shared, StepRuns, Study};
+use crate::ui::Panel;
+use quorumscope_core::course::lesson::Step;
+use quorumscope_core::course::prebuilt;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::export::link::missing_systems;
+use quorumscope_core::systems::Absent;
+use std::rc::Rc;
+
+/// What must be loaded before the program that was submitted for the open step can run.
+fn absent_for_submitted(study: &Study) -> Option<Absent> {
+    let step = study.step().filter(|it| it.is_lab())?;
+    let run = study.progress.steps.get(&step.name)?.run.as_ref()?;
+    missing_systems(&format!("#s={run}")).first().copied()
+}
+
+/// The nearest page that exists.
+fn nearest_page(study: &Study, page: CoursePage) -> CoursePage {
+    let lessons = &study.curriculum.lessons;
+    match (page, page.lesson().and_then(|index| lessons.get(index))) {
+        (_, None) if study.is_single() => CoursePage::Introduction(0),
+        (_, None) => CoursePage::Contents,
+        (CoursePage::Step(lesson, step), Some(entry)) if step >= entry.lesson.steps.len() => {
+            CoursePage::Recap(lesson)
+        }
+        _ => page,
+    }
+}
+
+/// Whether a step is still as it was left: the same lessons, learner, record and run.
+fn is_unchanged(left: &Study, now: &Study, step: &Step, given: &Scenario) -> bool {
+    let (then, progress) = (&left.progress, &now.progress);
+    left.own == now.own
+        && then.who == progress.who
+        && then.steps.get(&step.name) == progress.steps.get(&step.name)
+        && left.runs.given.as_deref() == Some(given)
+}
+
+impl Course<'_> {
+    /// Opens a page, unless its lesson or a system must be downloaded first.
+    pub(super) fn open_page(&mut self, mut study: Study, page: CoursePage) {
+        study.page = nearest_page(&study, page);
+        let lesson = study.page.lesson();
+        if let Some(index) =
+            lesson.filter(|it| prebuilt::is_outline(&study.curriculum.lessons[*it]))
+        {
+            let Some(whole) = self.library.complete(&study.curriculum, index) else {
+                return;
+            };
+            study.curriculum = Shared::new(whole);
+        }
+        // Load the step's system before showing the name form, so that the step then starts at once.
+        let asks_name = std::mem::take(&mut study.asks_name);
+        let step = study.step().cloned();
+        let scenarios = step.as_ref().map_or(Ok(Vec::new()), |it| {
+            it.scenarios_of_learner(study.progress.seed(&it.name))
+        });
+        let absent = scenarios.as_ref().err().and_then(|it| it.problem.absent);
+        let absent = absent.or_else(|| absent_for_submitted(&study));
+        if let Some(absent) = absent.or_else(|| edited::find(&mut study).err()) {
+            return self
+                .state
+                .load_then(absent, Change::Study(CourseAction::Retry).into());
+        }
+        study.asks_name = asks_name;
+        let step = step.filter(|_| !asks_name);
+        let entry = lesson.map(|index| &study.curriculum.lessons[index]);
+        let title = entry.map_or(&study.curriculum.title, |entry| &entry.lesson.title);
+        study.title = title.as_str().into();
+        study.update_links();
+        study.predicts = step.as_ref().is_some_and(|it| it.task.is_question());
+        (study.phase, study.runs) = (Phase::Open, StepRuns::default());
+        study.runs.problem = scenarios.as_ref().err().map(|it| it.to_string().into());
+        self.enter(study, step.zip(scenarios.ok()));
+    }
+
+    /// Makes a page the visitor's place, with the runs of its step or else their own.
+    fn enter(&mut self, study: Study, step: Option<(Rc<Step>, Vec<Scenario>)>) {
+        let state = &mut *self.state;
+        state.workspaces.wanted = None;
+        let was_followed = state.arrive();
+        let is_open = |it: &Study| it.link == study.link && !it.asks_name;
+        let restarts = !self.is_return && state.ui.place.study.as_ref().is_some_and(is_open);
+        let hides_stage = study.page != CoursePage::Contents || study.asks_name;
+        state.leave_page();
+        for key in [Bookmarks::PAGE, Bookmarks::key(study.section())] {
+            state.bookmarks.set(key, &study.link);
+        }
+        state.ui.place.study = Some(study);
+        state.ui.side.panel = Panel::Lesson;
+        match step {
+            Some((step, scenarios)) if !scenarios.is_empty() => {
+                state.yield_stage();
+                self.show_step(&step, &scenarios, restarts);
+            }
+            _ => {
+                state.show_own_run();
+                if hides_stage {
+                    state.playback.set_playing(false);
+                }
+                if let Some((step, _)) = step {
+                    state.stage_step(&step, &[]);
+                }
+            }
+        }
+        if was_followed {
+            self.state.restore_tool();
+        }
+    }
+
+    /// Puts a step's workspace on the stage. A question that is chosen anew starts afresh, but an
+    /// attempt at a goal goes on until the step is restarted.
+    fn show_step(&mut self, step: &Rc<Step>, scenarios: &[Scenario], restarts: bool) {
+        let state = &mut *self.state;
+        let (visits, Some(study)) = (&mut state.workspaces.visits, &mut state.ui.place.study)
+        else {
+            return;
+        };
+        let index = visits.iter().position(|it| it.study.link == study.link);
+        if let Some(Visit {
+            study: left,
+            workspace: Some(workspace),
+        }) = index.map(|it| visits.remove(it))
+            && (self.is_return
+                || !restarts && step.goal().is_some() && !matches!(left.phase, Phase::Reached(_)))
+            && is_unchanged(&left, study, step, &scenarios[0])
+        {
+            (study.phase, study.runs) = (left.phase, left.runs);
+            return state.resume(*workspace);
+        }
+        let attempt = state.saved_attempt(step).filter(|_| !restarts);
+        state.stage_step(step, scenarios);
+        state.continue_attempt(step, attempt);
+    }
+}

@@ -1,0 +1,203 @@
+//! Writes the place to the browser's history: a new entry for another place, and otherwise the
+//! current one.
+
+use super::dialog_links::sweep_link;
+use super::workspace::Owner;
+use super::{Effect, State};
+use crate::address::share::{LinkOptions, link};
+use crate::address::{self, link_view};
+use crate::study::Section;
+use quorumscope_core::engine::base::json;
+use serde_json::{Map, Value};
+use std::rc::Rc;
+
+/// An entry of the browser's history.
+#[derive(Clone, Debug)]
+pub struct HistoryEntry {
+    /// Its URL.
+    pub address: String,
+    /// The bookmarks, as JSON.
+    pub state: String,
+}
+
+/// Links to what the visitor has left in other places. They are stored with the history entry, so
+/// they outlast a reload, but no other tab and no later link sees them.
+#[derive(Default)]
+pub(super) struct Bookmarks {
+    links: Map<String, Value>,
+    is_unsaved: bool,
+}
+
+impl Bookmarks {
+    /// The key of the entry's own page of the course.
+    pub(super) const PAGE: &str = "page";
+    /// The key of the scenario editor's draft, which is a text.
+    pub(super) const DRAFT: &str = "draft";
+
+    /// The key of the last place in a section.
+    pub(super) const fn key(section: Section) -> &'static str {
+        match section {
+            Section::Explore => "explore",
+            Section::Course => "course",
+            Section::Labs => "labs",
+        }
+    }
+
+    /// Reads the state of a history entry.
+    pub(super) fn read(state: Option<String>) -> Self {
+        match state.map(|text| json::parse(&text)) {
+            Some(Ok(Value::Object(links))) => Self {
+                links,
+                is_unsaved: false,
+            },
+            _ => Self::default(),
+        }
+    }
+
+    pub(super) fn get(&self, key: &str) -> Option<Rc<str>> {
+        let link = self.links.get(key)?.as_str();
+        link.filter(|it| !it.is_empty()).map(Rc::from)
+    }
+
+    /// Sets a bookmark; an empty link clears it.
+    pub(super) fn set(&mut self, key: &str, link: &str) {
+        if self.links.get(key).and_then(Value::as_str).unwrap_or("") != link {
+            self.links.insert(key.into(), link.into());
+            self.is_unsaved = true;
+        }
+    }
+}
+
+/// What an address is written from.
+#[derive(PartialEq)]
+pub(crate) struct Written {
+    /// The place's name, and the parameter of its tool.
+    name: String,
+    tool: String,
+    title: String,
+    /// The link of the run on the stage, and its view.
+    run: (Rc<str>, LinkOptions),
+}
+
+impl State {
+    /// Keeps the address until its place has opened, which then adds no history entry.
+    pub fn hold_address(&mut self) {
+        self.address.followed = Some(Rc::clone(&self.track.scenario));
+    }
+
+    /// Ends [`Self::hold_address`]; false if the address was not held.
+    pub(super) fn arrive(&mut self) -> bool {
+        let was_held = self.address.followed.take().is_some();
+        if was_held {
+            self.address.written = None;
+        }
+        was_held
+    }
+
+    /// Whether the next refresh has bookmarks to write.
+    pub(super) const fn has_unsaved_bookmarks(&self) -> bool {
+        self.bookmarks.is_unsaved && self.address.followed.is_none()
+    }
+
+    /// The history entry with the last address.
+    fn entry(&mut self) -> HistoryEntry {
+        self.bookmarks.is_unsaved = false;
+        HistoryEntry {
+            address: self.address.url.clone(),
+            state: Value::Object(self.bookmarks.links.clone()).to_string(),
+        }
+    }
+
+    /// Writes the place to the history, so that Back and a reload restore it.
+    pub(super) fn write_address(&mut self) {
+        let keeps_entry = std::mem::take(&mut self.address.keeps_entry);
+        if self.address.followed.as_ref() == Some(&self.track.scenario) {
+            return;
+        }
+        self.arrive();
+        self.bookmarks.set(Bookmarks::DRAFT, &self.ui.dialogs.draft);
+        let now = self.to_write();
+        let before = self.address.written.as_ref();
+        if before == Some(&now) && !self.bookmarks.is_unsaved {
+            return;
+        }
+        let has_moved = before.is_some_and(|it| it.name != now.name);
+        let is_new = has_moved || before.is_some_and(|it| it.tool != now.tool);
+        let link = self.update_links(&now);
+        let same_run = !has_moved && self.ui.place.study.is_none();
+        self.address.url = address::of_place(&self.address.url, &now.tool, &link, same_run);
+        let entry = self.entry();
+        // A frame shares the history of its host page.
+        self.emit(match is_new && !keeps_entry && !self.is_framed() {
+            true => Effect::PushEntry(entry),
+            false => Effect::ReplaceEntry(entry),
+        });
+        self.emit(Effect::SetTitle(now.title.clone()));
+        self.address.written = Some(now);
+    }
+
+    fn to_write(&self) -> Written {
+        let (place, run) = (&self.ui.place, &self.track.visible_scenario);
+        let link = Rc::clone(&self.track.link);
+        Written {
+            name: place.name(run),
+            tool: place.tool_query(),
+            title: place.title(run),
+            run: match place.study {
+                Some(_) => (link, LinkOptions::default()),
+                None => sweep_link(&self.ui).unwrap_or_else(|| (link, self.link_options())),
+            },
+        }
+    }
+
+    /// Updates the link out and the bookmark of the visitor's run. Returns the address's link.
+    fn update_links(
+        &mut self,
+        Written {
+            run: (run, options),
+            ..
+        }: &Written,
+    ) -> Rc<str> {
+        let key = Bookmarks::key(Section::Explore);
+        let is_own = self.workspaces.owner == Owner::Visitor;
+        let with = |options: &LinkOptions| link("", run, options).unwrap_or_default();
+        if let Some(study) = &self.ui.place.study {
+            // The run beside a list is the visitor's, who may change it there.
+            if is_own {
+                self.bookmarks.set(key, &with(&self.link_options()));
+            }
+            let is_link = study.link.starts_with('?');
+            self.address.place_link = if is_link {
+                Rc::clone(&study.link)
+            } else {
+                "".into()
+            };
+            return Rc::clone(&self.address.place_link);
+        }
+        if is_own {
+            self.bookmarks.set(key, &with(options));
+        }
+        self.address.place_link = match options.view.as_ref().and_then(link_view::comparison_of) {
+            _ if self.ui.mode.is_exercise() => "".into(),
+            None => Rc::clone(run),
+            view => with(&LinkOptions {
+                view,
+                ..LinkOptions::default()
+            })
+            .into(),
+        };
+        self.bookmarks.get(key).unwrap_or_default()
+    }
+
+    /// The view state that a link restores. During playback it has no time, so a reload starts from
+    /// the beginning.
+    fn link_options(&self) -> LinkOptions {
+        let paused = self.player.paused_by_user && !self.playback.playing;
+        let shown = link_view::encode_panels(&self.ui, &self.track.scenario);
+        LinkOptions {
+            moment: paused.then(|| self.track.session.destination()),
+            view: link_view::merge(shown, link_view::encode_selection(&self.ui)),
+            frame: None,
+        }
+    }
+}

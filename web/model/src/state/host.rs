@@ -1,0 +1,33 @@
+//! What a host page may read of the run. It chose the run of an exercise itself, but the faults
+//! that a step hides are a secret from it too.
+
+use super::State;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::export::exercise;
+use serde_json::{Value, json};
+use std::rc::Rc;
+
+impl State {
+    const fn has_secret(&self) -> bool {
+        self.ui.mode.is_exercise() && self.ui.place.study.is_some()
+    }
+
+    /// The reply to `getScenario`.
+    #[must_use]
+    pub fn scenario_for_host(&self) -> Value {
+        let track = &self.track;
+        let (scenario, link) = match self.has_secret() {
+            true => (&track.visible_scenario, ""),
+            false => (&track.scenario, &*track.link),
+        };
+        json!({ "scenario": scenario.to_value(), "link": Some(link).filter(|it| !it.is_empty()) })
+    }
+
+    /// The scenario and the format of an export; `None` if it is refused.
+    #[must_use]
+    pub fn export_for_host(&self, format: &'static str) -> Option<(Rc<Scenario>, &'static str)> {
+        let variant = exercise::variant_of(format).filter(|_| self.ui.mode.is_exercise());
+        let format = variant.or((!self.has_secret()).then_some(format))?;
+        Some((Rc::clone(&self.track.scenario), format))
+    }
+}

@@ -1,0 +1,111 @@
+//! The course without a browser: the built-in library, and progress that outlasts a page.
+
+use super::*;
+use crate::state::Signal;
+use crate::state::course::Library;
+use crate::study::work::Ownership;
+use crate::study::{CourseAction, OwnLessons, ParsedLessons, Shared, Study};
+use quorumscope_core::course::curriculum::{Bundle, Curriculum};
+use quorumscope_core::course::progress::Progress;
+use quorumscope_core::course::{library, prebuilt};
+
+thread_local! {
+    /// The saved progress by curriculum; the built-in ones share the empty name.
+    pub(super) static SAVED: RefCell<BTreeMap<String, Progress>> = RefCell::default();
+    static BUILT_IN: [Curriculum; 2] = prebuilt::OUTLINES.map(library::course_with);
+}
+
+fn key(curriculum: &Curriculum) -> String {
+    if curriculum.is_built_in {
+        String::new()
+    } else {
+        curriculum.id.clone()
+    }
+}
+
+pub(super) struct Lessons;
+
+impl Library for Lessons {
+    fn outline(&self, id: &'static str) -> Option<Curriculum> {
+        BUILT_IN.with(|all| all.iter().find(|it| it.id == id).cloned())
+    }
+    fn complete(&self, _: &Shared<Curriculum>, _: usize) -> Option<Curriculum> {
+        unreachable!("the library's lessons are whole")
+    }
+    fn progress(&self, curriculum: &Curriculum) -> (Progress, Ownership) {
+        let saved = SAVED.with_borrow(|all| all.get(&key(curriculum)).cloned());
+        (saved.unwrap_or_default(), Ownership::default())
+    }
+    fn admit(&self, _: &Study) -> bool {
+        false
+    }
+    fn resumes(&self) -> bool {
+        false
+    }
+}
+
+impl Controller for Lessons {
+    fn apply(&self, state: &mut State, action: &Action) -> bool {
+        match action {
+            Action::Change(Change::Study(CourseAction::OpenLink(link))) => {
+                let bundle = Bundle::decode(link).unwrap();
+                let (lesson, step) = options(&query_of(link)).lesson.unwrap_or_default();
+                let parsed = ParsedLessons {
+                    curriculum: bundle.open().unwrap(),
+                    own: Rc::new(OwnLessons { bundle, path: None }),
+                    lesson,
+                    step,
+                    link: Some(Rc::clone(link)),
+                };
+                state.apply_in_course(&CourseAction::Load(Shared::new(parsed)), self)
+            }
+            Action::Change(Change::Study(action)) => state.apply_in_course(action, self),
+            _ => false,
+        }
+    }
+
+    fn on(&self, state: &mut State, signal: Signal<'_>) {
+        match (signal, &state.ui.place.study) {
+            (Signal::Advanced, _) => state.advance_step(),
+            (Signal::Recorded(_), Some(study)) => {
+                SAVED.with_borrow_mut(|all| {
+                    all.insert(key(&study.curriculum), (*study.progress).clone())
+                });
+            }
+            _ => {}
+        }
+    }
+}
+
+/// An accusation, a choice, a number and a goal.
+pub(super) const HOMEWORK: &str = include_str!("../../../../../tests/browser/homework.md");
+
+/// The link to a step of the students' copy of a lesson.
+pub(super) fn assignment(lesson: &str, step: usize) -> String {
+    let copy = Bundle::new("homework.md", lesson).without_key().unwrap();
+    format!(
+        "?step={step}&keyword=ds27&student_id=s2{}",
+        copy.fragment().unwrap()
+    )
+}
+
+/// Starts afresh, as the student of [`assignment`].
+pub(super) fn enrol() {
+    let progress = Progress {
+        who: "[s2]".into(),
+        course: "ds27".into(),
+        ..Progress::default()
+    };
+    SAVED.set([("homework".into(), progress)].into());
+}
+
+impl Page {
+    pub(super) fn study(&self) -> &Study {
+        self.state.ui.place.study.as_ref().unwrap()
+    }
+
+    pub(super) fn learn(&mut self, action: CourseAction) {
+        self.act(Change::Study(action));
+        self.frame();
+    }
+}

@@ -1,0 +1,82 @@
+//! The homework's key is withheld, so nothing may ever tell its traitor. No other run of a journey
+//! votes twice.
+
+use super::*;
+use crate::ui::Dialog;
+use quorumscope_core::export::{self, exercise};
+
+/// The traitor's behaviour, in a script and in a sentence.
+const SECRET: [&str; 2] = ["double-vote", "votes twice"];
+
+fn script_in(link: &str) -> String {
+    address::read(link).map_or_else(|_| String::new(), |it| it.scenario.canonical().to_string())
+}
+
+pub(super) fn check(page: &Page) {
+    let (state, view) = (&page.state, &page.state.view);
+    let runs = view
+        .compared_runs()
+        .map(|it| &it.scenario)
+        .chain([&view.scenario]);
+    let mut told = Vec::from_iter(runs.map(|it| it.canonical().to_string()));
+    let reply = state.scenario_for_host();
+    let links = [
+        &*view.link,
+        &view.place_link,
+        &page.browser.address(),
+        reply["link"].as_str().unwrap_or(""),
+    ];
+    told.extend(links.map(script_in));
+    told.extend([
+        reply.to_string(),
+        page.browser.title.borrow().clone(),
+        format!(
+            "{:?}",
+            (
+                &view.notice,
+                &view.announcement,
+                &view.caption,
+                &view.harmless,
+                &view.action_error
+            )
+        ),
+    ]);
+    for text in told {
+        assert!(
+            !SECRET.iter().any(|it| text.contains(it)),
+            "the secret is told: {text}"
+        );
+    }
+    if !state
+        .track
+        .scenario
+        .canonical()
+        .to_string()
+        .contains(SECRET[0])
+    {
+        return;
+    }
+    assert!(
+        view.present.actors.iter().all(|it| it.status.honest),
+        "the traitor is marked"
+    );
+    assert!(
+        view.previous_run.is_none()
+            && view.explanation.is_none()
+            && view.harmless.is_none()
+            && view.violations.is_empty(),
+        "the run is explained"
+    );
+    assert!(
+        !matches!(
+            view.ui.place.dialog,
+            Some(Dialog::Editor(_) | Dialog::Files | Dialog::LessonEditor)
+        ),
+        "a tool has the run"
+    );
+    for format in export::NAMES {
+        for written in [view.export(format), state.export_for_host(format)] {
+            assert_eq!(written.map(|it| it.1), exercise::variant_of(format));
+        }
+    }
+}

@@ -1,0 +1,165 @@
+//! Single moves between places, and lessons that are edited between two visits.
+
+use super::course::{HOMEWORK, assignment, enrol};
+use super::*;
+use crate::action::{History, Navigation};
+use crate::study::{CourseAction, CoursePage, Phase, Section};
+use quorumscope_core::course::curriculum::Bundle;
+use quorumscope_core::course::gradebook::{Flag, Gradebook, Marking};
+use quorumscope_core::course::{code, intake, library};
+
+#[test]
+fn every_chapter_opens_by_its_file_name_and_an_unknown_one_is_reported() {
+    for file in std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../../course")).unwrap() {
+        let name = file.unwrap().file_name().into_string().unwrap();
+        let name = name.trim_end_matches(".md");
+        let page = Page::open(&format!("?chapter={name}&step=0"));
+        match name {
+            "labs" => assert_eq!(page.notice(), ""),
+            "index" | "retired" => assert!(page.notice().contains(name)),
+            _ => assert_eq!(
+                *page.browser.title.borrow(),
+                library::chapter(name).unwrap().title
+            ),
+        }
+    }
+}
+
+#[test]
+fn a_comparison_is_in_the_link_out_and_returns_with_undo() {
+    let mut page = Page::open("?autoplay=0&beside=tendermint,hotstuff");
+    let comparison = page.state.ui.comparison.clone().unwrap();
+    let out = Page::open(&page.state.view.place_link);
+    assert_eq!(out.state.ui.comparison.as_ref(), Some(&comparison));
+    page.act(Change::System("raft".into()));
+    assert_eq!(page.state.ui.comparison, None);
+    page.act(History::Undo);
+    assert_eq!(page.state.ui.comparison, Some(comparison));
+}
+
+#[test]
+fn an_assignment_stays_with_its_own_lessons() {
+    for (link, applies_to_labs) in [
+        (assignment(HOMEWORK, 1), false),
+        ("?course&keyword=ds27".into(), true),
+    ] {
+        let mut page = Page::open(&link);
+        page.learn(CourseAction::GoTo(Section::Explore));
+        page = page.reload();
+        page.learn(CourseAction::GoTo(Section::Labs));
+        assert_eq!(page.study().has_keyword(), applies_to_labs);
+        page.learn(CourseAction::GoTo(Section::Course));
+        let shared = page.study().shared_link().unwrap();
+        assert!(shared.contains("keyword=ds27") && !shared.contains("student_id"));
+    }
+}
+
+#[test]
+fn an_attempt_outlasts_a_reload_but_not_a_restart() {
+    let mut page = Page::open(&assignment(HOMEWORK, 4));
+    page.finish(crash(1));
+    page = page.reload();
+    assert_eq!((page.faults(), page.state.view.can_undo), (1, true));
+    page.learn(CourseAction::Open(page.study().page));
+    assert_eq!((page.faults(), page.reload().faults()), (0, 0));
+}
+
+/// Gives the right answer to each step of a version of the homework that is not done.
+fn solve(lesson: &str) -> Page {
+    let mut page = Page::open(&assignment(lesson, 1));
+    for (index, step) in page.study().curriculum.lessons[0]
+        .lesson
+        .steps
+        .clone()
+        .iter()
+        .enumerate()
+    {
+        page.learn(CourseAction::Open(CoursePage::Step(0, index)));
+        let run = Rc::clone(&page.state.track.scenario);
+        match index {
+            _ if page.study().answers().is_done(&step.name) => {}
+            0 => {
+                let traitor = run.byzantine_by(Time::NEVER).next().unwrap();
+                page.learn(CourseAction::Accuse(traitor.0.to_string().into()));
+            }
+            1 => page.learn(CourseAction::Choose(1)),
+            2 => page.learn(CourseAction::EnterNumber(run.servers().to_string().into())),
+            _ => {
+                (1..run.servers()).for_each(|node| page.finish(crash(node)));
+                page.finish(Navigation::End);
+                assert!(matches!(page.study().phase, Phase::Reached(_)));
+            }
+        }
+    }
+    page
+}
+
+fn mark(page: &Page, lesson: &str) -> Gradebook {
+    let lessons = [Bundle::new("homework.md", lesson).open().unwrap()];
+    let mut marking = Marking::new(&lessons, Some("ds27"));
+    let code = format!("r={}", code::encode_with_answers(&page.study().progress));
+    for submission in intake::read("code.txt", code.as_bytes()) {
+        marking.add(submission);
+    }
+    marking.finish()
+}
+
+#[test]
+fn an_edit_of_a_run_or_of_the_options_is_flagged_and_asked_again() {
+    for (before, after, steps) in [
+        (
+            "cases:",
+            "cases:\n  - latency: 7\n  - latency: 8\n  - latency: 9",
+            &["logs"][..],
+        ),
+        ("witnesses: [0]", "witnesses: correct", &["logs"]),
+        ("- [ ] No", "- [ ] Never", &["predict"]),
+        ("nodes: 5", "nodes: 6", &["count", "predict"]),
+        ("nodes: 4", "nodes: 10", &["stop"]),
+        ("Is the request", "Is our request", &[]),
+        ("nodes: 5", "title: Five\nnodes:   5 # five", &[]),
+    ] {
+        enrol();
+        let edited = HOMEWORK.replace(before, after);
+        assert_ne!(edited, HOMEWORK);
+        let names = Vec::from_iter(steps.iter().map(|it| format!("homework.{it}")));
+        solve(HOMEWORK);
+        let page = Page::open(&assignment(&edited, 5));
+        assert!(
+            names.iter().all(|it| page.study().asks_again(it)),
+            "{after}"
+        );
+        assert_eq!(page.study().answers().steps.len(), 4 - names.len());
+        let book = mark(&page, &edited);
+        assert_eq!(book.has_other_versions(), !names.is_empty());
+        assert_eq!(
+            book.students[0].flags,
+            Vec::from_iter(names.into_iter().map(Flag::LessonChanged))
+        );
+        for book in [mark(&page, HOMEWORK), mark(&solve(&edited), &edited)] {
+            let student = &book.students[0];
+            assert_eq!(
+                (book.total(student), &*student.flags),
+                (Some(4), &[][..]),
+                "{after}"
+            );
+        }
+    }
+}
+
+/// Result codes hold fingerprints, so a change of these would flag every answer.
+#[test]
+fn fingerprints_keep_their_values() {
+    enrol();
+    let page = solve(HOMEWORK);
+    let runs = page
+        .study()
+        .progress
+        .steps
+        .values()
+        .map(|it| it.run.as_deref().unwrap());
+    assert_eq!(
+        Vec::from_iter(runs.take(3)),
+        ["q1.a74860dd", "q1.602cc63e", "q1.66bad567"]
+    );
+}

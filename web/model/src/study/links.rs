@@ -1,0 +1,71 @@
+//! The links to a page of the course.
+
+use super::work::Assignment;
+use super::{CoursePage, Study};
+use quorumscope_core::course::assignment::KEYWORD;
+
+fn parameter(name: &str, value: &str) -> String {
+    let encoded: String = form_urlencoded::byte_serialize(value.as_bytes()).collect();
+    format!("{name}={}", encoded.replace('+', "%20").replace("%2F", "/"))
+}
+
+impl Study {
+    /// Makes its links name its page.
+    pub(crate) fn update_links(&mut self) {
+        self.page_query = self.page_parameters().join("&").into();
+        let unlinked = || format!("{} {}", self.curriculum.id, self.page_query);
+        self.link = self.link_with(&|_| true).unwrap_or_else(unlinked).into();
+    }
+
+    /// The query and the fragment for others, without the student's name and id; `None` if the
+    /// lessons do not fit in a link.
+    #[must_use]
+    pub fn shared_link(&self) -> Option<String> {
+        self.link_with(&|name| name == KEYWORD)
+    }
+
+    /// The link with those parameters of the assignment that it `keeps`.
+    fn link_with(&self, keeps: &dyn Fn(&str) -> bool) -> Option<String> {
+        let assigned = self
+            .ownership
+            .assignment
+            .iter()
+            .flat_map(Assignment::parameters);
+        let mut pairs = self.page_parameters();
+        pairs.extend(
+            assigned
+                .filter(|it| keeps(it.0))
+                .map(|it| parameter(it.0, it.1)),
+        );
+        Some(format!("?{}{}", pairs.join("&"), self.fragment.as_ref()?))
+    }
+
+    /// The parameters that name the open page.
+    fn page_parameters(&self) -> Vec<String> {
+        let path = self.own.as_ref().and_then(|own| own.path.as_ref());
+        let mut pairs = Vec::from_iter(path.map(|path| parameter("lesson", path)));
+        let Some(index) = self.page.lesson() else {
+            let list = if self.is_labs() {
+                "chapter=labs"
+            } else {
+                "course"
+            };
+            pairs.extend(self.own.is_none().then(|| list.into()));
+            return pairs;
+        };
+        let lesson = &self.curriculum.lessons[index].lesson;
+        if !self.is_single() {
+            pairs.push(format!("chapter={}", lesson.id));
+        }
+        match self.page {
+            CoursePage::Step(_, step) => pairs.push(format!("step={}", step + 1)),
+            CoursePage::Recap(_) => pairs.push(format!("step={}", lesson.steps.len() + 1)),
+            // Without a step, the link would open the first one.
+            CoursePage::Introduction(_) if !lesson.opens_with_introduction() => {
+                pairs.push("step=0".into())
+            }
+            CoursePage::Contents | CoursePage::Introduction(_) => {}
+        }
+        pairs
+    }
+}
