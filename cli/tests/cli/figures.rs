@@ -109,3 +109,56 @@ fn the_link_of_an_exercise_hides_the_traitors_or_gets_a_warning() {
         assert!(status == Some(0) && error.contains("reveal=0 has no effect"));
     }
 }
+
+#[test]
+fn the_texts_of_a_program_stay_text_in_every_format() {
+    const TEXT: &str = r"=2+2;@a<script>\input";
+    let literal = serde_json::json!(TEXT);
+    let code = format!(
+        "const node = require('quorumscope'), text = {literal}; node.on(text, () => console.log(text));\
+         node.on('echo', (msg) => {{ node.send(node.peers[0], {{ type: text, text }}); node.reply(msg, {{ echo: text }}); }});"
+    );
+    let system = systems::known()
+        .into_iter()
+        .find(|it| it.is_programmable())
+        .unwrap();
+    let scenario = serde_json::json!({ "protocol": system.name, "code": code, "title": TEXT, "names": [TEXT],
+        "workload": { "type": "echo", "requests": 1 } });
+    let formats = quorumscope_core::export::ALL
+        .iter()
+        .filter(|it| quorumscope_core::export::supports(system, it.name));
+    for (format, extension) in formats
+        .map(|it| (it.name, it.extension))
+        .chain([("stage-svg", "svg")])
+    {
+        let output = quorumscope(&["export", format, "-"], &scenario.to_string());
+        let out = text(&output.stdout);
+        assert!(
+            output.status.success(),
+            "{format}: {}",
+            text(&output.stderr)
+        );
+        let is_safe = match extension {
+            "csv" => !out
+                .split([',', ';', '\t', '\n'])
+                .any(|it| it.trim_start_matches('"').starts_with(['=', '@'])),
+            "tex" => !out
+                .lines()
+                .any(|it| !it.starts_with('%') && it.contains(r"\input")),
+            "json" | "jsonl" => serde_json::Deserializer::from_str(&out)
+                .into_iter::<serde_json::Value>()
+                .all(|it| it.is_ok()),
+            "yaml" => {
+                quorumscope_core::export::source::scenario(&out)
+                    .unwrap()
+                    .canonical()["title"]
+                    == TEXT
+            }
+            // Plain text has no markup.
+            "txt" | "log" => true,
+            _ => !out.contains("<script>"),
+        };
+        assert!(is_safe, "{format}: {out:.3000}");
+        assert!(format != "events-csv" || out.contains(",\"'=2+2"));
+    }
+}

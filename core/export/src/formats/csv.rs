@@ -31,20 +31,21 @@ pub fn inert(cell: &str) -> String {
     guarded
 }
 
-/// A cell with text that may come from the user.
-pub(super) fn text_cell(text: &str) -> String {
-    cell(&inert(text).into())
+/// A cell with a text. Any text may come from a user, so all are guarded.
+pub(crate) fn text_cell(text: &str) -> String {
+    let text = inert(text);
+    match text.contains([',', ';', '"', '\n']) {
+        true => format!("\"{}\"", text.replace('"', "\"\"")),
+        false => text,
+    }
 }
 
 /// A JSON value as a cell; `null` becomes an empty cell.
 pub(super) fn cell(value: &Value) -> String {
     match value {
         Value::Null => String::new(),
-        Value::String(text) if text.contains([',', ';', '"', '\n', '\r']) => {
-            format!("\"{}\"", text.replace('"', "\"\""))
-        }
-        Value::String(text) => text.clone(),
-        Value::Array(_) => cell(&value.to_string().into()),
+        Value::String(text) => text_cell(text),
+        Value::Array(_) | Value::Object(_) => text_cell(&value.to_string()),
         other => other.to_string(),
     }
 }

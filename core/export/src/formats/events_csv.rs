@@ -3,7 +3,7 @@
 //! Systems with scripted events also fill the columns for logical time. A scenario that names its
 //! nodes has one more column, `node_name`.
 
-use super::csv::{cell, inert, text_cell};
+use super::csv::{cell, text_cell};
 use crate::trace_json;
 use crate::{Format, Way};
 use quorumscope_engine::analysis::logical_time::format_vector;
@@ -102,7 +102,7 @@ pub(crate) fn stamped_line(event: &Event, spec: &Spec, timeline: &Timeline) -> S
             if let Some(own) = timeline.latest(event.node) {
                 fields["lamport"] = own.lamport.into();
                 fields["vector"] = format_vector(&own.vector).into();
-                fields["name"] = own.name.map(inert).into();
+                fields["name"] = own.name.into();
             }
             None
         }
@@ -112,7 +112,7 @@ pub(crate) fn stamped_line(event: &Event, spec: &Spec, timeline: &Timeline) -> S
         }
         _ => None,
     };
-    fields["message_name"] = about.map(|send| inert(&send.message)).into();
+    fields["message_name"] = about.map(|send| send.message.as_str()).into();
     row(&fields)
 }
 

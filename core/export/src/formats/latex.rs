@@ -64,6 +64,12 @@ pub(crate) fn escape(text: &str) -> String {
             '<' => tex.push_str("\\textless{}"),
             '>' => tex.push_str("\\textgreater{}"),
             '|' => tex.push_str("\\textbar{}"),
+            // The default text font has curly quotes in these places.
+            '"' => tex.push_str("\\texttt{\\char34}"),
+            '\'' if letters.as_str().starts_with('\'') => tex.push_str("'\\/"),
+            '`' => tex.push_str("\\textasciigrave{}"),
+            // Two in a row would form a ligature.
+            '-' | ',' if letters.as_str().starts_with(letter) => tex.extend([letter, '\\', '/']),
             _ if letter.is_control() || letter.is_whitespace() => tex.push(' '),
             _ => match symbols::in_text(letter) {
                 Some(command) => tex.push_str(&command),
@@ -126,6 +132,14 @@ fn token<'a>(source: &'a str, tex: &mut String) -> Option<&'a str> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn quotes_and_hyphens_stay_as_typed() {
+        assert_eq!(
+            escape("\"a --b c-d ?`"),
+            r"\texttt{\char34}a -\/-b c-d ?\textasciigrave{}"
+        );
+    }
 
     #[test]
     fn common_symbols_are_translated_and_others_get_a_warning() {

@@ -18,7 +18,7 @@ pub(crate) const METRICS_CSV: Format = Format {
 fn write(world: &dyn World, stretch: Stretch) -> Result<String, Problem> {
     let mut text = String::from("metric,of,value\r\n");
     for (metric, of, value) in metrics::rows(world, stretch) {
-        let value = value.as_str().map_or_else(|| cell(&value), text_cell);
+        let value = cell(&value);
         text.push_str(&format!("{metric},{},{value}\r\n", text_cell(&of)));
     }
     Ok(text)
