@@ -108,7 +108,10 @@ fn scenario(input: &str) -> Result<(Scenario, Option<String>), String> {
     }
     let scenario = source::scenario(&text).map_err(|error| match error.position {
         None if text.len() > MAX_TEXT => format!("{name}: {error}"),
-        _ => diagnostic(name, &text, &error),
+        _ => {
+            let all = source::errors(&text);
+            Vec::from_iter(all.iter().map(|it| diagnostic(name, &text, it))).join("\n")
+        }
     })?;
     for warning in source::warnings(&text) {
         style::warn(&format!("{name}: {warning}"));

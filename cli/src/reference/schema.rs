@@ -4,6 +4,7 @@
 //! and quoted numbers, and it alone checks what depends on several fields, such as a node's number.
 
 mod common;
+mod link_words;
 mod script;
 mod types;
 
@@ -11,11 +12,11 @@ use super::knobs::default_value;
 use quorumscope_core::engine::model::knob::Parameter;
 use quorumscope_core::engine::model::membership::Role;
 use quorumscope_core::engine::model::spec::Spec;
-use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::scenario::{Scenario, TOP_LEVEL_FIELDS};
 use quorumscope_core::engine::text::language::t;
 use quorumscope_core::systems;
 use serde_json::{Map, Value, json};
-use types::{closed, nullable, when};
+use types::{closed, nullable, open, when};
 
 /// The fields of an object, by name.
 type Properties = Map<String, Value>;
@@ -53,14 +54,21 @@ pub fn of(specs: &[&'static Spec]) -> Value {
     let is_default = |spec: &&Spec| *spec == systems::first();
     let case = |spec: &&'static Spec| {
         let mut case = when("protocol", spec.name, system(spec, &mut definitions));
-        if is_default(spec) {
-            case["if"]["required"] = json!([]);
-        }
+        // Without `protocol`, a preset decides the system, and without either it is the default.
+        let by_preset = types::properties([("preset", link_words::presets(spec))]);
+        let by_preset = open(by_preset, if is_default(spec) { &[] } else { &["preset"] });
+        case["if"]["anyOf"] = json!([case["if"], by_preset]);
+        case["if"]["required"] = json!([]);
         case
     };
     let cases: Value = specs.iter().map(case).collect();
     let required = (!specs.iter().any(is_default)).then_some("protocol");
-    let mut schema = closed(common::top_level(specs), required.as_slice());
+    // Each system closes the object, since it has fields of its own at the top level.
+    let mut schema = open(common::top_level(specs), required.as_slice());
+    let presets =
+        json!({ "anyOf": Value::from_iter(specs.iter().map(|it| link_words::presets(it))) });
+    schema["properties"]["preset"] =
+        types::described(presets, "The scenario that the other fields change.");
     schema["$schema"] = "http://json-schema.org/draft-07/schema#".into();
     schema["title"] = "Quorumscope scenario".into();
     schema["description"] = "The input that determines one run of a simulated system.".into();
@@ -103,7 +111,14 @@ fn system(spec: &'static Spec, definitions: &mut Definitions) -> Value {
         "workload": workload,
         "script": { "type": "array", "items": script::action(spec, definitions) },
     });
-    definitions.define(name, json!({ "type": "object", "properties": properties }))
+    let mut all = link_words::of(spec, &properties);
+    for field in TOP_LEVEL_FIELDS {
+        all.insert(
+            (*field).into(),
+            properties.get(field).cloned().unwrap_or(Value::Bool(true)),
+        );
+    }
+    definitions.define(name, closed(all, &[]))
 }
 
 /// The number of nodes in a role.

@@ -24,17 +24,17 @@ use quorumscope_systems::{self as systems, Absent, polyfills};
 use serde_json::{Map, Value};
 
 mod address;
-mod names;
+pub(crate) mod names;
 #[doc(hidden)]
 pub mod payload;
-mod query;
+pub(crate) mod query;
 mod repair;
 
 pub use address::{find_in, is_link, query_of};
 #[doc(hidden)]
 pub use names::page_parameters;
 pub use names::warnings;
-pub use query::{is_parameter, read_query};
+pub use query::{field_of, is_parameter, read_query};
 pub use repair::repair;
 #[doc(hidden)]
 pub use repair::{has_stray_code, needs_repair};

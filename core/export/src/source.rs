@@ -22,9 +22,13 @@ mod fields;
 mod fragment;
 mod hints;
 mod jsonc;
+mod link_words;
 mod node_lists;
 mod node_numbers;
 mod normalize;
+mod outages;
+mod overlay;
+mod recovery;
 mod shorthands;
 mod tree;
 mod warnings;
@@ -150,6 +154,21 @@ pub fn scenario(text: &str) -> Result<Scenario, SourceError> {
     document(text).map(|(scenario, _)| scenario)
 }
 
+/// The errors in a text that [`scenario`] rejects, in the order of their lines; at most 20.
+///
+/// An error in the syntax or in the name of the system hides the others.
+#[must_use]
+pub fn errors(text: &str) -> Vec<SourceError> {
+    let Err(first) = scenario(text) else {
+        return Vec::new();
+    };
+    let is_field = first.position.is_some() && !first.problem.path.starts_with("scenario");
+    match is_field.then(|| detect::parse(&with_line_feeds(text))) {
+        Some(Ok(root)) => recovery::errors(root),
+        _ => vec![first],
+    }
+}
+
 /// The link in a text that is no scenario file, such as a mail; see [`link::repair`].
 ///
 /// # Errors
@@ -231,9 +250,10 @@ pub(super) fn as_recorded(scenario: Scenario, recording: &Value) -> Scenario {
 }
 
 fn validated(root: &mut Node) -> Result<Scenario, SourceError> {
-    let spec = normalize::scenario(root)?;
+    let (spec, faults) = normalize::scenario(root)?;
     let origins = spec.map_or(Ok(Vec::new()), |spec| node_lists::expand(root, spec))?;
-    Scenario::from_value(&root.to_value()).map_err(|mut problem| {
+    let document = root.to_value();
+    let scenario = Scenario::from_value(&document).map_err(|mut problem| {
         let (position, entry) = root.locate(&problem.path);
         let hint = entry.and_then(|entry| match spec {
             Some(spec) => hints::message(root, spec, &problem.path, entry),
@@ -242,12 +262,13 @@ fn validated(root: &mut Node) -> Result<Scenario, SourceError> {
             }
             None => None,
         });
-        if let Some(hint) = hint.or_else(|| hints::missing(spec?, &problem.path, entry)) {
+        if let Some(hint) = hint.or_else(|| hints::missing(root, spec?, &problem.path, entry)) {
             problem.message = hint;
         }
         if let Some(path) = node_lists::path_in_text(&problem.path, &origins) {
             problem.path = path;
         }
         position.with(problem)
-    })
+    })?;
+    faults.add_to(scenario, document)
 }

@@ -1,6 +1,7 @@
 //! Scenario files as people write them give the same scenario, or an error at the right line.
 
 mod habits;
+mod link_words;
 mod textbook;
 mod values;
 
@@ -227,16 +228,11 @@ fn a_syntax_error_names_its_cause_and_line() {
 fn a_validation_error_names_its_line_and_what_would_be_right() {
     assert_rejected(&[
         ("protocol: hadoop\nworker: 6", 2, "mean \"cast.workers\"?"),
-        (
-            "protocol: hadoop\nstandby: 1",
-            2,
-            "\"cast.standbys\" or \"settings.standby\"",
-        ),
+        ("protocol: hadoop\nstandby: 1", 2, "write \"cast.standbys\""),
         ("protocol: hadoop\nnodes: 6", 2, "cast.workers"),
         ("workers: 6", 1, "with the protocol \"hadoop\""),
         ("protocol: raft\nserver: 5", 2, "mean \"cast.servers\"?"),
         ("protocol: raft\nreplicas: 5", 2, "mean \"nodes\"?"),
-        ("protocol: store\nR: 1\nW: 1", 2, "mean \"settings.r\"?"),
         ("settings:\n  requests: 3", 2, "mean \"workload.requests\"?"),
         ("workload:\n  batch: 3", 2, "mean \"settings.batch\"?"),
         ("settings:\n  seed: 3", 2, "top level"),

@@ -37,9 +37,17 @@ pub async fn check(text: &str) -> Result<Scenario, SourceProblem> {
     {
         result = Err(problem.into());
     }
-    result.map_err(|error| SourceProblem {
-        message: error.problem.to_string(),
-        position: error.position.map(|at| (at.line, at.column)),
+    result.map_err(|error| {
+        let mut all = error
+            .position
+            .map_or_else(Vec::new, |_| source::errors(text))
+            .into_iter();
+        let first = all.next().unwrap_or(error);
+        SourceProblem {
+            message: first.problem.to_string(),
+            position: first.position.map(|at| (at.line, at.column)),
+            further: all.map(|it| it.to_string()).collect(),
+        }
     })
 }
 

@@ -90,7 +90,8 @@ fn latency() -> Value {
         when("model", model.name, closed(all, &required))
     };
     schema["allOf"] = MODELS.iter().map(case).collect();
-    schema
+    let range = json!({ "type": "string", "pattern": r"^[0-9.]+ ?(m?s)?(\.\.[0-9.]+ ?(m?s)?)?$" });
+    json!({ "if": { "type": "object" }, "then": schema, "else": { "anyOf": [ms(), range] } })
 }
 
 fn latency_field(field: &Field) -> Value {

@@ -37,7 +37,7 @@ fn shared_action(spec: &Spec, action: &Fault, definitions: &mut Definitions) -> 
     let says = [t(action.says), note(action).unwrap_or_default()].join(" ");
     fields.insert("do".into(), json!({ "description": says.trim_end() }));
     fields.insert("at_ms".into(), reference("action.at_ms"));
-    if action.lasts {
+    if action.lasts || action.name == "crash" {
         fields.insert("until_ms".into(), reference("action.until_ms"));
     }
     let schema = match takes_behaviour(action) {

@@ -26,7 +26,7 @@ pub(super) fn of(spec: &Spec, parameter: &Parameter) -> Value {
         }
         ParameterType::Node(_) => json!({ "allOf": [reference("node")] }),
         ParameterType::NodeOrAll => nullable(reference("node")),
-        ParameterType::Nodes | ParameterType::Members => nodes(),
+        ParameterType::Nodes | ParameterType::Members => one_or_more(&reference("node")),
         ParameterType::Groups => list(nodes(), 1),
         ParameterType::Paths => list(nodes(), 0),
         ParameterType::Span => ms(),
@@ -47,7 +47,7 @@ pub(super) fn of(spec: &Spec, parameter: &Parameter) -> Value {
             open(properties([("type", kind)]), &["type"])
         }
         ParameterType::Kinds if spec.is_programmable() => {
-            list(json!({ "type": "string", "minLength": 1 }), 1)
+            one_or_more(&json!({ "type": "string", "minLength": 1 }))
         }
         ParameterType::TEXT => text(1, MAX_CHARACTERS),
         ParameterType::Choice(names) if parameter.name == SETTING => {
@@ -69,7 +69,7 @@ pub(super) fn of(spec: &Spec, parameter: &Parameter) -> Value {
         ParameterType::Kinds => {
             let kinds = spec.kinds.iter();
             let kinds = kinds.map(|kind| (kind.name, format!("{}.", capital(t(kind.story)))));
-            list(one_of(kinds), 1)
+            json!({ "if": { "type": "string" }, "then": { "enum": spec.names(parameter.takes) }, "else": list(one_of(kinds), 1) })
         }
         ParameterType::Behaviour => {
             one_of(spec.behaviours.iter().map(|one| (one.name, t(one.says))))
@@ -135,6 +135,11 @@ pub(super) fn list(items: Value, fewest: usize) -> Value {
         schema["minItems"] = fewest.into();
     }
     schema
+}
+
+/// A list, or its only item.
+fn one_or_more(item: &Value) -> Value {
+    json!({ "anyOf": [list(item.clone(), 1), item] })
 }
 
 pub(super) fn nullable(mut schema: Value) -> Value {

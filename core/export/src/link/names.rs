@@ -67,7 +67,7 @@ pub fn page_parameters(address: &str) -> Vec<String> {
 }
 
 /// The parameter that a name stands for in a system: an identifier, or the plural of a role.
-pub(super) fn parameter(name: &str, spec: &'static Spec) -> Option<&'static str> {
+pub(crate) fn parameter(name: &str, spec: &'static Spec) -> Option<&'static str> {
     let exact = identifiers(spec).find(|known| known.eq_ignore_ascii_case(name));
     if exact.is_some() || is_of_page(name) {
         return exact;

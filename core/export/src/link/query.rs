@@ -81,7 +81,9 @@ pub fn read_query(pairs: &[(String, String)]) -> (Scenario, Vec<Problem>) {
         notices: Vec::new(),
     };
     for (name, edit) in PARAMETERS {
-        reading.apply(name, edit);
+        if !is_void(name, reading.given("f"), &reading.document) {
+            reading.apply(name, edit);
+        }
         if name == "protocol" {
             reading.apply_list_length();
             reading.apply_roles();
@@ -96,6 +98,41 @@ pub fn read_query(pairs: &[(String, String)]) -> (Scenario, Vec<Problem>) {
         });
     }
     (reading.scenario, reading.notices)
+}
+
+/// Whether a parameter is the behaviour of no node. It must not add the traitor that `f=0` excludes.
+pub(crate) fn is_void(name: &str, f: Option<&str>, document: &Value) -> bool {
+    let mut script = document["script"].as_array().into_iter().flatten();
+    name == "behaviour" && f == Some("0") && !script.any(|it| it["do"] == "corrupt")
+}
+
+/// Applies one of [`PARAMETERS`] to a document.
+pub(crate) fn apply(document: &mut Value, name: &str, text: &str) -> Result<(), Problem> {
+    let refuse = |message| Problem::new(name, message).lacking(absent(name, text));
+    let found = PARAMETERS.iter().find(|it| it.0 == name);
+    found.map_or(Ok(()), |(_, edit)| edit(document, text).map_err(refuse))
+}
+
+/// The field of a scenario that a link's parameter stands for: its section, which is empty at the
+/// top level, and its key. `None` if it stands for actions, or the system has no such field.
+#[doc(hidden)]
+#[must_use]
+pub fn field_of(name: &str, spec: &'static Spec) -> Option<(&'static str, &'static str)> {
+    let is_meant = |known: &str| match name {
+        "timeout" => known.ends_with("timeout_ms"),
+        "gap" => known == "gap_ms",
+        _ => known == name && (name == "requests" || !is_general(name)),
+    };
+    let role = spec.roles.iter().find(|it| it.plural == name);
+    match name {
+        "n" | "nodes" => Some(("", "nodes")),
+        "clients" => Some(("", "clients")),
+        "quorum" => Some(("", "quorum")),
+        "until" => Some(("", "until_ms")),
+        _ => (parameters(spec).map(|(section, it)| (section, it.name)))
+            .find(|it| is_meant(it.1))
+            .or(role.map(|it| ("cast", it.plural))),
+    }
 }
 
 /// The state of parsing a query.
@@ -243,9 +280,8 @@ fn protocol(document: &mut Value, text: &str) -> Result<(), String> {
 }
 
 fn timeout(document: &mut Value, value: Value) -> Result<(), String> {
-    let mut parameters = read(document)?.spec.knobs.iter();
-    match parameters.find(|parameter| parameter.name.ends_with("timeout_ms")) {
-        Some(parameter) => set(document, &format!("/settings/{}", parameter.name), value),
+    match field_of("timeout", read(document)?.spec) {
+        Some((section, key)) => set(document, &format!("/{section}/{key}"), value),
         None => Err(t!("does not apply to this system, which has no timeout").into()),
     }
 }

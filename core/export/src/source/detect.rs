@@ -2,7 +2,7 @@
 
 use super::tree::Node;
 use super::{Position, SourceError, fields, jsonc, spelling, yaml};
-use crate::foreign;
+use crate::{foreign, link};
 use quorumscope_engine::base::json::closest;
 use quorumscope_engine::registry;
 use quorumscope_engine::scenario::FIELDS;
@@ -100,7 +100,8 @@ fn resembles<'a>(fields: impl Iterator<Item = (&'a str, &'a str)>) -> bool {
     for (key, value) in fields.take(MAX_EXAMINED) {
         let is_misplaced = || {
             let mut systems = registry::known().into_iter();
-            systems.any(|spec| !fields::paths_of(key, spec).is_empty())
+            let field = key.split('.').next().unwrap_or(key);
+            systems.any(|spec| !fields::paths_of(field, spec).is_empty()) || link::is_parameter(key)
         };
         score += match spelling::find(key, &FIELDS) {
             Some("protocol") if spelling::find(value, &registry::names()).is_some() => return true,
@@ -108,6 +109,10 @@ fn resembles<'a>(fields: impl Iterator<Item = (&'a str, &'a str)>) -> bool {
             Some(_) => 2,
             None if key == "scenario" => return true,
             None if key.is_empty() => 0,
+            None if matches!(key, "n" | "f" | "preset" | "faults") => 2,
+            None if key == "system" && spelling::find(value, &registry::names()).is_some() => {
+                return true;
+            }
             None => usize::from(closest(key, &FIELDS).is_some() || is_misplaced()),
         };
         count += 1;

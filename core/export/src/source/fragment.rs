@@ -1,18 +1,13 @@
 //! YAML or JSON inside another file, such as a lesson, with its positions in that file.
 
 use super::tree::{Content, Entry, Node};
-use super::{Position, SourceError, jsonc, spelling, validated, yaml};
+use super::{Position, SourceError, jsonc, overlay, spelling, validated, yaml};
 use quorumscope_engine::base::json::unknown;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::{t, text};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use std::rc::Rc;
-
-/// The scenario fields that an overlay changes key by key; it replaces all others as a whole.
-const MERGED: [&str; 3] = ["settings", "workload", "cast"];
-/// The field of an overlay whose actions are appended to the script.
-const APPENDED: &str = "faults";
 
 /// A value with its position. Keys match regardless of letter case and separators.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -24,7 +19,7 @@ impl Fragment {
         let at = Position { line, column: 1 };
         let mut lines = text.lines().map(str::trim);
         if lines.all(|line| line.is_empty() || line.starts_with('#')) {
-            return Ok(Self(built(&Value::Object(serde_json::Map::new()), at)));
+            return Ok(Self(Node::of(&Value::Object(serde_json::Map::new()), at)));
         }
         let in_place = "\n".repeat(line - 1) + text;
         let root = match jsonc::after_comments(text).starts_with('{') {
@@ -54,9 +49,7 @@ impl Fragment {
 
     /// Removes a field and returns its value, unless that is empty.
     pub fn take(&mut self, key: &str) -> Option<Self> {
-        let entries = entries(&mut self.0)?;
-        let index = entries.iter().position(|it| spelling::same(&it.key, key))?;
-        let value = entries.remove(index).value;
+        let value = self.0.take(key)?.value;
         (!value.is_null()).then_some(Self(value))
     }
 
@@ -71,7 +64,7 @@ impl Fragment {
 
     /// The fields that `take` has not removed, in order.
     pub fn into_fields(mut self) -> Vec<(String, Self)> {
-        let entries = entries(&mut self.0).map(std::mem::take).unwrap_or_default();
+        let entries = self.0.entries_mut().map(std::mem::take).unwrap_or_default();
         let field = |entry: Entry| (entry.key, Self(entry.value));
         entries.into_iter().map(field).collect()
     }
@@ -118,69 +111,10 @@ impl Fragment {
         at: Position,
         overlays: &[Rc<Self>],
     ) -> Result<Scenario, SourceError> {
-        let mut root = built(document, at);
-        for overlay in overlays {
-            let mut overlay = Self::clone(overlay);
-            let appended = overlay.take(APPENDED);
-            for entry in overlay.0.entries() {
-                let merged = spelling::find(&entry.key, &MERGED).is_some();
-                lay(&mut root, entry, merged);
-            }
-            if let Some(appended) = appended {
-                append(&mut root, appended);
-            }
+        let mut root = Node::of(document, at);
+        for fields in overlays {
+            overlay::lay(&mut root, fields.0.entries())?;
         }
         validated(&mut root)
     }
-}
-
-const fn entries(node: &mut Node) -> Option<&mut Vec<Entry>> {
-    match &mut node.content {
-        Content::Object(entries) => Some(entries),
-        _ => None,
-    }
-}
-
-/// Sets a field of an object. With `merged`, an object value is merged key by key, not replaced.
-fn lay(object: &mut Node, entry: &Entry, merged: bool) {
-    let Some(entries) = entries(object) else {
-        return;
-    };
-    let mut known = entries.iter_mut();
-    match known.find(|known| spelling::same(&known.key, &entry.key)) {
-        Some(known) if merged && known.value.is_object() && entry.value.is_object() => {
-            for inner in entry.value.entries() {
-                lay(&mut known.value, inner, false);
-            }
-        }
-        Some(known) => *known = entry.clone(),
-        None => entries.push(entry.clone()),
-    }
-}
-
-/// Appends actions to the script of a scenario.
-fn append(root: &mut Node, actions: Fragment) {
-    let at = actions.at();
-    let mut scenario = Fragment(root.clone());
-    let mut script = scenario
-        .take("script")
-        .map_or_else(Vec::new, Fragment::into_items);
-    script.extend(actions.into_items());
-    let content = Content::List(script.into_iter().map(|action| action.0).collect());
-    lay(
-        root,
-        &Entry::new("script".into(), at, Node { at, content }),
-        false,
-    );
-}
-
-/// Converts a JSON value to a syntax tree in which every node has the position `at`.
-fn built(value: &Value, at: Position) -> Node {
-    let entry = |(key, value): (&String, _)| Entry::new(key.clone(), at, built(value, at));
-    let content = match value {
-        Value::Array(items) => Content::List(items.iter().map(|item| built(item, at)).collect()),
-        Value::Object(fields) => Content::Object(fields.iter().map(entry).collect()),
-        scalar => Content::Typed(scalar.clone()),
-    };
-    Node { at, content }
 }

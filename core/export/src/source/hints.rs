@@ -1,20 +1,28 @@
 //! Better messages for validation errors: where a misplaced field belongs, and its right form.
 
-use super::fields::{is_without_unit, paths_of};
+use super::fields::{is_without_unit, paths_of, role};
 use super::spelling::same;
 use super::tree::{Entry, Node};
-use quorumscope_engine::base::json::{clipped, quoted};
+use quorumscope_engine::base::json::{clipped, closest, quoted, unknown};
+use quorumscope_engine::fault::actions;
+use quorumscope_engine::model::knob::ParameterType;
 use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::registry;
-use quorumscope_engine::t;
+use quorumscope_engine::scenario::TOP_LEVEL_FIELDS;
+use quorumscope_engine::{t, text};
 
 /// Common synonyms of field names, which differ too much for typo detection to find them.
-const SYNONYMS: [(&str, &[&str]); 15] = [
+const SYNONYMS: [(&str, &[&str]); 17] = [
+    ("from", &["node"]),
+    ("to", &["node"]),
     ("protocol", &["system", "algorithm"]),
     ("cast", &["roles"]),
     ("nodes", &["n", "servers", "replicas", "processes"]),
     ("script", &["actions", "events", "faults", "steps"]),
-    ("until_ms", &["duration", "duration_ms", "end", "end_ms"]),
+    (
+        "until_ms",
+        &["for", "for_ms", "duration", "duration_ms", "end", "end_ms"],
+    ),
     ("at_ms", &["time", "time_ms", "start", "start_ms"]),
     ("description", &["comment", "remarks", "story"]),
     ("per_mille", &["probability", "rate", "loss", "percent"]),
@@ -34,14 +42,20 @@ const SYNONYMS: [(&str, &[&str]); 15] = [
 ];
 
 /// A replacement for the message of the error in the field at `path`, if there is a better one.
-pub(super) fn message(root: &Node, spec: &Spec, path: &str, entry: &Entry) -> Option<String> {
+pub(super) fn message(
+    root: &Node,
+    spec: &'static Spec,
+    path: &str,
+    entry: &Entry,
+) -> Option<String> {
     let Some(expected) = &entry.expected else {
         return misused(spec, path, entry);
     };
     let name = quoted(&clipped(&entry.key));
     let meant = meant(spec, path, &entry.key, expected);
     match meant.as_slice() {
-        [] => of_another_system(root, spec, &entry.key).filter(|_| !path.contains('[')),
+        [] if path.contains('[') => None,
+        [] => of_another_system(root, spec, &entry.key).or_else(|| misspelt_word(spec, path)),
         [meant] if same(meant, &entry.key) => Some(t!(
             "unknown field {name} here; it belongs at the top level of the scenario",
             name
@@ -60,11 +74,31 @@ pub(super) fn message(root: &Node, spec: &Spec, path: &str, entry: &Entry) -> Op
     }
 }
 
-/// The error for a `corrupt` action without its behaviour, with the system's choices.
-pub(super) fn missing(spec: &Spec, path: &str, entry: Option<&Entry>) -> Option<String> {
-    let names = Vec::from_iter(spec.behaviours.iter().map(|it| it.name)).join(", ");
-    (entry.is_none() && path.ends_with("].behaviour"))
-        .then(|| t!("is missing: choose one of {names}", names))
+/// The error for an action that lacks a field: the system's behaviours, or the key to replace.
+pub(super) fn missing(
+    root: &Node,
+    spec: &Spec,
+    path: &str,
+    entry: Option<&Entry>,
+) -> Option<String> {
+    let (action, name) = path
+        .strip_prefix("script")
+        .filter(|_| entry.is_none())?
+        .split_once('.')?;
+    if name == "behaviour" {
+        let names = Vec::from_iter(spec.behaviours.iter().map(|it| it.name)).join(", ");
+        return Some(t!("is missing: choose one of {names}", names));
+    }
+    let fields = root.locate("script").1?.value.item(action)?.0.entries();
+    let stray = Vec::from_iter(fields.iter().filter(|it| it.expected.is_some()));
+    match stray[..] {
+        [only] if name != "do" && only.expected.as_ref()?.contains(&name) => Some(t!(
+            "is missing: did you mean {meant} in place of {name}?",
+            meant = quoted(name),
+            name = quoted(&clipped(&only.key))
+        )),
+        _ => None,
+    }
 }
 
 /// The fields that an unknown key may stand for.
@@ -89,6 +123,19 @@ fn meant(spec: &Spec, path: &str, key: &str, expected: &[&'static str]) -> Vec<S
     paths
 }
 
+/// The error message for an unknown top-level key, which may be a misspelt setting or link parameter.
+fn misspelt_word(spec: &Spec, key: &str) -> Option<String> {
+    let own = spec
+        .knobs
+        .iter()
+        .chain(spec.workload)
+        .map(|it| it.name)
+        .filter(|it| !TOP_LEVEL_FIELDS.contains(it));
+    let mut words = Vec::from_iter(TOP_LEVEL_FIELDS.iter().copied().chain(own));
+    words.extend(["behaviour", "loss", "preset", "traitors"]);
+    (!key.contains('.')).then(|| unknown(text!("field"), key, &words))
+}
+
 /// The error message for a field that belongs to another system, if the scenario omits `protocol`.
 fn of_another_system(root: &Node, spec: &Spec, key: &str) -> Option<String> {
     let name = quoted(&clipped(key));
@@ -109,13 +156,15 @@ fn of_another_system(root: &Node, spec: &Spec, key: &str) -> Option<String> {
 
 /// An error message that shows the expected form, for a known field with a value of the wrong
 /// shape.
-fn misused(spec: &Spec, path: &str, entry: &Entry) -> Option<String> {
+fn misused(spec: &'static Spec, path: &str, entry: &Entry) -> Option<String> {
     let servers = || spec.roles.iter().filter(|role| role.serves);
     match path {
+        _ if path.ends_with("].do") => unknown_action(spec, entry.value.text()?),
         "latency" if !entry.value.is_object() => Some(t!(
             "must be a time such as 40, a range such as 20..60, or a latency model such as {example}",
             example = r#"{"model": "constant", "ms": 40}"#
         )),
+        _ if path.starts_with("settings.") => size_of_role(spec, entry),
         "script" | "notes" if entry.value.is_object() => Some(
             t!("must be a list: put its items in square brackets, or in YAML begin each with a dash")
                 .into(),
@@ -130,4 +179,26 @@ fn misused(spec: &Spec, path: &str, entry: &Entry) -> Option<String> {
         }
         _ => None,
     }
+}
+
+/// The error for an action that resembles none, with only the actions of this system.
+fn unknown_action(spec: &'static Spec, name: &str) -> Option<String> {
+    let own = Vec::from_iter(actions::of(spec).map(|it| it.name));
+    let is_foreign =
+        !own.contains(&name) && closest(name, &Vec::from_iter(actions::names())).is_none();
+    is_foreign.then(|| unknown(text!("action"), name, &own))
+}
+
+/// The error for a number in a choice that has the name of a role.
+fn size_of_role(spec: &Spec, entry: &Entry) -> Option<String> {
+    let setting = spec.knobs.iter().find(|it| it.name == entry.key)?;
+    let meant = quoted(&format!("cast.{}", role(&entry.key, spec)?.plural));
+    (matches!(setting.takes, ParameterType::Choice(_)) && entry.value.to_value().is_number()).then(
+        || {
+            t!(
+                "cannot be this number; for a number of nodes, write {meant}",
+                meant
+            )
+        },
+    )
 }

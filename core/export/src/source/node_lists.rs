@@ -18,6 +18,7 @@ pub(super) fn expand(root: &mut Node, spec: &'static Spec) -> Result<Vec<usize>,
         script.extend(copies(action, spec, &mut budget)?);
         origins.resize(script.len(), index);
     }
+    super::outages::expand(script, &mut origins)?;
     Ok(origins)
 }
 

@@ -3,9 +3,10 @@
 //! What cannot be rewritten stays as it is, for the scenario parser to reject.
 
 use super::fields::{self, Fields, Type};
+use super::link_words::{self, Faults};
 use super::spelling::{self, bare, curly_quotes, is_curly, is_odd_space};
 use super::tree::{Content, Node, Style, check_unique};
-use super::{SourceError, numbers, shorthands};
+use super::{SourceError, numbers, overlay, shorthands};
 use crate::values::{self, shares};
 use quorumscope_engine::base::json::{clipped, is_numeral, quoted};
 use quorumscope_engine::base::problem::Problem;
@@ -18,8 +19,11 @@ use quorumscope_engine::t;
 use serde_json::Value;
 use std::rc::Rc;
 
-/// Normalizes a scenario, and returns its system if that is known.
-pub(super) fn scenario(root: &mut Node) -> Result<Option<&'static Spec>, SourceError> {
+/// Normalizes a scenario, and returns its system if that is known, and the faults among its fields.
+pub(super) fn scenario(root: &mut Node) -> Result<(Option<&'static Spec>, Faults), SourceError> {
+    if root.is_object() {
+        link_words::flatten(root);
+    }
     let top = fields::top();
     if let Content::Object(entries) = &mut root.content {
         // Drop empty sections and text fields, such as those whose lines are all commented out.
@@ -30,23 +34,29 @@ pub(super) fn scenario(root: &mut Node) -> Result<Option<&'static Spec>, SourceE
             !entry.value.is_null() || !optional.any(|(name, _)| spelling::same(name, &entry.key))
         });
     }
-    object(root, &top, "")?;
+    overlay::resolve(root)?;
+    // The system decides what the other keys mean.
+    object(root, &vec![("protocol", Type::Name(registry::names()))], "")?;
     shorthands::algorithm(root);
     let spec = match root.get_mut("protocol") {
         Some(name) => name.text().and_then(registry::find),
         None => Some(registry::first()),
     };
     let Some(spec) = spec else {
-        return Ok(None);
+        if let Some(entries) = root.entries_mut() {
+            entries.retain(|it| matches!(&*it.key, "version" | "protocol"));
+        }
+        return Ok((None, Faults::default()));
     };
-    shorthands::roles(root, spec);
+    let faults = link_words::place(root, spec)?;
+    object(root, &top, "")?;
     if let Content::Object(entries) = &mut root.content {
         for entry in entries {
             section(&entry.key, &mut entry.value, spec)?;
         }
     }
     shorthands::node_count(root, spec);
-    Ok(Some(spec))
+    Ok((Some(spec), faults))
 }
 
 fn section(name: &str, node: &mut Node, spec: &'static Spec) -> Result<(), SourceError> {
@@ -114,6 +124,7 @@ fn latency(node: &mut Node) -> Result<(), SourceError> {
             node.content = Content::Typed(model);
         }
     }
+    shorthands::latency(node);
     object(node, &fields::latency(), "latency")?;
     // With a custom `round_trip_ms` table, region names are user-defined and stay as typed.
     if node.get_mut("round_trip_ms").is_some() {
@@ -145,7 +156,7 @@ fn object(node: &mut Node, fields: &Fields, path: &str) -> Result<(), SourceErro
             entry.expected = Some(Rc::clone(&names));
             continue;
         };
-        entry.key = (*name).into();
+        (entry.key, entry.expected) = ((*name).into(), None);
         let path = format!("{path}.{name}");
         value(&mut entry.value, of, path.trim_start_matches('.'))?;
     }

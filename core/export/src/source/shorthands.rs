@@ -5,11 +5,12 @@ use super::spelling::same;
 use super::tree::{Content, Entry, Node};
 use crate::values::{self, protocols};
 use quorumscope_engine::fault::actions;
+use quorumscope_engine::model::knob::ParameterType;
 use quorumscope_engine::model::spec::Spec;
-use quorumscope_engine::scenario::TOP_LEVEL_FIELDS;
 
 /// The textbooks' words for script actions: (word, action).
-const ACTIONS: [(&str, &str); 9] = [
+const ACTIONS: [(&str, &str); 10] = [
+    ("delay", "slow"),
     ("recover", "restart"),
     ("reboot", "restart"),
     ("fail", "crash"),
@@ -21,19 +22,30 @@ const ACTIONS: [(&str, &str); 9] = [
     ("lock", "acquire"),
 ];
 
+/// Other words for the fields of actions: (word, field).
+const FIELDS: [(&str, &str); 8] = [
+    ("type", "kinds"),
+    ("kind", "kinds"),
+    ("nodes", "node"),
+    ("behavior", "behaviour"),
+    ("by", "extra"),
+    ("by_ms", "extra_ms"),
+    ("delay", "extra"),
+    ("delay_ms", "extra_ms"),
+];
+
 /// The fields of a section, which is added if it is missing.
-fn section<'a>(root: &'a mut Node, name: &str) -> Option<&'a mut Vec<Entry>> {
-    let at = root.at;
-    if let Content::Object(fields) = &mut root.content
-        && fields.iter().all(|it| it.key != name)
-    {
+pub(super) fn section<'a>(root: &'a mut Node, name: &str) -> Option<&'a mut Vec<Entry>> {
+    let (at, fields) = (root.at, root.entries_mut()?);
+    if !fields.iter().any(|it| same(&it.key, name)) {
         let content = Content::Object(Vec::new());
         fields.push(Entry::new(name.into(), at, Node { at, content }));
     }
-    match &mut root.get_mut(name)?.content {
-        Content::Object(entries) => Some(entries),
-        _ => None,
-    }
+    fields
+        .iter_mut()
+        .find(|it| same(&it.key, name))?
+        .value
+        .entries_mut()
 }
 
 /// Replaces the name of an algorithm, such as `3pc`, by its system and setting.
@@ -44,28 +56,12 @@ pub(super) fn algorithm(root: &mut Node) -> Option<()> {
     field.content = Content::Typed(name.into());
     let (key, value) = setting?;
     let settings = section(root, "settings")?;
+    settings.retain(|it| it.key != key || it.value.is_written());
     if !settings.iter().any(|it| same(&it.key, key)) {
         let content = Content::Typed(value);
         settings.push(Entry::new(key.into(), at, Node { at, content }));
     }
     Some(())
-}
-
-/// Moves the size of a role, such as `replicas: 4`, from the top level into `cast`.
-pub(super) fn roles(root: &mut Node, spec: &Spec) {
-    let plurals = spec.roles.iter().map(|role| role.plural);
-    for plural in plurals.filter(|it| !TOP_LEVEL_FIELDS.contains(it)) {
-        let Some(index) = root.entries().iter().position(|it| same(&it.key, plural)) else {
-            continue;
-        };
-        let entry = root.entries()[index].clone();
-        if let Some(cast) = section(root, "cast") {
-            cast.push(entry);
-            if let Content::Object(fields) = &mut root.content {
-                fields.remove(index);
-            }
-        }
-    }
 }
 
 /// Takes the number of nodes from a list such as `ids`, unless the file gives it.
@@ -95,11 +91,37 @@ pub(super) fn time(entry: &Entry, names: &[&'static str]) -> Option<&'static str
     names.find(|name| has_unit && is_without_unit(&entry.key, name))
 }
 
-/// Replaces another word for an action by its name, and `from` by `node` where a node sends.
+/// Completes a latency such as `{ min: 10, max: 100 }` with its unit and its model.
+pub(super) fn latency(latency: &mut Node) -> Option<()> {
+    let (at, entries) = (latency.at, latency.entries_mut()?);
+    rename(entries, "stddev", "sd");
+    for entry in entries.iter_mut() {
+        if let Some((name, _)) = fields::latency()
+            .iter()
+            .find(|it| is_without_unit(&entry.key, it.0))
+        {
+            entry.key = (*name).into();
+        }
+    }
+    let models = [
+        ("constant", &["ms"][..]),
+        ("uniform", &["min_ms", "max_ms"]),
+        ("normal", &["mean_ms", "sd_ms"]),
+    ];
+    let has = |name: &&str| entries.iter().any(|it| same(&it.key, name));
+    let (model, _) = models
+        .into_iter()
+        .find(|it| it.1.len() == entries.len() && it.1.iter().all(has))?;
+    entries.push(Entry::new("model".into(), at, Node::of(&model.into(), at)));
+    Some(())
+}
+
+/// Replaces other words for an action and its fields by their names, and one name by a list of one.
 pub(super) fn action(action: &mut Node, spec: &'static Spec) -> Option<()> {
     let Content::Object(entries) = &mut action.content else {
         return None;
     };
+    rename(entries, "action", "do");
     let find = |name: &str| actions::of(spec).find(|it| same(it.name, name));
     let what = &mut entries.iter_mut().find(|it| same(&it.key, "do"))?.value;
     let word = what.text()?;
@@ -107,8 +129,43 @@ pub(super) fn action(action: &mut Node, spec: &'static Spec) -> Option<()> {
     let fault = find(word).or_else(meant)?;
     what.content = Content::Typed(fault.name.into());
     let has = |name: &str| fault.knobs.iter().any(|it| it.name == name);
-    if has("node") && has("to") && !has("from") && !entries.iter().any(|it| same(&it.key, "node")) {
-        entries.iter_mut().find(|it| same(&it.key, "from"))?.key = "node".into();
+    let of_behaviours = spec
+        .behaviours
+        .iter()
+        .filter(|_| has("behaviour"))
+        .flat_map(|it| it.knobs);
+    let parameters = Vec::from_iter(fault.knobs.iter().chain(of_behaviours));
+    let parameter = |key: &str| {
+        parameters
+            .iter()
+            .find(|it| same(it.name, key) || is_without_unit(key, it.name))
+    };
+    for Entry { key, value, .. } in entries.iter_mut() {
+        let meant = FIELDS
+            .iter()
+            .find(|it| same(it.0, key) && parameter(it.1).is_some());
+        if let Some((_, name)) = meant.filter(|_| parameter(key).is_none()) {
+            *key = (*name).into();
+        }
+        let is_list = parameter(key).is_some_and(|it| it.takes == ParameterType::Kinds);
+        if is_list && value.text().is_some() && !value.is_null() {
+            value.content = Content::List(vec![value.clone()]);
+        }
+    }
+    if has("node") && has("to") && !has("from") {
+        rename(entries, "from", "node");
+    } else if has("peer") && !entries.iter().any(|it| same(&it.key, "direction")) {
+        // By default, the node that loses a message is its sender.
+        rename(entries, "from", "node");
+        rename(entries, "to", "peer");
     }
     Some(())
+}
+
+/// Gives a field another key, unless that is taken.
+fn rename(entries: &mut [Entry], word: &str, name: &str) {
+    let is_free = !entries.iter().any(|it| same(&it.key, name));
+    if let Some(entry) = entries.iter_mut().find(|it| is_free && same(&it.key, word)) {
+        entry.key = name.into();
+    }
 }

@@ -1,6 +1,6 @@
 //! The syntax tree that YAML and JSON share: values with their positions.
 
-use super::{Position, SourceError, numbers};
+use super::{Position, SourceError, numbers, spelling};
 pub(super) use crate::values::numbers::Style;
 use quorumscope_engine::base::json::{clipped, quoted};
 use quorumscope_engine::t;
@@ -53,6 +53,41 @@ impl Entry {
 }
 
 impl Node {
+    /// A JSON value as a tree in which every node has the position `at`.
+    pub(super) fn of(value: &Value, at: Position) -> Self {
+        let entry = |(key, value): (&String, _)| Entry::new(key.clone(), at, Self::of(value, at));
+        let content = match value {
+            Value::Array(items) => Content::List(items.iter().map(|it| Self::of(it, at)).collect()),
+            Value::Object(fields) => Content::Object(fields.iter().map(entry).collect()),
+            scalar => Content::Typed(scalar.clone()),
+        };
+        Self { at, content }
+    }
+
+    /// Whether the author wrote some of it. Before validation, the rest comes from a preset.
+    pub(super) fn is_written(&self) -> bool {
+        match &self.content {
+            Content::Scalar(..) => true,
+            Content::List(items) => items.iter().any(Self::is_written),
+            Content::Object(entries) => entries.iter().any(|it| it.value.is_written()),
+            Content::Typed(_) => false,
+        }
+    }
+
+    pub(super) const fn entries_mut(&mut self) -> Option<&mut Vec<Entry>> {
+        match &mut self.content {
+            Content::Object(entries) => Some(entries),
+            _ => None,
+        }
+    }
+
+    /// Removes a field, however its key is spelt.
+    pub(super) fn take(&mut self, key: &str) -> Option<Entry> {
+        let entries = self.entries_mut()?;
+        let index = entries.iter().position(|it| spelling::same(&it.key, key))?;
+        Some(entries.remove(index))
+    }
+
     /// The fields of an object; none for any other value.
     pub(super) fn entries(&self) -> &[Entry] {
         match &self.content {
@@ -135,7 +170,7 @@ impl Node {
     }
 
     /// The list item that a path begins with, and the rest of the path.
-    fn item<'a>(&self, path: &'a str) -> Option<(&Self, &'a str)> {
+    pub(super) fn item<'a>(&self, path: &'a str) -> Option<(&Self, &'a str)> {
         let Content::List(items) = &self.content else {
             return None;
         };

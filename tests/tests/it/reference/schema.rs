@@ -26,7 +26,7 @@ fn the_published_file_is_current() {
 fn the_top_level_fields_are_those_of_the_reader() {
     let schema = whole();
     let mut known = offered(&json!({ UNKNOWN: 1 }));
-    known.insert("$schema".into());
+    known.extend(["$schema".into(), "preset".into()]);
     assert_eq!(fields(&schema), known);
     let of_a_note = offered(&json!({ "notes": [{ UNKNOWN: 1 }] }));
     assert_eq!(fields(&schema["properties"]["notes"]["items"]), of_a_note);
@@ -36,7 +36,10 @@ fn the_top_level_fields_are_those_of_the_reader() {
 fn the_latency_models_and_their_fields_are_those_of_the_reader() {
     let schema = whole();
     let mut models = BTreeSet::new();
-    for case in schema["properties"]["latency"]["allOf"].as_array().unwrap() {
+    for case in schema["properties"]["latency"]["then"]["allOf"]
+        .as_array()
+        .unwrap()
+    {
         let model = case["if"]["properties"]["model"]["const"].as_str().unwrap();
         let known = offered(&json!({ "latency": { "model": model, UNKNOWN: 1 } }));
         assert_eq!(fields(&case["then"]), known, "{model}");

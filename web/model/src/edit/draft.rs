@@ -13,6 +13,8 @@ pub struct SourceProblem {
     pub message: String,
     /// Its line and column, both from 1; columns count characters.
     pub position: Option<(usize, usize)>,
+    /// The errors that follow it in the text, each with its position.
+    pub further: Vec<String>,
 }
 
 /// How the source text relates to the form.

@@ -62,7 +62,8 @@ fn error(problem: &SourceProblem, link: &Scope<EditorDialog>) -> Html {
     html! {
         <button type="button" class="invalid" onclick={link.callback(|_| Message::ShowError)}>
             { icon("broken") }
-            <span><b hidden={location.is_none()}>{ location.unwrap_or_default() }</b>{ " " }{ problem.message.clone() }</span>
+            <span><b hidden={location.is_none()}>{ location.unwrap_or_default() }</b>{ " " }{ problem.message.clone() }
+                { for problem.further.iter().map(|it| html! { <><br />{ it }</> }) }</span>
         </button>
     }
 }

@@ -1,0 +1,62 @@
+//! The schemas of the parameters of a link, which a file accepts at its top level.
+
+use super::types::{described, integer, list, one_of, properties};
+use super::{Properties, reference};
+use quorumscope_core::engine::model::spec::Spec;
+use quorumscope_core::engine::text::language::t;
+use quorumscope_core::export::link::field_of;
+use quorumscope_core::systems::presets_of;
+use serde_json::{Value, json};
+
+/// The names of a system's presets.
+pub(super) fn presets(spec: &Spec) -> Value {
+    match presets_of(spec.name) {
+        [] => false.into(),
+        all => json!({ "enum": Value::from_iter(all.iter().map(|it| it.name)) }),
+    }
+}
+
+/// The parameters of a system; `fields` are the schemas of the fields that they stand for.
+pub(super) fn of(spec: &'static Spec, fields: &Value) -> Properties {
+    let percentage = json!({ "type": "number", "minimum": 0, "maximum": 100 });
+    let mut all = properties([
+        ("preset", presets(spec)),
+        (
+            "loss",
+            described(percentage, "The percentage of all messages that are lost."),
+        ),
+        (
+            "faults",
+            described(
+                fields["script"].clone(),
+                "Actions that are appended to the script.",
+            ),
+        ),
+    ]);
+    if !spec.behaviours.is_empty() {
+        let nodes = json!({ "anyOf": [integer(0, u16::MAX.into()), list(reference("node"), 0)] });
+        let nodes = described(
+            nodes,
+            "The Byzantine nodes: how many, from the first, or a list.",
+        );
+        let names = one_of(spec.behaviours.iter().map(|it| (it.name, t(it.title))));
+        let behaviour = described(names, "What the Byzantine nodes do.");
+        all.extend(properties([
+            ("f", nodes.clone()),
+            ("traitors", nodes),
+            ("behaviour", behaviour),
+        ]));
+    }
+    let own = spec.knobs.iter().chain(spec.workload).map(|it| it.name);
+    let roles = spec.roles.iter().map(|it| it.plural);
+    for name in own.chain(roles).chain(["n", "gap", "timeout", "until"]) {
+        let schema = match field_of(name, spec) {
+            Some(("", "until_ms")) => json!({ "$ref": "#/properties/until_ms" }),
+            Some(("", key)) => fields[key].clone(),
+            Some((section, key)) => fields[section]["properties"][key].clone(),
+            None => continue,
+        };
+        all.insert(name.into(), schema);
+    }
+    all
+}

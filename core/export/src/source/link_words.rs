@@ -1,0 +1,162 @@
+//! Reads the parameters of a link, such as `n`, `f` and `loss`, at the top level of a file.
+//!
+//! Most stand for one field, and move there. The others stand for actions, which the link's own
+//! code adds, so that a file and a link with the same words give the same trace.
+
+use super::spelling::{self, same};
+use super::tree::{Content, Entry, Node, check_unique};
+use super::{SourceError, shorthands};
+use crate::link::{names, query};
+use quorumscope_engine::base::problem::Problem;
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::scenario::{Scenario, TOP_LEVEL_FIELDS};
+use serde_json::{Value, json};
+
+/// The parameters that stand for actions, in the order in which a link applies them.
+const FAULTS: [&str; 3] = ["loss", "f", "behaviour"];
+/// The objects whose fields a dotted name can set.
+const SECTIONS: [&str; 4] = ["settings", "workload", "cast", "latency"];
+
+/// Rewrites the keys that mean the same in every system.
+pub(super) fn flatten(root: &mut Node) {
+    let mut fields = Vec::new();
+    for entry in root.entries_mut().map(std::mem::take).unwrap_or_default() {
+        match entry.value.content {
+            Content::Object(inner) if same(&entry.key, "network") => fields.extend(inner),
+            _ => fields.push(entry),
+        }
+    }
+    for entry in &mut fields {
+        if same(&entry.key, "system") {
+            entry.key = "protocol".into();
+        } else if same(&entry.key, "duration_ms")
+            || shorthands::time(entry, &["duration_ms"]).is_some()
+        {
+            entry.key = "until".into();
+        }
+    }
+    root.content = Content::Object(fields);
+}
+
+/// The parameters of a file that stand for actions.
+#[derive(Default)]
+pub(super) struct Faults {
+    fields: Vec<Entry>,
+    /// Whether the author wrote the script. `behaviour` changes only the traitors of a preset.
+    has_own_script: bool,
+}
+
+/// Moves each parameter to its field, and takes out those that stand for actions.
+pub(super) fn place(root: &mut Node, spec: &'static Spec) -> Result<Faults, SourceError> {
+    let is_other = |it: &mut Entry| spelling::find(&it.key, TOP_LEVEL_FIELDS).is_none();
+    let others = root
+        .entries_mut()
+        .map(|all| Vec::from_iter(all.extract_if(.., is_other)));
+    let mut fields = Vec::new();
+    for mut entry in others.unwrap_or_default() {
+        let word = spelling::bare(&entry.key).to_owned();
+        let name = names::parameter(&word, spec);
+        if let Some(name) = name.filter(|it| FAULTS.contains(it)) {
+            entry.key = name.into();
+            fields.push(entry);
+            continue;
+        }
+        let dotted = word.split_once('.');
+        let dotted =
+            dotted.and_then(|(section, key)| Some((spelling::find(section, &SECTIONS)?, key)));
+        let field = name.and_then(|it| query::field_of(it, spec)).or(dotted);
+        let is_moved = field
+            .and_then(|it| move_to(root, it, &entry, spec))
+            .is_some();
+        if let Some(all) = root.entries_mut().filter(|_| !is_moved) {
+            all.push(entry);
+        }
+    }
+    check_unique(&fields)?;
+    let mut script = root.entries().iter().filter(|it| same(&it.key, "script"));
+    Ok(Faults {
+        fields,
+        has_own_script: script.any(|it| it.value.is_written()),
+    })
+}
+
+/// Adds an entry to a section, where it replaces the value of a preset.
+fn move_to(
+    root: &mut Node,
+    (section, key): (&str, &str),
+    entry: &Entry,
+    spec: &Spec,
+) -> Option<()> {
+    if section == "cast" && spec.roles.iter().any(|it| it.serves && it.plural == key) {
+        root.entries_mut()?
+            .retain(|it| it.key != "nodes" || it.value.is_written());
+    }
+    let fields = match section {
+        "" => root.entries_mut()?,
+        _ => shorthands::section(root, section)?,
+    };
+    fields.retain(|it| it.key != key || it.value.is_written());
+    fields.push(Entry::new(key.into(), entry.at, entry.value.clone()));
+    Some(())
+}
+
+impl Faults {
+    /// Adds their actions to a scenario, which was read from `document`.
+    pub(super) fn add_to(
+        &self,
+        mut scenario: Scenario,
+        mut document: Value,
+    ) -> Result<Scenario, SourceError> {
+        let own = self
+            .has_own_script
+            .then(|| std::mem::replace(&mut document["script"], json!([])));
+        // A list that added no traitor is empty.
+        let f = self
+            .fields
+            .iter()
+            .find(|it| it.key == "f")
+            .map(|it| it.value.text().unwrap_or("0"));
+        for entry in FAULTS
+            .iter()
+            .filter_map(|name| self.fields.iter().find(|it| it.key == *name))
+        {
+            if query::is_void(&entry.key, f, &document) {
+                continue;
+            }
+            let refuse = |it: Problem| {
+                entry
+                    .at
+                    .with(Problem::new(&entry.key, &it.message).lacking(it.absent))
+            };
+            apply(&mut document, entry).map_err(refuse)?;
+            let mut whole = document.clone();
+            let scripts = own
+                .iter()
+                .chain([&document["script"]])
+                .filter_map(Value::as_array);
+            whole["script"] = scripts.flatten().cloned().collect();
+            scenario = Scenario::from_value(&whole).map_err(refuse)?;
+        }
+        Ok(scenario)
+    }
+}
+
+/// Applies a parameter as a link does. In a file, `f` may also list its nodes.
+fn apply(document: &mut Value, Entry { key, value, .. }: &Entry) -> Result<(), Problem> {
+    let (Content::List(nodes), "f") = (&value.content, key.as_str()) else {
+        let text = value
+            .text()
+            .map_or_else(|| value.to_value().to_string(), |it| it.replace(" %", "%"));
+        return query::apply(document, key, spelling::bare(&text));
+    };
+    query::apply(document, key, &nodes.len().to_string())?;
+    let script = document
+        .get_mut("script")
+        .and_then(Value::as_array_mut)
+        .into_iter()
+        .flatten();
+    for (action, node) in script.rev().zip(nodes.iter().rev()) {
+        action["node"] = node.to_value();
+    }
+    Ok(())
+}

@@ -1,0 +1,48 @@
+//! Turns a crash with `until_ms` into a crash and a restart.
+
+use super::SourceError;
+use super::tree::Node;
+use quorumscope_engine::base::problem::Problem;
+use quorumscope_engine::fault::NodeReference;
+use quorumscope_engine::t;
+use serde_json::{Value, json};
+
+/// Adds the restarts to a script whose actions have these indexes in the text.
+pub(super) fn expand(script: &mut Vec<Node>, origins: &mut Vec<usize>) -> Result<(), SourceError> {
+    let start =
+        |action: &Value| (action["do"] == "crash").then(|| action["at_ms"].as_f64().unwrap_or(0.0));
+    let actions = Vec::from_iter(script.iter().map(Node::to_value));
+    let starts = Vec::from_iter(actions.iter().filter_map(start));
+    for (index, action) in actions.iter().enumerate().rev() {
+        let Some((at, end)) =
+            start(action).and_then(|at| Some((at, script[index].take("until_ms")?)))
+        else {
+            continue;
+        };
+        let origin = origins[index];
+        let refuse = |why: String| {
+            end.at
+                .with(Problem::new(format!("script[{origin}].until_ms"), why))
+        };
+        let until = action["until_ms"].as_f64().filter(|it| *it > at);
+        let until =
+            until.ok_or_else(|| refuse(t!("must be later than at_ms, which is {at}", at)))?;
+        let mut restart = json!({ "at_ms": until, "do": "restart", "node": action["node"] });
+        // By then, a word such as `leader` means another node.
+        if action["node"].as_str().is_some_and(is_reference) {
+            if starts.iter().filter(|it| (at..until).contains(it)).count() > 1 {
+                return Err(refuse(t!("is ambiguous, because another node crashes meanwhile: give this node by its number").into()));
+            }
+            restart["node"] = NodeReference::Crashed.words()[0].into();
+        }
+        script.insert(index + 1, Node::of(&restart, end.at));
+        origins.insert(index, origin);
+    }
+    Ok(())
+}
+
+fn is_reference(node: &str) -> bool {
+    NodeReference::ALL
+        .iter()
+        .any(|it| super::spelling::find(node, it.words()).is_some())
+}

@@ -1,0 +1,94 @@
+//! Lays fields over a scenario: those of a file over its preset, or of a step over its lesson's run.
+
+use super::tree::{Content, Entry, Node};
+use super::{SourceError, protocols, spelling};
+use crate::link::query;
+use quorumscope_engine::base::json::quoted;
+use quorumscope_engine::base::problem::Problem;
+use quorumscope_engine::{registry, t};
+use serde_json::Value;
+
+/// The scenario fields that an overlay changes key by key; it replaces all others as a whole.
+const MERGED: [&str; 3] = ["settings", "workload", "cast"];
+/// The field of an overlay whose actions are appended to the script.
+const APPENDED: &str = "faults";
+
+/// Puts the preset that a file names beneath its fields, and appends its `faults` to the script.
+pub(super) fn resolve(root: &mut Node) -> Result<(), SourceError> {
+    let Some(preset) = root.take("preset") else {
+        return append_faults(root);
+    };
+    let (mut document, name) = (Value::Null, preset.value.text().unwrap_or_default());
+    query::apply(&mut document, "preset", name).map_err(|it| preset.at.with(it))?;
+    let system = document["protocol"]
+        .as_str()
+        .unwrap_or(registry::first().name);
+    let named = root
+        .entries()
+        .iter()
+        .find(|it| spelling::same(&it.key, "protocol"));
+    if named
+        .and_then(|it| it.value.text())
+        .is_some_and(|it| !spelling::same(protocols::read(it).0, system))
+    {
+        let message = t!(
+            "is a scenario of {system}: remove the preset or the protocol",
+            system = quoted(system)
+        );
+        return Err(preset.at.with(Problem::new("preset", message)));
+    }
+    let own = std::mem::replace(root, Node::of(&document, preset.at));
+    lay(root, own.entries())
+}
+
+/// Changes a scenario by these fields.
+pub(super) fn lay(root: &mut Node, fields: &[Entry]) -> Result<(), SourceError> {
+    for entry in fields {
+        set(root, entry, spelling::find(&entry.key, &MERGED).is_some());
+    }
+    append_faults(root)
+}
+
+/// Sets a field of an object. With `merged`, an object value is merged key by key, not replaced.
+fn set(object: &mut Node, entry: &Entry, merged: bool) {
+    let Some(entries) = object.entries_mut() else {
+        return;
+    };
+    match entries
+        .iter_mut()
+        .find(|known| spelling::same(&known.key, &entry.key))
+    {
+        Some(known) if merged && known.value.is_object() && entry.value.is_object() => {
+            for inner in entry.value.entries() {
+                set(&mut known.value, inner, false);
+            }
+        }
+        Some(known) => *known = entry.clone(),
+        None => entries.push(entry.clone()),
+    }
+}
+
+fn append_faults(root: &mut Node) -> Result<(), SourceError> {
+    let Some(faults) = root.take(APPENDED) else {
+        return Ok(());
+    };
+    if faults.value.text().is_some() && !faults.value.is_null() {
+        let message = t!("must be a list of actions; for a number of Byzantine nodes, write f");
+        return Err(faults.at.with(Problem::new(APPENDED, message)));
+    }
+    let (at, mut script) = (faults.value.at, Vec::new());
+    for Entry { value, .. } in root.take("script").into_iter().chain([faults]) {
+        match value.content {
+            Content::List(actions) => script.extend(actions),
+            _ if value.is_null() => {}
+            _ => script.push(value),
+        }
+    }
+    let content = Content::List(script);
+    set(
+        root,
+        &Entry::new("script".into(), at, Node { at, content }),
+        false,
+    );
+    Ok(())
+}
