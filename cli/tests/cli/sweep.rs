@@ -435,3 +435,58 @@ fn a_closed_pipe_does_not_change_the_exit_status() {
         assert_eq!(ended.unwrap().code(), Some(status), "{arguments}");
     }
 }
+
+#[test]
+fn each_protocol_has_the_rows_of_its_own_sweep_and_a_line_in_the_chart() {
+    let flags = "--vary timeout=900,2000 --seeds 1 --metric messages_per_answer";
+    let (base, varied) = (
+        "n: 7\nf: 1\nrequests: 2",
+        "--vary protocol=tendermint,hotstuff,pbft",
+    );
+    let all = sweep(base, &format!("{varied} {flags}")).column("messages_per_answer");
+    for (index, name) in ["tendermint", "hotstuff", "pbft"].iter().enumerate() {
+        let alone =
+            sweep(&format!("{base}\nprotocol: {name}"), flags).column("messages_per_answer");
+        assert_eq!(
+            Vec::from_iter(all.iter().skip(index).step_by(3).cloned()),
+            alone
+        );
+    }
+    let chart = sweep(base, &format!("{varied} --vary n=4,7 --seeds 1 --svg")).out;
+    let legend = chart
+        .split_once(">System:<")
+        .expect("the systems are the lines")
+        .1;
+    assert!(
+        [">Tendermint<", ">HotStuff<", ">pBFT<"]
+            .iter()
+            .all(|it| legend.contains(it))
+    );
+    assert!(
+        call("sweep", base, "--vary protocol=rafd")
+            .errors
+            .contains("did you mean \"raft\"")
+    );
+}
+
+#[test]
+fn any_system_can_be_swept_beside_the_default_one() {
+    for spec in systems::known()
+        .into_iter()
+        .filter(|it| *it != systems::first())
+    {
+        let base = format!("protocol: {}\nuntil: 50", spec.name);
+        let flags = format!(
+            "--seeds 1 --vary protocol={},{}",
+            spec.name,
+            systems::first().name
+        );
+        let answer = sweep(&base, &flags);
+        assert_eq!(
+            answer.column("status"),
+            ["complete"; 2],
+            "{base}: {}",
+            answer.errors
+        );
+    }
+}

@@ -8,6 +8,7 @@
 mod execution;
 mod field;
 mod parameter;
+mod protocol;
 mod results;
 mod row;
 mod values;
@@ -26,6 +27,7 @@ pub use values::{MAX_VALUES, MOST_VALUES, written};
 use quorumscope_engine::base::json::{Field, MAX_WHOLE, quoted};
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::declarations::metric::{Metric, Unit};
+use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::registry::metrics_of;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::{t, text};
@@ -96,6 +98,7 @@ pub struct Sweep {
     /// The scenario's document without defaults, so that derived defaults follow a varied field.
     base: Value,
     varied: Vec<Varied>,
+    systems: Vec<&'static Spec>,
     seeds: u64,
     metrics: Vec<&'static Metric>,
     title: String,
@@ -109,7 +112,6 @@ impl Sweep {
     /// # Errors
     /// Rejects an invalid document, and one of which no combination is a valid scenario.
     pub fn new(scenario: &Scenario, document: &Value) -> Result<Self, Problem> {
-        let known = metrics_of(scenario.spec.name);
         let from = Field::new(document, "").object()?;
         from.only(&["scenario", "vary", "seeds", "metrics", "heat_map", "title"])?;
         let scenario = scenario.unannotated();
@@ -118,10 +120,15 @@ impl Sweep {
             base["latency"] = scenario.to_value()["latency"].take();
         }
         let seeds = |it: Field<'_>| Ok(it.whole(1, MAX_SEEDS as i64)?.unsigned_abs());
+        let varied = varied(from.need("vary", "a list")?, &scenario)?;
+        let systems = protocol::systems(&scenario, &varied)?;
+        let mut known = metrics_of(systems[0].name).to_vec();
+        known.retain(|metric| systems.iter().all(|spec| metric_in(spec, metric).is_some()));
         let sweep = Self {
-            varied: varied(from.need("vary", "a list")?, &scenario)?,
+            varied,
+            systems,
             seeds: from.or("seeds", DEFAULT_SEEDS, seeds)?,
-            metrics: from.or("metrics", known.to_vec(), |it| metrics(it, known))?,
+            metrics: from.or("metrics", known.clone(), |it| metrics(it, &known))?,
             title: from.or("title", String::new(), |it| title(&it))?,
             scenario,
             base,
@@ -200,6 +207,12 @@ impl Sweep {
         &self.varied
     }
 
+    /// The systems that run: those of a varied `protocol`, or else the scenario's.
+    #[must_use]
+    pub fn systems(&self) -> &[&'static Spec] {
+        &self.systems
+    }
+
     /// The number of seeds for each cell.
     #[must_use]
     pub const fn seeds(&self) -> u64 {
@@ -252,8 +265,22 @@ impl Sweep {
         let mut document = self.base.clone();
         let mut changes: Vec<_> = self.varied.iter().zip(self.values(cell)).collect();
         changes.sort_by_key(|(varied, _)| varied.field.parameter);
-        for (varied, value) in changes {
-            varied.field.set(&mut document, value)?;
+        let named = changes.extract_if(.., |it| it.0.field.is_protocol()).next();
+        let index =
+            named.and_then(|(varied, value)| varied.values.iter().position(|it| it == value));
+        let (system, mut other) = (self.systems[index.unwrap_or(0)], None);
+        if system != self.scenario.spec {
+            protocol::set(&mut document, &self.scenario, system);
+            other = Some(Scenario::from_value(&document)?);
+        }
+        for (Varied { field, .. }, value) in changes {
+            // A name such as `timeout` stands for another field in another system.
+            let theirs = other
+                .as_ref()
+                .map(|it| SweepField::find(it, &field.path))
+                .transpose();
+            let theirs = theirs.map_err(|why| Problem::new("", why))?;
+            theirs.as_ref().unwrap_or(field).set(&mut document, value)?;
         }
         Scenario::from_value(&document)
     }
@@ -278,6 +305,14 @@ impl Sweep {
         while !execution.advance() {}
         Row::measured(self, run, &execution)
     }
+}
+
+/// A system's own way to measure a metric.
+fn metric_in(spec: &Spec, metric: &Metric) -> Option<&'static Metric> {
+    metrics_of(spec.name)
+        .iter()
+        .copied()
+        .find(|it| it.name == metric.name && it.unit == metric.unit)
 }
 
 fn title(field: &Field<'_>) -> Result<String, Problem> {
@@ -310,6 +345,10 @@ fn varied(list: Field<'_>, scenario: &Scenario) -> Result<Vec<Varied>, Problem> 
             text,
             values,
         });
+    }
+    // The second field has the lines of a chart.
+    if all.len() == 2 && all[0].field.is_protocol() {
+        all.reverse();
     }
     match all.is_empty() {
         true => Err(refuse(t!("needs at least one field").into())),

@@ -9,6 +9,7 @@ mod svg;
 pub use lines::{MAX_LINES, MOST_LINES};
 pub use svg::{Drawing, Figure, shown};
 
+use crate::formats::csv::text_cell;
 use crate::link::{ENGINE, LinkExtras, fragment};
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::declarations::metric::Metric;
@@ -72,11 +73,14 @@ pub fn csv_header(sweep: &Sweep) -> String {
     names.join(",") + "\n"
 }
 
-/// The line of one run. Its cells are numbers and identifiers, which need no quoting.
+/// The line of one run.
 #[must_use]
 pub fn csv_line(sweep: &Sweep, row: &Row) -> String {
     let values = sweep.values(row.run / sweep.seeds());
-    let mut cells: Vec<String> = values.into_iter().map(written).collect();
+    let mut cells: Vec<String> = values
+        .into_iter()
+        .map(|it| text_cell(&written(it)))
+        .collect();
     cells.push(sweep.seed(row.run).to_string());
     let number = |value: &Option<f64>| value.map(|it| it.to_string()).unwrap_or_default();
     cells.extend(row.values.iter().map(number));

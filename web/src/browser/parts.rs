@@ -174,8 +174,13 @@ pub(crate) async fn fetch_all(missing: Vec<Absent>) -> bool {
 
 /// Fetches the systems that a step of a lesson runs; false as soon as one does not load.
 pub(crate) async fn fetch_for(step: &Step) -> bool {
+    fetch_while(&|| step.scenarios().err()?.problem.absent).await
+}
+
+/// Fetches what `missing` names until nothing is missing; false as soon as a part does not load.
+pub(crate) async fn fetch_while(missing: &dyn Fn() -> Option<Absent>) -> bool {
     let mut last = None;
-    while let Some(absent) = step.scenarios().err().and_then(|it| it.problem.absent) {
+    while let Some(absent) = missing() {
         if last.replace(absent) == Some(absent) || !fetch(absent).await {
             return false;
         }

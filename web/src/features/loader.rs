@@ -1,8 +1,9 @@
 //! Loads the features of the table, and asks the loaded ones for their content.
 
 use super::{Feature, Id, Inset, Slot, TABLE};
-use crate::browser::{app, language, tasks, window};
+use crate::browser::{app, language, parts, tasks, window};
 use crate::widgets::PageContext;
+use quorumscope_core::systems::Absent;
 use quorumscope_model::action::External;
 use quorumscope_model::state::Need;
 use std::cell::Cell;
@@ -145,4 +146,20 @@ pub(crate) fn use_feature(id: Id) -> bool {
         }
     });
     *has_failed
+}
+
+/// Loads what is `absent`, and then renders the component again. True while it loads.
+#[hook]
+pub(crate) fn use_system(absent: Option<Absent>) -> bool {
+    let tried = use_state_eq(|| None);
+    let is_loading = absent.is_some() && absent != *tried;
+    use_effect_with(absent, move |absent| {
+        if let Some(absent) = *absent {
+            tasks::spawn(async move {
+                parts::fetch(absent).await;
+                tried.set(Some(absent));
+            });
+        }
+    });
+    is_loading
 }

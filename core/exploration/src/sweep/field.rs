@@ -1,6 +1,7 @@
 //! The fields of a scenario that a sweep can vary, each with a title and a suggested range.
 
 use super::parameter::{self, LinkParameter};
+use super::protocol;
 use super::values::number;
 use quorumscope_engine::base::json::{clipped, closest, quoted};
 use quorumscope_engine::base::problem::Problem;
@@ -91,6 +92,12 @@ impl SweepField {
         }
     }
 
+    /// Whether its values are systems.
+    #[must_use]
+    pub fn is_protocol(&self) -> bool {
+        self.document_path == protocol::PATH
+    }
+
     pub(super) fn is_same(&self, other: &Self) -> bool {
         self.document_path == other.document_path
     }
@@ -161,6 +168,7 @@ pub fn fields(scenario: &Scenario) -> Vec<SweepField> {
             all.push(field);
         }
     }
+    all.push(protocol::field(scenario));
     all
 }
 

@@ -13,6 +13,7 @@ pub(super) fn path_of(scenario: &Scenario, name: &str) -> Option<String> {
     let spec = scenario.spec;
     let name = match name {
         "n" => return Some("nodes".into()),
+        "system" => return Some(super::protocol::PATH.into()),
         "until" => return Some("until_ms".into()),
         "quorum" | "settings.quorum" => return Some("quorum".into()),
         "gap" => "gap_ms",

@@ -60,7 +60,7 @@ pub struct Results {
 }
 
 impl Results {
-    /// No rows yet; `forms` are the closed forms of the sweep's system.
+    /// No rows yet; `forms` are the closed forms of the sweep's system, unless it is varied.
     ///
     /// # Errors
     /// Rejects a sweep that is too large for a chart.
@@ -74,6 +74,11 @@ impl Results {
             return Err(Problem::new("vary", says));
         }
         sweep.limit_runs(MAX_PLOTTED_RUNS)?;
+        let forms = if sweep.systems == [sweep.scenario.spec] {
+            forms
+        } else {
+            &[]
+        };
         let forecast = |cell| {
             let scenario = sweep.cell(cell)?;
             let predict = |form: &ClosedForm| {

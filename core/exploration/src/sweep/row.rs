@@ -1,7 +1,6 @@
 //! The measurements of one run of a sweep.
 
-use super::{Execution, Sweep};
-use quorumscope_engine::audit;
+use super::{Execution, Sweep, metric_in};
 use serde_json::{Value, json};
 
 /// How a run ended.
@@ -58,7 +57,11 @@ impl Row {
     #[must_use]
     pub fn measured(sweep: &Sweep, run: u64, execution: &Execution) -> Self {
         let world = execution.world();
-        let values = sweep.metrics.iter().map(|it| (it.measure)(world));
+        let metrics = sweep
+            .metrics
+            .iter()
+            .map(|it| metric_in(world.scenario().spec, it).unwrap_or(it));
+        let values = metrics.map(|it| (it.measure)(world));
         // Adding zero turns the negative zero of an empty sum into a plain one.
         let plain = |value: Option<f64>| value.filter(|it| it.is_finite()).map(|it| it + 0.0);
         let violated = world.properties().iter().filter(|it| !it.holds());
@@ -86,14 +89,19 @@ impl Row {
     pub fn from_value(sweep: &Sweep, row: &Value) -> Option<Self> {
         let number = |index: usize| row[1][index].as_str()?.parse().ok();
         let violated = row[2].as_array()?;
-        // The sweep may turn the audit on.
-        let audited = audit::enabled(&sweep.scenario).ok();
-        let properties = audited.as_ref().unwrap_or(&sweep.scenario).properties();
-        let names = properties.map(|it| it.name);
-        let known = |given: &Value| names.clone().find(|name| given == name);
+        let run = row[0].as_u64().filter(|run| *run < sweep.runs())?;
+        // The properties depend on the cell, which may have another system or the audit.
+        let known = |given: &Value| {
+            sweep
+                .scenario_of(run)
+                .ok()?
+                .properties()
+                .map(|it| it.name)
+                .find(|name| given == name)
+        };
         let statuses = [Status::Complete, Status::CutShort, Status::Rejected];
         Some(Self {
-            run: row[0].as_u64().filter(|run| *run < sweep.runs())?,
+            run,
             values: (0..sweep.metrics.len()).map(number).collect(),
             violated: violated.iter().map(known).collect::<Option<_>>()?,
             status: statuses.into_iter().find(|it| row[3] == it.name())?,

@@ -2,6 +2,8 @@
 
 use quorumscope_engine::text::language::numeral;
 use quorumscope_exploration::sweep::{Varied, written};
+use quorumscope_systems::comparison::short_title;
+use quorumscope_systems::find;
 
 /// Positive values that span this factor, and are not evenly spaced, get a logarithmic axis.
 const WIDE: f64 = 50.0;
@@ -56,11 +58,11 @@ pub(super) fn positions(varied: &Varied) -> Positions {
 
 /// The label of each value of a field.
 pub(super) fn labels(varied: &Varied) -> Vec<String> {
-    varied
-        .values
-        .iter()
-        .map(|it| numeral(&written(it)))
-        .collect()
+    let label = |name: String| match find(&name).filter(|_| varied.field.is_protocol()) {
+        Some(spec) => short_title(spec).into(),
+        None => numeral(&name),
+    };
+    varied.values.iter().map(written).map(label).collect()
 }
 
 /// At most about `most` round values that span zero and the given range, each with its label.

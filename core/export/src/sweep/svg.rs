@@ -6,6 +6,7 @@ use quorumscope_engine::declarations::metric::{Metric, Unit};
 use quorumscope_engine::t;
 use quorumscope_engine::text::language::numeral;
 use quorumscope_exploration::sweep::{Point, Sweep, Varied};
+use quorumscope_systems::comparison::short_title;
 
 /// A colour: the page's CSS variable, and its value in the light theme.
 pub(super) type Ink = (&'static str, &'static str);
@@ -122,7 +123,14 @@ impl<'a> Figure<'a> {
             ),
             None => t!("{metric} against {some}", metric, some),
         };
-        format!("{}: {subject}", t(self.sweep.scenario().spec.title))
+        format!("{}: {subject}", self.systems())
+    }
+
+    fn systems(&self) -> String {
+        match self.sweep.systems() {
+            [only] => t(only.title).into(),
+            several => Vec::from_iter(several.iter().map(|it| short_title(it))).join(", "),
+        }
     }
 
     /// Draws the chart.
@@ -190,8 +198,8 @@ impl<'a> Figure<'a> {
         if self.themed && self.sweep.title().is_none() {
             canvas.heading(&heading, 14.0);
         } else {
-            let system = t(self.sweep.scenario().spec.title);
-            canvas.heading(self.sweep.title().unwrap_or(system), 16.0);
+            let system = self.systems();
+            canvas.heading(self.sweep.title().unwrap_or(&system), 16.0);
             canvas.heading(&heading, 12.0);
         }
     }

@@ -70,6 +70,7 @@ impl Job {
 /// fails to load is reported as a finding.
 async fn run(step: &Rc<Step>, file: &str, seed: Option<u64>) -> StepResult {
     parts::fetch_for(step).await;
+    parts::fetch_while(&|| step.plot.as_ref()?.sweep().err()?.problem.absent).await;
     let mut outcomes = Vec::new();
     let advance = async |evaluation: &mut Evaluation| {
         // An error in the lesson is found again below, because a report lacks its position.

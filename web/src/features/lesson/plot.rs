@@ -48,10 +48,16 @@ impl PartialEq for Props {
 #[component]
 fn StepPlot(Props { step, act }: &Props) -> Html {
     let has_failed = loader::use_feature(Id::Sweep);
-    let Some(plot) = &step.plot else {
+    let planned = step.plot.as_ref().map(|it| (it, it.sweep()));
+    let absent = planned
+        .as_ref()
+        .and_then(|it| it.1.as_ref().err()?.problem.absent);
+    let is_loading = loader::use_system(absent);
+    let Some((plot, sweep)) = planned else {
         return Html::default();
     };
-    let contents = match (plot.sweep(), loader::get(Id::Sweep)) {
+    let contents = match (sweep, loader::get(Id::Sweep)) {
+        _ if is_loading => html! { <p>{ t!("Loading the sweep…") }</p> },
         (Err(problem), _) => {
             html! { <p class="sweep-problem">{ t!("This sweep cannot run: {problem}", problem = problem.to_string()) }</p> }
         }

@@ -42,7 +42,11 @@ fn entries(request: &SweepRequest) -> Vec<Value> {
 
 pub(super) fn form(props: &Props, plan: &Result<Rc<Plan>, Problem>) -> Html {
     let request = &props.request;
-    let metrics = systems::metrics_of(request.scenario.spec.name)
+    let metrics = plan
+        .as_ref()
+        .map_or(systems::metrics_of(request.scenario.spec.name), |it| {
+            it.empty.sweep().metrics()
+        })
         .iter()
         .copied();
     let metrics = metrics

@@ -8,7 +8,7 @@ mod inline;
 mod job;
 mod table;
 
-use crate::features::{Feature, Inset, Slot};
+use crate::features::{Feature, Inset, Slot, loader};
 use crate::widgets::PageContext;
 use job::{Job, use_job};
 use quorumscope_core::analysis::metric::Metric;
@@ -16,7 +16,7 @@ use quorumscope_core::analysis::sweep::{Point, Results, Sweep, written};
 use quorumscope_core::engine::base::problem::Problem;
 use quorumscope_core::engine::text::language::numeral;
 use quorumscope_core::export::sweep::{Figure, usual_metric};
-use quorumscope_core::systems::closed_forms;
+use quorumscope_core::systems::{closed_forms, known};
 use quorumscope_core::t;
 use quorumscope_model::action::{Change, UiAction};
 use quorumscope_model::ui::{Dialog, PageRegion, SweepRequest};
@@ -71,6 +71,14 @@ fn plan(request: &SweepRequest) -> Result<Plan, Problem> {
         empty: Results::new(&sweep, closed_forms(scenario.spec.name))?,
         heat_map: document["heat_map"] == true,
     })
+}
+
+/// The plan of a request, and whether a system that it names is still loading.
+#[hook]
+fn use_plan(request: Rc<SweepRequest>) -> (Rc<Result<Rc<Plan>, Problem>>, bool) {
+    let plan = use_memo((request, known().len()), |(it, _)| plan(it).map(Rc::new));
+    let is_loading = loader::use_system((*plan).as_ref().err().and_then(|it| it.absent));
+    (plan, is_loading)
 }
 
 /// What the chart, the table and the exports show.
@@ -158,7 +166,7 @@ struct Props {
 fn SweepView(props: &Props) -> Html {
     let Props { context, request } = props;
     let is_open = context.view.ui.place.dialog == Some(Dialog::Sweep);
-    let plan = use_memo(request.clone(), |it| plan(it).map(Rc::new));
+    let (plan, is_loading) = use_plan(request.clone());
     let valid = plan.as_ref().as_ref().ok();
     let job = use_job(valid.map(|it| &it.empty), is_open);
     let selected = use_state_eq(|| None::<usize>);
@@ -187,6 +195,8 @@ fn SweepView(props: &Props) -> Html {
                     <div class="sweep-bar">{ job.progress() }{ exports::downloads(shown, &job) }</div>
                     <table::Table shown={shown.clone()} />
                     <exports::Links shown={shown.clone()} />
+                } else if is_loading {
+                    <p class="placeholder" role="status">{ t!("Loading…") }</p>
                 } else if let Err(problem) = &*plan {
                     <p id="sweep-problem" class="sweep-problem" role="alert">{ t!("This sweep cannot run: {problem}", problem) }</p>
                 }

@@ -1,0 +1,75 @@
+//! The system as a varied field: the same scenario runs in each, and the shared metrics are measured.
+
+use super::{SweepField, Varied, written};
+use quorumscope_engine::base::json::{quoted, unknown};
+use quorumscope_engine::base::problem::Problem;
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::{registry, t, text};
+use serde_json::Value;
+
+/// The path of the field.
+pub(super) const PATH: &str = "protocol";
+
+/// The values that are the same in each system that has them, whatever its defaults are.
+const PINNED: [&str; 5] = [
+    "/nodes",
+    "/clients",
+    "/until_ms",
+    "/workload/requests",
+    "/workload/gap_ms",
+];
+
+pub(super) fn field(scenario: &Scenario) -> SweepField {
+    SweepField::new(
+        PATH.into(),
+        t!("System").into(),
+        &Value::Null,
+        scenario.spec.name.into(),
+    )
+}
+
+/// The systems that a sweep of this scenario runs.
+pub(super) fn systems(
+    scenario: &Scenario,
+    varied: &[Varied],
+) -> Result<Vec<&'static Spec>, Problem> {
+    let Some(varied) = varied.iter().find(|it| it.field.is_protocol()) else {
+        return Ok(vec![scenario.spec]);
+    };
+    let refuse =
+        |message: String| Problem::new("vary", format!("{}: {message}", varied.field.path));
+    let system = |value| {
+        let name = written(value).to_ascii_lowercase();
+        match (registry::find(&name), registry::absent(&name)) {
+            (Some(spec), _) if spec.is_programmable() && spec != scenario.spec => Err(refuse(t!(
+                "{system} needs a program: sweep its own scenario",
+                system = quoted(&name)
+            ))),
+            (Some(spec), _) => Ok(spec),
+            (None, None) => Err(refuse(unknown(
+                text!("protocol"),
+                &name,
+                &registry::names(),
+            ))),
+            (None, absent) => {
+                Err(refuse(t!("is a system that is not loaded yet").into()).lacking(absent))
+            }
+        }
+    };
+    varied.values.iter().map(system).collect()
+}
+
+/// Changes the system in a scenario's document. What the other system lacks stays, to be rejected.
+pub(super) fn set(document: &mut Value, scenario: &Scenario, other: &'static Spec) {
+    let (ours, theirs) = (scenario.to_value(), Scenario::of(other).to_value());
+    document[PATH] = other.name.into();
+    for pointer in PINNED {
+        if let Some(value) = theirs.pointer(pointer).and(ours.pointer(pointer)) {
+            *pointer
+                .split('/')
+                .skip(1)
+                .fold(&mut *document, |within, key| &mut within[key]) = value.clone();
+        }
+    }
+}
