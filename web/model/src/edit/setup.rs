@@ -6,6 +6,7 @@ pub mod latency;
 mod loss;
 mod message_signature;
 mod size;
+pub(crate) mod transfer;
 
 pub use behaviour_category::behaviour_menu;
 pub use fields::{Field, reconciled};

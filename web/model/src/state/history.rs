@@ -8,6 +8,7 @@ use crate::address::share::{LinkOptions, link};
 use crate::address::{self, link_view};
 use crate::study::Section;
 use quorumscope_core::engine::base::json;
+use quorumscope_core::engine::scenario::Scenario;
 use serde_json::{Map, Value};
 use std::rc::Rc;
 
@@ -77,6 +78,8 @@ pub(crate) struct Written {
     title: String,
     /// The link of the run on the stage, and its view.
     run: (Rc<str>, LinkOptions),
+    /// What parameters such as `n` and `beside` describe: the scenario, and whether it is compared.
+    described: (Rc<Scenario>, bool),
 }
 
 impl State {
@@ -123,8 +126,9 @@ impl State {
         }
         let has_moved = before.is_some_and(|it| it.name != now.name);
         let is_new = has_moved || before.is_some_and(|it| it.tool != now.tool);
+        let is_edited = before.is_some_and(|it| it.described != now.described);
         let link = self.update_links(&now);
-        let same_run = !has_moved && self.ui.place.study.is_none();
+        let same_run = !has_moved && !is_edited && self.ui.place.study.is_none();
         self.address.url = address::of_place(&self.address.url, &now.tool, &link, same_run);
         let entry = self.entry();
         // A frame shares the history of its host page.
@@ -143,6 +147,10 @@ impl State {
             name: place.name(run),
             tool: place.tool_query(),
             title: place.title(run),
+            described: (
+                Rc::clone(&self.track.scenario),
+                self.ui.comparison.is_some(),
+            ),
             run: match place.study {
                 Some(_) => (link, LinkOptions::default()),
                 None => sweep_link(&self.ui).unwrap_or_else(|| (link, self.link_options())),

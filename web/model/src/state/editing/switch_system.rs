@@ -1,20 +1,29 @@
-//! Switching systems: the new one starts clean, with its own run, speed and chart.
+//! Switching systems: the new one keeps the chosen settings, and has its own speed and chart.
 
 use crate::action::{Change, Navigation};
+use crate::edit::setup::byzantine_nodes;
+use crate::edit::setup::transfer::transferred;
 use crate::run::playback::Pace;
 use crate::state::State;
 use crate::state::startup::default_speed;
-use crate::ui::Panel;
+use crate::ui::{Notice, Panel};
 use crate::view::state::{BottomState, Selection};
 use quorumscope_core::analysis::opening::Opening;
 use quorumscope_core::analysis::preset::Preset;
+use quorumscope_core::engine::model::spec::Spec;
 use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::systems;
 use quorumscope_core::systems::presets;
+use quorumscope_core::{systems, t};
 use std::rc::Rc;
 
+fn opening_run(spec: &'static Spec) -> Scenario {
+    let preset = Opening::of(spec.name).preset.and_then(presets::find);
+    preset.map_or_else(|| Scenario::of(spec), Preset::scenario)
+}
+
 impl State {
-    /// Plays the opening run of a system, once it is loaded. Undo brings the earlier run back.
+    /// Plays a system once it is loaded: with the settings that the user has chosen, or else its
+    /// opening run. Undo brings the earlier run back.
     pub(crate) fn change_system(&mut self, name: &Rc<str>) {
         let preset = Opening::of(name).preset;
         let absent = match preset {
@@ -27,10 +36,29 @@ impl State {
         let Some(spec) = systems::find(name) else {
             return;
         };
+        let from = &self.track.scenario;
+        // The settings of a lesson, or of a preset without an attack, are its author's.
+        let is_own = self.ui.place.study.is_none()
+            && !self.ui.mode.is_exercise()
+            && (self.track.preset.is_none() || !byzantine_nodes(from).is_empty());
+        let transfer =
+            (is_own && from.spec != spec).then(|| transferred(from, &opening_run(from.spec), spec));
+        let (scenario, left) = transfer
+            .map(|it| (it.scenario, it.left))
+            .unwrap_or_default();
         self.leave_system();
         self.ui.side.scenario_chosen = false;
-        let preset = preset.and_then(presets::find);
-        self.open_scenario(&preset.map_or_else(|| Scenario::of(spec), Preset::scenario));
+        self.open_scenario(&scenario.unwrap_or_else(|| opening_run(spec)));
+        if !left.is_empty() {
+            self.notice = Some(Notice {
+                is_error: false,
+                text: t!(
+                    "Not carried over to this system: {names}. Undo restores the earlier run.",
+                    names = left.join("; ")
+                ),
+                offer_default: false,
+            });
+        }
         self.navigate(&Navigation::Restart);
         self.playback
             .set_playing(!self.ui.preferences.reduced_motion);

@@ -97,7 +97,7 @@ impl Journey {
         let (after, current) = (page.sight(), page.browser.current.get());
         match next {
             Move::Reload | Move::Traverse(_) => {
-                assert_eq!(after, self.entries[&current], "an entry is restored")
+                assert_eq!(after, self.entries[&current], "an entry is restored");
             }
             _ if page.browser.is_framed => assert_eq!(current, 0, "a frame adds no entry"),
             Move::Stay(_) => assert_eq!(current, entry, "an edit adds no entry"),

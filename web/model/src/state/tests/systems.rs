@@ -2,6 +2,7 @@
 
 use super::*;
 use crate::action::{Edit, History, UiAction};
+use crate::edit::setup;
 use crate::edit::setup::{Field, reconciled};
 use crate::ui::Target;
 use quorumscope_core::engine::model::knob::{self, ParameterType};
@@ -70,16 +71,14 @@ fn every_choice_among_the_first_settings_can_be_made() {
 
 #[test]
 fn another_system_starts_clean_and_undo_brings_the_run_back() {
-    let mut page = Page::open(
-        "?protocol=raft&seed=9&f=1&behaviour=silent&broken=beat-truncates&beside=pbft&speed=3&t=1",
-    );
+    let mut page = Page::open("?protocol=raft&broken=beat-truncates&beside=pbft&speed=3&t=1");
     page.settle();
     page.act(crash(1));
     page.act(UiAction::Select(Some(Target::Node(NodeId(1)))));
     let before = Rc::clone(&page.state.view);
     assert_eq!(
         (page.faults(), page.notice(), before.comparison.is_some()),
-        (2, "", true)
+        (1, "", true)
     );
     page.act(Change::System("store".into()));
     let (view, fresh) = (&page.state.view, chosen("store"));
@@ -101,4 +100,68 @@ fn the_opening_run_looks_the_same_from_the_chooser_its_link_and_the_gallery() {
         presets::find("raft-failover").unwrap().scenario().into(),
     ));
     assert_eq!(presentation(&page), linked);
+}
+
+#[test]
+fn every_system_takes_n_f_and_latency_or_says_that_it_cannot() {
+    for spec in systems::known()
+        .into_iter()
+        .filter(|it| *it != systems::first())
+    {
+        let mut page = Page::open("?theme=dark&n=7&f=2&behaviour=two-faced&latency=100&loss=1");
+        let latency = page.state.view.scenario.latency.clone();
+        page.act(Change::System(spec.name.into()));
+        let (run, said) = (&page.state.view.scenario, page.notice());
+        let traitors = setup::byzantine_nodes(run);
+        assert_eq!(
+            (run.spec.name, &run.latency, setup::loss(run)),
+            (spec.name, &latency, 10)
+        );
+        assert!(
+            (0..spec.roles.len()).any(|it| run.cast.count(it) == 7),
+            "{}: {said}",
+            spec.name
+        );
+        assert_ne!(
+            traitors.len() == 2,
+            said.contains("Byzantine nodes"),
+            "{}: {said}",
+            spec.name
+        );
+        assert_eq!(
+            traitors.iter().any(|it| it.1 != "two-faced"),
+            said.contains("Behaviour")
+        );
+        assert_eq!(
+            said.is_empty(),
+            spec.behaviour("two-faced").is_some(),
+            "{}: {said}",
+            spec.name
+        );
+        assert!(page.state.address.url.contains("?theme=dark#s="));
+    }
+}
+
+#[test]
+fn a_run_that_was_not_changed_carries_nothing_over() {
+    for spec in systems::known() {
+        let mut page = chosen(spec.name);
+        page.act(Change::System(systems::first().name.into()));
+        let fresh = chosen(systems::first().name);
+        assert_eq!(
+            (&page.state.view.scenario, page.notice()),
+            (&fresh.state.view.scenario, ""),
+            "{}",
+            spec.name
+        );
+    }
+}
+
+#[test]
+fn an_edit_takes_the_parameters_of_the_run_out_of_the_address() {
+    let mut page = Page::open("?theme=dark&n=7");
+    page.settle();
+    assert!(page.state.address.url.contains("n=7"));
+    page.act(crash(1));
+    assert!(page.state.address.url.contains("?theme=dark#s="));
 }
