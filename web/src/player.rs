@@ -71,7 +71,7 @@ pub(crate) fn prerequisites(startup: &Startup) -> &'static [Id] {
         &[Id::Links]
     } else if options.lesson.is_some() && !options.locked {
         &[Id::Links, Id::Lesson]
-    } else if options.embed || options.locked {
+    } else if options.embed && !options.shows_sliders() || options.locked {
         &[]
     } else {
         // The main settings would push the side panel's other contents down.

@@ -128,7 +128,7 @@ impl EarlyPlayback {
             }
             chapters::fetch_addressed().await;
             self.next.take();
-            window::translate_update_offer();
+            window::translate_loader_notices();
             if let Some(run) = self.run.take() {
                 player::mount(run.startup);
             }

@@ -46,7 +46,7 @@ pub(super) fn page(
                 <div class="top">{ fill(Slot::Banner) }{ commentary::banner(context) }{ headline::headline(context) }{ phase_bar::phase_bar(context) }{ legend::beside(context) }</div>
                 <div class="stages">{ ring::ring(context, canvas, [Slot::SelectedNode, Slot::Overlay].map(fill)) }{ fill(Slot::SecondStage) }</div>
                 <div class="notes">{ fill(Slot::Notes) }{ note::or_caption(context, caption::caption(context)) }</div>
-                <div class="controls">{ fill(Slot::Prompt) }{ transport::transport(context, fill(Slot::Timeline)) }</div>
+                <div class="controls">{ fill(Slot::Prompt) }{ transport::transport(context, fill(Slot::Timeline)) }{ view.ui.mode.has_sliders.then(|| fill(Slot::MainSettings)) }</div>
                 { toolbar::toolbar(context) }
                 { bottom_panel::bottom_panel(context, is_bottom_loading) }
             </main>

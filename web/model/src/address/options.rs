@@ -42,8 +42,9 @@ const TAB_GROUPS: [&[&str]; 2] = [
 ];
 
 /// The valid values of `view`.
-pub const VIEWS: [&str; 9] = [
+pub const VIEWS: [&str; 10] = [
     "stage",
+    "overview",
     "spacetime",
     "table",
     "charts",
@@ -133,8 +134,14 @@ impl Options {
     /// tabs, or if nothing else is left.
     #[must_use]
     pub fn shows_bottom_panel(&self) -> bool {
-        let alone = self.hidden.contains(&"stage") && !self.shows_side();
+        let alone = self.hidden.contains(&"stage") && !self.shows_side() && !self.shows_sliders();
         self.shows("bottom", TAB_GROUPS[0], !self.is_bare_frame() || alone)
+    }
+
+    /// Whether a frame has the main settings below its playback controls.
+    #[must_use]
+    pub fn shows_sliders(&self) -> bool {
+        self.is_bare_frame() && !self.locked && self.views.contains(&"overview")
     }
 
     /// Whether the page is a frame without a lesson, which shows only the stage by default.
@@ -173,6 +180,11 @@ pub fn options(pairs: &[(String, String)]) -> Options {
     }
     if options.locked {
         options.hidden.extend(EDITORS);
+        if options.views.contains(&"overview") {
+            options
+                .errors
+                .push(t!("view=overview has no effect, because the run is read-only.").into());
+        }
     }
     let unnamed = displaced_tabs(&options.views);
     options.hidden.extend(unnamed);

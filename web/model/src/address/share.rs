@@ -29,6 +29,8 @@ pub struct Frame {
     pub controls: bool,
     /// Whether it hides the injected faults.
     pub exercise: bool,
+    /// Whether it has the main settings, unless it is an exercise.
+    pub sliders: bool,
 }
 
 impl Default for Frame {
@@ -38,6 +40,7 @@ impl Default for Frame {
             autoplay: false,
             controls: true,
             exercise: false,
+            sliders: true,
         }
     }
 }
@@ -46,6 +49,7 @@ impl Frame {
     /// The query string for these options.
     fn query(&self) -> String {
         let all = [
+            (self.sliders && !self.exercise, "&view=stage,overview"),
             (self.autoplay, "&autoplay=1"),
             (!self.controls, "&controls=0"),
             (self.exercise, "&reveal=0"),
@@ -212,7 +216,7 @@ mod tests {
             frame: Some(Frame::default()),
         };
         let link = link(BASE, &run(), &link_options).unwrap();
-        assert!(link.starts_with("https://host/a(b)/?embed=1#s=1."));
+        assert!(link.starts_with("https://host/a(b)/?embed=1&view=stage,overview#s=1."));
         let requested = address::read(&link).unwrap();
         assert_eq!(requested.scenario, Scenario::default());
         assert_eq!(requested.moment, Some(Time(350_500)));
@@ -244,7 +248,7 @@ mod tests {
         let options = options(&query_of(&frame.query()));
         assert!(options.embed && options.hides_faults && options.autoplay == Some(true));
         assert!(options.hidden.contains(&"controls") && options.errors.is_empty());
-        assert_eq!(Frame::default().query(), "?embed=1");
+        assert_eq!(Frame::default().query(), "?embed=1&view=stage,overview");
     }
 
     #[test]

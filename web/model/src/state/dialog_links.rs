@@ -21,7 +21,7 @@ impl State {
                 // Their runs depend on the lesson, and it may not allow them.
                 Some(Dialog::Game | Dialog::Editor(_)) if self.address.followed.is_some() => {}
                 Some(Dialog::Game) => {
-                    self.open_case(value.trim().parse().unwrap_or(u64::from(value.is_empty())))
+                    self.open_case(value.trim().parse().unwrap_or(u64::from(value.is_empty())));
                 }
                 Some(tool) if self.ui.may_open(tool) => {
                     // The lesson editor continues its draft.

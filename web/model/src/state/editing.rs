@@ -110,6 +110,7 @@ impl State {
     /// Opens another scenario at its start, if it is valid.
     pub(crate) fn open_scenario(&mut self, scenario: &Scenario) {
         let preset = self.track.preset;
+        self.ui.side.original = None;
         if *scenario == *self.track.scenario {
             return self.apply_preset_comparison(preset);
         }

@@ -40,10 +40,10 @@ impl State {
         self.address.followed.is_some() && self.ui.place.study.is_none() && self.notice.is_none()
     }
 
-    /// Whether the side panel shows the main settings.
+    /// Whether the page shows the main settings.
     #[must_use]
     pub fn shows_main_settings(&self) -> bool {
-        self.ui.offers(Panel::Overview) && !self.awaits_lesson()
+        self.ui.offers(Panel::Overview) && !self.awaits_lesson() || self.ui.mode.has_sliders
     }
 
     /// Whether the side panel may suggest a next step.

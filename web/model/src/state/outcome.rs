@@ -31,6 +31,7 @@ impl State {
         let view = &self.view;
         // A small frame saves the download, unless a green verdict could hide an idle traitor.
         let is_wanted = !view.ui.mode.hides_bottom
+            || view.ui.mode.has_sliders
             || view.ui.bottom.reason == ReasonMode::Asked
             || self.may_show_conflict();
         view.has_outcome() && is_wanted || self.may_rest() && !view.scenario.script.is_empty()

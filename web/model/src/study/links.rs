@@ -62,7 +62,7 @@ impl Study {
             CoursePage::Recap(_) => pairs.push(format!("step={}", lesson.steps.len() + 1)),
             // Without a step, the link would open the first one.
             CoursePage::Introduction(_) if !lesson.opens_with_introduction() => {
-                pairs.push("step=0".into())
+                pairs.push("step=0".into());
             }
             CoursePage::Contents | CoursePage::Introduction(_) => {}
         }

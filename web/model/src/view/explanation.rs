@@ -62,12 +62,13 @@ impl View {
         self.can_explain() && (is_unsafe || self.is_over() && self.pending_choices().is_empty())
     }
 
-    /// Whether the reason appears without being asked for.
+    /// Whether the reason's panel appears without being asked for. Above sliders, the caption has the reason.
     #[must_use]
     pub fn volunteers_reason(&self) -> bool {
         let ui = &self.ui;
         ui.bottom.reason == ReasonMode::Automatic
             && ui.place.study.is_none()
+            && !ui.mode.has_sliders
             && ui.bottom.panel == BottomPanel::of(&self.scenario)
     }
 

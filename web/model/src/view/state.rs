@@ -191,6 +191,8 @@ pub struct Mode {
     pub hides_side: bool,
     /// Whether the page is embedded without a bottom panel.
     pub hides_bottom: bool,
+    /// Whether the page is embedded with the main settings below the playback controls.
+    pub has_sliders: bool,
     /// The hidden parts, by their names in the parameter `hide`.
     pub hidden: Rc<[&'static str]>,
     /// Whether the run is read-only.
@@ -312,6 +314,8 @@ pub struct SideState {
     pub expanded: Vec<&'static str>,
     /// The last parameters of each latency model, restored when it is chosen again.
     pub latencies: Vec<Latency>,
+    /// In a frame with sliders: the scenario before their first change, which *Reset* restores.
+    pub original: Option<Rc<Scenario>>,
     /// Whether the user has chosen a scenario, even the default one, since choosing the system.
     pub scenario_chosen: bool,
     /// Whether the inspector has replaced the overview, which returns when nothing is selected.

@@ -52,8 +52,10 @@ fn panel(context: &PageContext, Explanation { outcome, next }: &Explanation) -> 
     };
     // A lesson's run is its author's choice.
     let mode = &view.ui.mode;
-    let can_change =
-        !mode.locked && view.ui.place.study.is_none() && !mode.hidden.contains(&"settings");
+    let can_change = !mode.locked
+        && !mode.has_sliders
+        && view.ui.place.study.is_none()
+        && !mode.hidden.contains(&"settings");
     let next = next.as_ref().filter(|_| can_change);
     let is_violated = outcome.kind() == OutcomeKind::Violated;
     let offers_audit = is_violated && can_change && commands::audit(view).enabled;

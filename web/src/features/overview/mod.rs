@@ -13,7 +13,7 @@ use quorumscope_core::engine::base::time::Span;
 use quorumscope_core::engine::model::stage::duration;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::{systems, t};
-use quorumscope_model::action::{UiAction, commands};
+use quorumscope_model::action::{Change, UiAction, commands};
 use quorumscope_model::edit::setup::{Field, byzantine_nodes, latency};
 use quorumscope_model::ui::Panel;
 use yew::prelude::*;
@@ -26,7 +26,10 @@ impl Feature for Entry {
     }
 
     fn view(&self, slot: Slot, context: &PageContext) -> Option<Html> {
-        (slot == Slot::MainSettings).then(|| primary_settings(context))
+        (slot == Slot::MainSettings).then(|| match context.view.ui.mode.has_sliders {
+            true => sliders(context),
+            false => primary_settings(context),
+        })
     }
 }
 
@@ -38,13 +41,7 @@ fn primary_settings(context: &PageContext) -> Html {
     let bound = (systems::overview(spec.name).bound)(scenario);
     let row = |field: Field| {
         let bound = bound.as_ref().filter(|it| it.setting == field.name(spec));
-        let input = match control_of(context, field)? {
-            Control::Number(props) => {
-                let threshold = bound.map_or(props.threshold, |it| it.threshold);
-                html! { <Stepper {threshold} ..props /> }
-            }
-            Control::Choice(props) => list(&props),
-        };
+        let input = input(context, field, bound)?;
         let found = (field == Field::Byzantine && is_overview).then(|| byzantine_nodes(scenario));
         let behaviour = found
             .filter(|it| !it.is_empty())
@@ -64,6 +61,48 @@ fn primary_settings(context: &PageContext) -> Html {
             { for Field::primary(scenario).into_iter().filter_map(row) }
         </section>
     }
+}
+
+/// The main settings of a frame: one row of fields, then the bound and *Reset*.
+fn sliders(context: &PageContext) -> Html {
+    let (scenario, spec) = (&context.view.scenario, context.view.scenario.spec);
+    let bound = (systems::overview(spec.name).bound)(scenario);
+    let column = |field: Field| {
+        let input = input(
+            context,
+            field,
+            bound.as_ref().filter(|it| it.setting == field.name(spec)),
+        )?;
+        Some(html! { <div key={format!("{} {}", spec.name, field.name(spec))}>{ input }</div> })
+    };
+    let original = context
+        .view
+        .ui
+        .side
+        .original
+        .clone()
+        .filter(|it| it != scenario);
+    let onclick = original.map(|it| context.on(Change::Watch(it)));
+    html! {
+        <section class="primary-settings compact sliders" aria-label={t!("Main settings")}>
+            { for Field::primary(scenario).into_iter().filter_map(column) }
+            <footer>
+                { bound.as_ref().map_or_else(|| timeout_line(scenario), |it| bound_line(context, it)) }
+                <button type="button" class="button" aria-disabled={onclick.is_none().to_string()} {onclick}>{ t!("Reset") }</button>
+            </footer>
+        </section>
+    }
+}
+
+/// A field; its slider marks the `bound` on it.
+fn input(context: &PageContext, field: Field, bound: Option<&Bound>) -> Option<Html> {
+    Some(match control_of(context, field)? {
+        Control::Number(props) => {
+            let threshold = bound.map_or(props.threshold, |it| it.threshold);
+            html! { <Stepper {threshold} ..props /> }
+        }
+        Control::Choice(props) => list(&props),
+    })
 }
 
 fn control_of(context: &PageContext, field: Field) -> Option<Control> {
@@ -136,7 +175,7 @@ fn bound_line(context: &PageContext, bound: &Bound) -> Html {
     let sign = icon(if bound.holds { "check" } else { "broken" });
     html! {
         <p class={classes!("bound", (!bound.holds).then_some("bad"))} role="status">
-            if let Some(map) = commands::bound_line(&context.view) {
+            if let Some(map) = commands::bound_line(&context.view).filter(|_| !context.view.ui.mode.has_sliders) {
                 <button type="button" aria-haspopup="dialog" title={t(map.title)} onclick={context.on_all(map.actions)}>
                     { sign }<span>{ &bound.description }</span>{ icon("grid") }
                 </button>

@@ -186,6 +186,18 @@ fn heading(view: &View, is_page: bool, refused: Option<&'static str>) -> Html {
     }
 }
 
+/// The frame as a host page will show it, if this site serves it.
+fn preview(link: &str, chosen: &ShareOptions) -> Option<Html> {
+    let [width, height] = <[u16; 2]>::from(chosen.frame.size).map(|it| it.to_string());
+    // The key replaces the frame, since a new `src` would add an entry to the history.
+    (chosen.is_markup() && link.starts_with(&window::base_url())).then(|| html! {
+        <figure class="frame-preview" key={link}>
+            <figcaption>{ t!("Preview") }</figcaption>
+            <iframe src={link.to_owned()} title={t!("Preview")} {width} {height} loading="lazy" />
+        </figure>
+    })
+}
+
 /// The share dialog.
 #[component]
 fn Share(context: &PageContext) -> Html {
@@ -231,6 +243,7 @@ fn Share(context: &PageContext) -> Html {
                 </div>
                 <p class="said" role="status">{ (**status).clone() }</p>
                 { code::qr(code, chosen) }
+                { preview(link, chosen).filter(|_| !is_page) }
                 { open.then(localhost_warning).flatten() }
             </div>
             <p class="end">

@@ -125,6 +125,7 @@ pub(super) fn frame(sharing: &ShareState, is_page: bool) -> Html {
         autoplay: plays,
         controls,
         exercise,
+        sliders,
     } = sharing.chosen.frame;
     let sized = sharing.chosen.is_markup();
     let wide = change(sharing, |chosen, px: f64| chosen.frame.size.0 = px as u16);
@@ -133,6 +134,7 @@ pub(super) fn frame(sharing: &ShareState, is_page: bool) -> Html {
         <fieldset hidden={sharing.chosen.frame().is_none() || is_page && !sized}>
             <legend>{ t!("Embedded frame") }</legend>
             <div class="boxes" hidden={is_page}>
+                { checkbox(sharing, ("frame-sliders", t!("With the main settings").into()), (sliders && !exercise, exercise), |chosen, on| chosen.frame.sliders = on) }
                 { checkbox(sharing, ("frame-plays", t!("Autoplay").into()), (plays, false), |chosen, on| chosen.frame.autoplay = on) }
                 { checkbox(sharing, ("frame-controls", t!("Without controls").into()), (!controls, false), |chosen, on| chosen.frame.controls = !on) }
                 { checkbox(sharing, ("frame-exercise", t!("As an exercise: hide faults and Byzantine nodes").into()), (exercise, false), |chosen, on| chosen.frame.exercise = on) }

@@ -3,6 +3,7 @@
 use crate::browser::icons::icon;
 use crate::widgets::PageContext;
 use crate::widgets::timeline::instant;
+use quorumscope_core::analysis::outcome::OutcomeKind;
 use quorumscope_core::analysis::overview::Occurs;
 use quorumscope_core::engine::check::verdict::stall_so_far;
 use quorumscope_core::engine::model::workload::REQUESTS;
@@ -18,6 +19,9 @@ use yew::prelude::*;
 
 /// The caption.
 pub(crate) fn caption(context: &PageContext) -> Html {
+    if let Some(reason) = reason(&context.view) {
+        return reason;
+    }
     let current = current(&context.view);
     let line = context
         .view
@@ -76,6 +80,19 @@ pub(crate) fn caption(context: &PageContext) -> Html {
     }
 }
 
+/// The reason for the verdict, in a frame with sliders.
+fn reason(view: &View) -> Option<Html> {
+    let outcome = &view
+        .explanation
+        .as_ref()
+        .filter(|_| view.ui.mode.has_sliders)?
+        .outcome;
+    let bad = (outcome.kind() == OutcomeKind::Violated).then_some("bad");
+    Some(
+        html! { <p class={classes!("caption", "reason", bad)}><span class="says">{ outcome.says() }</span></p> },
+    )
+}
+
 /// Describes the current activity, if the last narrated line is out of date.
 fn current(view: &View) -> Option<String> {
     /// A line is out of date after this many message delays.
@@ -95,7 +112,7 @@ fn current(view: &View) -> Option<String> {
 
 /// Describes the stall that ended the run, if any; only in the global view.
 fn stalled(view: &View) -> Option<String> {
-    let open = view.is_over() && !view.ui.hides_future() && view.ui.selection.viewpoint.is_none();
+    let open = view.is_over() && !view.ui.hides_future() && view.is_global_view();
     Some(
         open.then(|| view.reader.with_world(stall_so_far))??
             .description(),

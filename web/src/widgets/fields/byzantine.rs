@@ -39,8 +39,17 @@ pub(crate) fn byzantine_fields(context: &PageContext) -> Html {
 /// The field for the number of Byzantine nodes.
 pub(crate) fn count(context: &PageContext) -> NumberProps {
     let scenario = &context.view.scenario;
-    let change = edit(context, "traitors", |scenario, count: &f64| {
-        with_traitors(scenario, *count as usize, current_behaviour(scenario))
+    let original = context.view.ui.side.original.clone();
+    let change = edit(context, "traitors", move |scenario, count: &f64| {
+        // A frame has no field for the behaviour, so its author's choice outlasts f = 0.
+        let chosen = original
+            .as_deref()
+            .filter(|_| byzantine_nodes(scenario).is_empty());
+        with_traitors(
+            scenario,
+            *count as usize,
+            current_behaviour(chosen.unwrap_or(scenario)),
+        )
     });
     let max = f64::from(scenario.servers());
     yew::props!(NumberProps {

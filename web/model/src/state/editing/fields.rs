@@ -42,7 +42,17 @@ impl State {
             self.edits.field = editing.filter(|_| amends);
             return;
         }
-        let seek_to = self.time_after_edit(&before, &changed, now, started_at);
+        let mut seek_to = self.time_after_edit(&before, &changed, now, started_at);
+        if self.ui.mode.has_sliders {
+            // A frame starts paused, and a slider that shows no effect seems broken.
+            self.ui
+                .side
+                .original
+                .get_or_insert_with(|| self.track.scenario.clone());
+            self.playback
+                .set_playing(!self.ui.preferences.reduced_motion);
+            seek_to = None;
+        }
         self.remember_latency(&before.latency, &changed.latency);
         if amends {
             self.track.session.amend(&changed);

@@ -258,21 +258,21 @@ impl State {
             (Answer::Option(index), Task::Choice(_), _) => {
                 if let Some(correct) = step.correct_option(outcome) {
                     self.record_answer(step, &|progress| {
-                        progress.record_answer(name, index, index == correct)
+                        progress.record_answer(name, index, index == correct);
                     });
                 }
             }
             (Answer::Number, Task::Number(number), Some(value)) => {
                 let right = number.accepts(&runs.typed, value);
                 self.record_answer(step, &|progress| {
-                    progress.record_number(name, &runs.typed, right)
+                    progress.record_number(name, &runs.typed, right);
                 });
             }
             (Answer::Accusation, ..) => {
                 if let Some(ruling) = outcome.and_then(|it| it.ruling.as_ref()) {
                     let right = ruling.accepts(&runs.typed);
                     self.record_answer(step, &|progress| {
-                        progress.record_accusation(name, &accused, right)
+                        progress.record_accusation(name, &accused, right);
                     });
                 }
             }
@@ -345,7 +345,7 @@ impl State {
             return;
         }
         self.record_answer(step, &|progress| {
-            progress.record_attempt(&step.name, true, run.clone())
+            progress.record_attempt(&step.name, true, run.clone());
         });
         self.show_result(
             Phase::Reached(stars),
@@ -379,7 +379,7 @@ impl State {
             }
             Some((attempt, Verdict::FailedTest(scenario))) => {
                 self.record_answer(step, &|progress| {
-                    progress.record_attempt(&step.name, false, None)
+                    progress.record_attempt(&step.name, false, None);
                 });
                 if step.is_lab() {
                     self.show_failed_run(scenario, attempt.stop);
@@ -421,13 +421,13 @@ impl State {
                 matching.map(|it| it.id.to_string()).collect()
             });
             self.record_answer(&step, &|progress| {
-                progress.record_number(&step.name, &events.join(" "), false)
+                progress.record_number(&step.name, &events.join(" "), false);
             });
             return self.set_phase(Phase::Explained(Answer::Ungraded));
         }
         let right = reader.event_log(|run| outcome.accepted.iter().any(|id| is_selected(run, *id)));
         self.record_answer(&step, &|progress| {
-            progress.record_attempt(&step.name, right, None)
+            progress.record_attempt(&step.name, right, None);
         });
         match right {
             true => self.show_result(Phase::Reached(None), None),
