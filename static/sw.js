@@ -103,12 +103,19 @@ async function lessonFile(request, place) {
 
 async function clear() {
   const old = (await caches.keys()).filter((name) => name.startsWith(OURS) && name !== CACHE);
+  const cache = await caches.open(CACHE);
+  const takeOver = async ([name]) => {
+    const copy = LASTING.test(name) && await caches.match(home + name);
+    if (copy) await cache.put(home + name, copy);
+  };
+  if (old.length > 0) await Promise.allSettled(LAZY.map(takeOver));
   await Promise.all(old.map((name) => caches.delete(name)));
 }
 
 async function page(request) {
-  const copy = await caches.match(`${home}index.html`, { cacheName: CACHE });
-  if (!copy) return fetch(request);
+  const stored = await caches.match(`${home}index.html`, { cacheName: CACHE });
+  if (!stored) return fetch(request);
+  const copy = stored.redirected ? new Response(stored.body, stored) : stored;
   try {
     const response = await inTime(fetch(request));
     return response.ok || response.type === 'opaqueredirect' ? response : copy;

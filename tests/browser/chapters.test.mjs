@@ -108,8 +108,8 @@ test('a step is graded without other chapters, their translations or the parsers
   await page.locator('#number-answer').fill('190');
   await page.keyboard.press('Enter');
   await page.locator('.dot.done').waitFor();
-  const loaded = (await downloads(page)).filter((name) => /\.lesson$|chapters|authoring|importing|marking/.test(name));
-  assert.deepEqual(loaded.sort(), ['de-course.lesson', 'de-raft.lesson']);
+  const loaded = (await downloads(page)).filter((name) => /\.lesson\.bin$|chapters|authoring|importing|marking/.test(name));
+  assert.deepEqual(loaded.sort(), ['de-course.lesson.bin', 'de-raft.lesson.bin']);
 });
 
 test('the feature `lesson` links neither the chapters nor the lesson parser', SHIPPED, async () => {
@@ -132,11 +132,11 @@ test('progress and xAPI statements cover chapters that were not opened', async (
   assert.equal(object.definition.choices.length, 3);
 });
 
-for (const [what, answer] of [['does not arrive', (route) => route.abort()], ['is damaged', (route) => route.fulfill({ body: 'damaged' })]]) {
+for (const [what, answer, times] of [['does not arrive', (route) => route.abort(), 2], ['is damaged', (route) => route.fulfill({ body: 'damaged' }), 1]]) {
   test(`a chapter that ${what} is reported, and opens at the next try`, SHIPPED, async () => {
     const page = await openPage({ path: '?course' });
     const raft = page.locator('.chapters button', { hasText: 'Raft consensus' });
-    await page.route(/raft\.lesson$/, answer, { times: 1 });
+    await page.route(/raft\.lesson\.bin$/, answer, { times });
     await raft.click();
     const error = page.getByText('The lesson could not be loaded');
     await error.waitFor();

@@ -60,8 +60,8 @@ test('the browser’s wish is followed, and another choice is kept', async () =>
   const page = await openPage({ path: '?autoplay=0', locale: 'de-AT' });
   await page.getByRole('button', { name: 'Teilen' }).waitFor();
   const words = () => page.evaluate(() => performance.getEntriesByType('resource')
-    .map(({ name }) => name.split('/').pop()).filter((name) => name.endsWith('.words')));
-  assert.deepEqual([...new Set(await words())], ['de.words', 'de-glossary.words']);
+    .map(({ name }) => name.split('/').pop()).filter((name) => name.endsWith('.words.bin')));
+  assert.deepEqual([...new Set(await words())], ['de.words.bin', 'de-glossary.words.bin']);
   await (await openMenu(page)).locator('#language').selectOption('es');
   await page.getByRole('button', { name: 'Compartir' }).waitFor();
   assert.equal(await page.locator('html').getAttribute('lang'), 'es');

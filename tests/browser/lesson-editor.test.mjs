@@ -3,7 +3,6 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
-import { command } from './controls.mjs';
 import { accessible, becomes, fitsSideways, hasStarted, openPage } from './harness.mjs';
 
 /** @typedef {import('playwright-core').Page} Page */
@@ -144,8 +143,6 @@ test('a draft survives closing, a reload, and being replaced', async () => {
   await holds(page, 'id: my-one-service');
   await page.reload();
   await hasStarted(page);
-  await command(page, 'Files: save, open');
-  await button(page, 'Write a lesson').click();
   await holds(page, 'id: my-one-service');
   await tab(page, 'Files');
   await accessible(page, 'dialog[open]');

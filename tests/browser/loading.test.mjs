@@ -52,7 +52,7 @@ async function reload(page, label = 'Reload') {
 for (const [what, name, query, options, controlled] of [
   ['the program', 'quorumscope-web_bg.wasm', '', {}],
   ['the player', 'split_player.wasm', '', SPLIT_ONLY],
-  ['a file behind the service worker', 'de.words', '&lang=de', {}, true],
+  ['a file behind the service worker', 'de.words.bin', '&lang=de', {}, true],
 ]) {
   test(`a slow download of ${what} is no error, but a stall is`, options, async () => {
     const page = await (controlled ? openControlled('?autoplay=0') : openPage({ url: 'about:blank', started: false }));
@@ -118,11 +118,11 @@ for (const [how, interrupt] of [['stalls', () => {}], ['breaks off', (response) 
 
 test('a home page that came in place of a file is not saved', async () => {
   const page = await openControlled('?autoplay=0');
-  const load = () => page.evaluate(() => globalThis.quorumscope.loadFile('es.words').then((bytes) => bytes.byteLength));
-  pages.set(`${below}${FOLDER}/es.words`, homePage);
+  const load = () => page.evaluate(() => globalThis.quorumscope.loadFile('es.words.bin').then((bytes) => bytes.byteLength));
+  pages.set(`${below}${FOLDER}/es.words.bin`, homePage);
   assert.equal(await load(), '<!doctype html>'.length);
   pages.clear();
-  assert.equal(await load(), (await readFile(`${DIST}/${FOLDER}/es.words`)).length);
+  assert.equal(await load(), (await readFile(`${DIST}/${FOLDER}/es.words.bin`)).length);
 });
 
 test('a browser that cannot parse the loader is told so', async () => {
@@ -136,7 +136,7 @@ test('a browser that cannot parse the loader is told so', async () => {
 test('a lesson preloads the course, its translations and its system, each once', SPLIT_ONLY, async () => {
   const page = await openPage({ path: '?chapter=raft&step=1&lang=de' });
   const requests = await page.evaluate(() => performance.getEntriesByType('resource').map((entry) => entry.toJSON()));
-  for (const file of ['split_lesson.wasm', 'de-course.lesson', 'de-raft.lesson', 'split_whole_raft.wasm', 'de-glossary.words', 'de-course.words']) {
+  for (const file of ['split_lesson.wasm', 'de-course.lesson.bin', 'de-raft.lesson.bin', 'split_whole_raft.wasm', 'de-glossary.words.bin', 'de-course.words.bin']) {
     assert.deepEqual(requests.filter(({ name }) => name.endsWith(file)).map(({ initiatorType }) => initiatorType), ['link'], file);
   }
 });

@@ -86,7 +86,7 @@ for (const sandbox of ['', 'sandbox="allow-scripts"']) {
 
 test('the manifest makes the page an app: every icon is there, in its size', async () => {
   const page = await openPage();
-  const manifest = JSON.parse(await readFile(new URL('site.webmanifest', DIST), 'utf8'));
+  const manifest = JSON.parse(await readFile(new URL('manifest.json', DIST), 'utf8'));
   for (const key of ['name', 'short_name', 'start_url', 'display']) assert.ok(manifest[key], key);
   for (const { src, sizes } of manifest.icons) {
     const [width, loaded] = await page.evaluate(async (url) => {

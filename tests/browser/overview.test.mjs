@@ -44,7 +44,7 @@ for (const [device, options] of [['desktop', {}], ['phone', PHONE]]) {
       const system = await text(page, '.system');
       // Nodes are the picture, and their number is a setting.
       const controls = await page.locator(':is(button, input, select, summary, a[href]):not(.actor):visible').evaluateAll(
-        (all) => all.filter((control) => control.getBoundingClientRect().top < innerHeight).length,
+        (all) => all.map((control) => control.getBoundingClientRect()).filter(({ top, bottom }) => bottom > 0 && top < innerHeight).length,
       );
       assert.ok(controls <= 35, `${system} has ${controls} controls`);
       const settings = await page.locator('.primary-settings > div > .field:first-child').all();

@@ -271,7 +271,7 @@ test('the run plays before the later part of the page comes, and without it', SP
 
 test('a link whose reader does not come is read by what comes later', SPLIT_ONLY, async () => {
   const page = await openPage({ started: false, url: 'about:blank' });
-  await page.route(/split_reading\.wasm/, (route) => route.abort(), { times: 1 });
+  await page.route(/split_reading\.wasm/, (route) => route.abort(), { times: 2 });
   const { origin, below } = await theSite();
   await page.goto(`${origin}${below}?n=7`);
   await page.getByText('n = 7 tolerates 2 traitors').waitFor();

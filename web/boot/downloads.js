@@ -62,10 +62,20 @@ export async function preloadFiles(names, fetchPriority) {
  */
 async function observedFetch(url, options) {
   requested.add(String(url));
-  const response = await nativeFetch(url, options).catch(checkVersionAndThrow);
+  const response = await fetchTwice(url, options).catch(checkVersionAndThrow);
   if (!response.ok || isMissing(response)) await checkVersion();
   else response.clone().body?.pipeTo(new WritableStream({ write: noteProgress })).catch(() => {});
   return response;
+}
+
+/**
+ * Repeats a request once if the connection or the server fails.
+ * @param {RequestInfo | URL} url
+ * @param {RequestInit} [options]
+ */
+async function fetchTwice(url, options) {
+  const first = await nativeFetch(url, options).catch(() => undefined);
+  return first && first.status < 500 ? first : nativeFetch(url, { ...options, cache: 'reload' });
 }
 
 /**

@@ -16,6 +16,10 @@ export function reportFailedStart(error) {
     showFatal('Browsers start no program from a folder on a disk. Open the single file, quorumscope.html, or put this folder on a web server.');
   } else if (typeof WebAssembly !== 'object') {
     showFatal('Quorumscope needs WebAssembly, which is switched off in this browser.');
+  } else if (/unsafe-eval|Content Security|CSP/i.test(String(error))) {
+    showFatal("This site's Content-Security-Policy blocks WebAssembly. Its administrator must allow 'wasm-unsafe-eval' for this folder.");
+  } else if (origin === 'null' && build.parts && navigator.onLine) {
+    showFatal("The program could not be loaded in this frame's sandbox. The host page must add allow-same-origin to it.", error);
   } else if (!navigator.onLine) {
     showFatal('You are offline, and the program is not saved on this device.');
   } else {

@@ -63,6 +63,20 @@ export function offerUpdate() {
 }
 
 /**
+ * Explains why a button may have had no effect. The host page is not told.
+ * @param {string} message
+ * @param {string} [address] what the visitor can copy
+ */
+export function showHint(message, address) {
+  if (stopped) return;
+  const quote = address ? [element('code', { textContent: address })] : [];
+  const dialog = replaceDialog(message, [...quote, closeButton(offer.close)], false);
+  dialog.classList.add('blocked');
+  if (document.querySelector(':modal')) dialog.showModal();
+  else dialog.show();
+}
+
+/**
  * Sets the texts of the offer of a new version.
  * @param {string} message
  * @param {string} reload
@@ -73,11 +87,12 @@ export function translateOffer(message, reload, close) {
 }
 
 /**
- * Puts a closed dialog in place of the last one, and tells the host page.
+ * Puts a closed dialog in place of the last one, and tells the host page of an error.
  * @param {string} message
  * @param {HTMLElement[]} rest
+ * @param {boolean} [isError]
  */
-function replaceDialog(message, rest) {
+function replaceDialog(message, rest, isError = true) {
   current?.remove();
   current = element('dialog', { className: 'fatal' });
   current.setAttribute('aria-label', 'Quorumscope');
@@ -85,7 +100,7 @@ function replaceDialog(message, rest) {
   text.setAttribute('role', 'alert');
   current.append(text, ...rest.flatMap((part) => [' ', part]));
   (document.body ?? root).append(current);
-  postEvent('error', { code: stopped ? 'stopped' : 'not-loaded', message });
+  if (isError) postEvent('error', { code: stopped ? 'stopped' : 'not-loaded', message });
   return current;
 }
 

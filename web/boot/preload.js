@@ -50,7 +50,7 @@ function lessonFiles() {
   return [
     ...catalogues(['-glossary', '-course']),
     ...filesOf(importsLessons ? ['importing'] : []),
-    ...chapter.files.map((id) => `${root.lang}-${id}.lesson`),
+    ...chapter.files.map((id) => `${root.lang}-${id}.lesson.bin`),
     ...chapter.systems.flatMap((system) => systemFiles(`whole_${system}`)),
   ];
 }
@@ -62,6 +62,7 @@ function shownParts() {
   if (!flag('embed')) return isLesson ? parts : [...parts, 'overview'];
   const [asked, hidden] = ['view', 'hide'].map((name) => list(name).map((part) => RENAMED.get(part) ?? part));
   const views = asked.filter((view) => !hidden.includes(view));
+  if (views.includes('overview')) parts.push('overview');
   for (const panel of PANELS) {
     const tabs = views.flatMap((view) => panel.get(view) ?? []);
     // Among several tabs, the program chooses the one in front.
@@ -77,5 +78,5 @@ function filesOf(parts) {
 
 /** @param {string[]} suffixes */
 function catalogues(suffixes) {
-  return root.lang === 'en' ? [] : suffixes.map((suffix) => `${root.lang}${suffix}.words`);
+  return root.lang === 'en' ? [] : suffixes.map((suffix) => `${root.lang}${suffix}.words.bin`);
 }

@@ -10,6 +10,7 @@ import { announceReady, handOverHost, holdCalls, isFollowed, watchCalls } from '
 import { isOutdated, showError, showFatal, translateOffer } from './notices.js';
 import { showTitles, waitForClick } from './poster.js';
 import { runTitles, systemParts } from './run.js';
+import { explainDownload, translateHints, watchBlockedClicks } from './sandbox.js';
 import { yieldSliders, yieldWheel } from './scrolling.js';
 import { receivedAt, watchForStall } from './stall.js';
 import { isInSight, watchViewport, whenNear } from './viewport.js';
@@ -37,6 +38,7 @@ export const quorumscope = {
   engine: undefined,
   /** @type {string | undefined} The modules of Node.js for its programs. */
   polyfills: undefined,
+  explainDownload,
   handOverHost,
   initialAddress: location.href,
   isOutdated,
@@ -44,6 +46,7 @@ export const quorumscope = {
   receivedAt,
   showError,
   showFatal,
+  translateHints,
   translateOffer,
 };
 
@@ -56,6 +59,7 @@ export async function start({ run, ...files }) {
     if (isFramed) {
       watchViewport(() => dispatchEvent(new Event('QuorumscopeSightChanged')));
       watchCalls();
+      watchBlockedClicks();
       yieldWheel();
       yieldSliders();
     }

@@ -23,6 +23,15 @@ pub fn seal(html: &str) -> Result<String> {
     ))
 }
 
+/// Adds the site's origin to the policy of a sealed page. In a sandboxed frame, WebKit does not let
+/// `'self'` stand for it.
+#[must_use]
+pub fn with_origin(html: &str, url: &str) -> String {
+    let origin = Vec::from_iter(url.split('/').take(3)).join("/");
+    let (bare, named) = ("-src 'self'", format!("-src 'self' {origin}"));
+    html.replace(&named, bare).replace(bare, &named)
+}
+
 fn policy(html: &str) -> String {
     let hashes: String = inline_scripts(html)
         .map(|script| {
@@ -41,6 +50,8 @@ fn policy(html: &str) -> String {
         "media-src blob:",
         "connect-src 'self'",
         "worker-src 'self' blob:",
+        // The preview in the share dialog.
+        "frame-src 'self'",
         "manifest-src 'self'",
         "base-uri 'none'",
         "form-action 'none'",
@@ -63,6 +74,14 @@ mod tests {
 
     const PAGE: &str = "<head><meta charset=\"utf-8\" /><title>A</title>\
         <script>one()</script><script src=\"two.js\"></script><script type=\"module\">three()</script>";
+
+    #[test]
+    fn a_published_page_names_its_origin_once() {
+        let url = "https://a.example/q/";
+        let html = with_origin(&seal(PAGE).unwrap(), url);
+        assert!(html.contains("connect-src 'self' https://a.example;"));
+        assert_eq!(with_origin(&html, url), html);
+    }
 
     #[test]
     fn each_inline_script_is_allowed_and_no_other() {

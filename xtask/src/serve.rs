@@ -132,7 +132,6 @@ fn mime(file: &Path) -> &'static str {
         "css" => "text/css; charset=utf-8",
         "md" | "txt" => "text/plain; charset=utf-8",
         "json" => "application/json",
-        "webmanifest" => "application/manifest+json",
         "svg" => "image/svg+xml",
         "png" => "image/png",
         "webp" => "image/webp",

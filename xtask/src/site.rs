@@ -80,8 +80,8 @@ pub fn write(
     let eager = |(name, _): &File| {
         let on_demand = [
             ".wasm",
-            ".words",
-            ".lesson",
+            ".words.bin",
+            ".lesson.bin",
             ".steps.json",
             ".schema.json",
             lab::POLYFILLS,

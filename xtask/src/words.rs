@@ -69,7 +69,7 @@ pub fn update() -> Result<()> {
     Ok(())
 }
 
-/// The catalogues of all languages by file name: `CODE.words`, and `CODE-PART.words` for each system
+/// The catalogues of all languages by file name: `CODE.words.bin`, and `CODE-PART.words.bin` for each system
 /// and the course. `CODE.titles.json` is the loader's, and exists for English too.
 pub fn catalogues() -> Result<Vec<(String, Vec<u8>)>> {
     let texts = source::texts()?;
@@ -96,7 +96,7 @@ pub fn catalogues() -> Result<Vec<(String, Vec<u8>)>> {
                 part => format!("{code}-{part}"),
             };
             let bytes = catalogue(&pairs).map_err(|error| anyhow!("{name}: {error}"))?;
-            all.push((format!("{name}.words"), bytes));
+            all.push((format!("{name}.words.bin"), bytes));
         }
     }
     Ok(all)

@@ -36,3 +36,10 @@ pub(crate) fn save_text(name: &str, text: &str) -> Result<bool, String> {
     let file = blob(text.as_bytes(), "application/octet-stream");
     file.and_then(|file| save(name, &file)).map_err(js::message)
 }
+
+/// Saves a text, and shows a notice if that fails or may have been blocked.
+pub(crate) fn save_or_explain(name: &str, text: &str) {
+    if save_text(name, text) != Ok(true) {
+        super::loader::explain_download();
+    }
+}

@@ -63,7 +63,7 @@ pub(super) async fn catalogue(part: &str) -> Option<Uint8Array> {
 }
 
 async fn fetch(name: &str) -> Result<JsValue, JsValue> {
-    JsFuture::from(super::loader::load_file(&format!("{name}.words"))).await
+    JsFuture::from(super::loader::load_file(&format!("{name}.words.bin"))).await
 }
 
 /// Stores the choice of a language, and reloads the page.

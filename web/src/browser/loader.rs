@@ -44,6 +44,14 @@ extern "C" {
     #[wasm_bindgen(js_name = translateOffer)]
     pub(crate) fn translate_offer(message: &str, reload: &str, close: &str);
 
+    /// Sets the texts that explain a blocked download and a blocked tab.
+    #[wasm_bindgen(js_name = translateHints)]
+    pub(crate) fn translate_hints(download: &str, tab: &str);
+
+    /// Says that the frame may have blocked a download.
+    #[wasm_bindgen(js_name = explainDownload)]
+    pub(crate) fn explain_download();
+
     /// Whether the page is a frame out of sight, for whose run no host page waits.
     #[wasm_bindgen(js_name = isSuspended)]
     pub(crate) fn is_suspended() -> bool;

@@ -164,8 +164,16 @@ pub fn with_cause(message: &str) -> String {
     }
 }
 
-/// Gives the loader the translated texts of its update prompt.
-pub(crate) fn translate_update_offer() {
+/// Gives the loader the translated texts of its notices.
+pub(crate) fn translate_loader_notices() {
+    loader::translate_hints(
+        t!(
+            "If no file was saved, this frame lacks allow-downloads. Copy the text, or open the page in a tab of its own."
+        ),
+        t!(
+            "This frame cannot open a tab: it lacks allow-popups, or the browser blocks them. Copy the address:"
+        ),
+    );
     loader::translate_offer(
         t!("A new version of Quorumscope is available."),
         t!("Reload"),

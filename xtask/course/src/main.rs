@@ -13,8 +13,8 @@ use std::path::{Path, PathBuf};
 use std::{env, fs};
 
 /// The catalogues that hold texts of lessons, by the end of their names.
-const CATALOGUES: [&str; 3] = [CHAPTERS, "-glossary.words", ".words"];
-const CHAPTERS: &str = "-chapters.words";
+const CATALOGUES: [&str; 3] = [CHAPTERS, "-glossary.words.bin", ".words.bin"];
+const CHAPTERS: &str = "-chapters.words.bin";
 
 fn main() -> Result<()> {
     let folder = PathBuf::from(env::args_os().nth(1).context("name a folder")?);
@@ -44,12 +44,12 @@ fn write(folder: &Path, language: &str) -> Result<()> {
     let path = |id: &str, extension: &str| folder.join(format!("{language}-{id}.{extension}"));
     let parsed = |id: &str| prebuilt::write(id).with_context(|| format!("{id} cannot be stored"));
     for outline in prebuilt::OUTLINES {
-        fs::write(path(outline, "lesson"), parsed(outline)?)?;
+        fs::write(path(outline, "lesson.bin"), parsed(outline)?)?;
         let course = library::course_with(outline);
         for (index, entry) in course.lessons.iter().enumerate() {
             let number = course.reading_number(index);
             let (id, pages) = (&entry.lesson.id, preview::pages(&entry.lesson, number)?);
-            fs::write(path(id, "lesson"), parsed(id)?)?;
+            fs::write(path(id, "lesson.bin"), parsed(id)?)?;
             fs::write(path(id, "steps.json"), pages.to_string())?;
         }
     }

@@ -51,6 +51,13 @@ pub(crate) fn test() -> Result<()> {
 /// for pictures.
 pub(crate) fn published_site(url: Option<&str>) -> Result<bool> {
     page::fresh()?;
+    if let Some(url) = url {
+        let index = project::dist().join("index.html");
+        fs::write(
+            &index,
+            xtask::policy::with_origin(&fs::read_to_string(&index)?, url),
+        )?;
+    }
     manual::add(&project::dist())?;
     previews::write(url, usize::MAX)
 }

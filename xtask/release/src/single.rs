@@ -131,7 +131,7 @@ mod tests {
             licences: "Use it.".into(),
             page: part(),
             worker: part(),
-            words: vec![("de.words".into(), Vec::new())],
+            words: vec![("de.words.bin".into(), Vec::new())],
         };
         let page = assemble(&site::source().unwrap(), &parts).unwrap();
         let others = page

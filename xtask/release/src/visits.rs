@@ -43,8 +43,8 @@ const LESSON: &[&str] = &[
     "whole_raft",
     "lesson",
     "diagram",
-    "en-course.lesson",
-    "en-raft.lesson",
+    "en-course.lesson.bin",
+    "en-raft.lesson.bin",
 ];
 /// The features that the service worker caches only on first use.
 const NOT_PRECACHED: &[&str] = &[

@@ -49,13 +49,11 @@ fn button(title: &str, of: &str, onclick: Callback<MouseEvent>) -> Html {
 }
 
 fn file(lab: &Lab, index: usize, file: &(String, String), link: &Scope<Lab>) -> Html {
-    let (name, saved, scope) = (&file.0, file.clone(), link.clone());
+    let (name, saved) = (&file.0, file.clone());
     let download = Callback::from(move |_| {
         let (name, text) = &saved;
         let base_name = name.rsplit('/').next().unwrap_or(name);
-        if let Err(problem) = download::save_text(base_name, text) {
-            scope.send_message(Message::Refuse(problem));
-        }
+        download::save_or_explain(base_name, text);
     });
     html! {
         <li key={name.as_str()}>
@@ -84,16 +82,35 @@ fn draft(draft: &Draft, link: &Scope<Lab>) -> Html {
         .or(draft.files.first().map(|it| &it.0));
     let title = format!("{}, {date}", name.map_or("", String::as_str));
     let (opened, deleted) = (draft.clone(), draft.clone());
-    let delete = link.batch_callback(move |_| {
-        let question = t!("Delete this draft? This cannot be undone.");
-        let is_sure = web_sys::window()?.confirm_with_message(question).ok()?;
-        is_sure.then(|| Message::Delete(deleted.clone()))
+    let delete = link.batch_callback(move |click: MouseEvent| {
+        // A double click does not confirm.
+        (click.detail() < 2).then(|| Message::Delete(deleted.clone()))
     });
     html! {
         <li>
             <span>{ &title }</span>
             { button(t!("Open"), &title, link.callback(move |_| Message::Resume(opened.clone()))) }
-            { button(t!("Delete"), &title, delete) }
+            <Delete key={draft.edited_ms} title={title.clone()} {delete} />
         </li>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct DeleteProps {
+    title: String,
+    delete: Callback<MouseEvent>,
+}
+
+/// A button that asks first. A sandboxed frame may not show the browser's own question.
+#[component]
+fn Delete(DeleteProps { title, delete }: &DeleteProps) -> Html {
+    let is_asking = use_state(|| false);
+    match *is_asking {
+        true => button(t!("Yes, delete it permanently"), title, delete.clone()),
+        false => button(
+            t!("Delete"),
+            title,
+            Callback::from(move |_| is_asking.set(true)),
+        ),
     }
 }

@@ -2,39 +2,17 @@
 
 use super::table::Props;
 use super::{Job, Shown};
-use crate::browser::window;
+use crate::browser::{download, window};
 use crate::widgets::dialog::copy_callback;
-use gloo_timers::callback::Timeout;
 use quorumscope_core::export::Size;
 use quorumscope_core::export::sweep::{csv_header, csv_line, link};
 use quorumscope_core::t;
 use quorumscope_model::address::share;
 use std::rc::Rc;
-use wasm_bindgen::JsCast;
-use web_sys::{Blob, BlobPropertyBag, HtmlAnchorElement, Url};
 use yew::prelude::*;
 
-/// How many milliseconds the browser has to begin a download.
-const REVOKE_AFTER_MS: u32 = 60_000;
 /// The iframe's size in the embed code, in pixels.
 const FRAME: (u16, u16) = (800, 560);
-
-fn save(name: &str, media_type: &str, text: &str) -> Option<()> {
-    let options = BlobPropertyBag::new();
-    options.set_type(media_type);
-    let parts = js_sys::Array::of1(&text.into());
-    let blob = Blob::new_with_str_sequence_and_options(&parts, &options).ok()?;
-    let url = Url::create_object_url_with_blob(&blob).ok()?;
-    let anchor: HtmlAnchorElement = window::document()?
-        .create_element("a")
-        .ok()?
-        .unchecked_into();
-    anchor.set_href(&url);
-    anchor.set_download(name);
-    anchor.click();
-    Timeout::new(REVOKE_AFTER_MS, move || drop(Url::revoke_object_url(&url))).forget();
-    Some(())
-}
 
 /// The download buttons for the results; disabled while the sweep is running.
 pub(super) fn downloads(shown: &Rc<Shown>, job: &Job) -> Html {
@@ -45,18 +23,18 @@ pub(super) fn downloads(shown: &Rc<Shown>, job: &Job) -> Html {
         let (shown, name) = (Rc::clone(&shown), format!("{name}-{}.svg", size.name()));
         Callback::from(move |_: MouseEvent| {
             let chart = shown.figure().for_size(size).draw();
-            save(&name, "image/svg+xml", &chart.svg);
+            download::save_or_explain(&name, &chart.svg);
         })
     });
     let csv = Callback::from(move |_| {
         job.read(|results| {
             let lines = results.rows().map(|row| csv_line(results.sweep(), row));
             let text = csv_header(results.sweep()) + &lines.collect::<String>();
-            save(&table, "text/csv", &text)
+            download::save_or_explain(&table, &text);
         });
     });
     let svg = Callback::from(move |_| {
-        save(&picture, "image/svg+xml", &shown.figure().draw().svg);
+        download::save_or_explain(&picture, &shown.figure().draw().svg);
     });
     html! {
         <div class="sweep-saves">

@@ -1,5 +1,6 @@
 //! The notice banner: an error or a warning, with a way to recover.
 
+use crate::browser::window;
 use crate::player::loading::load_failure;
 use crate::widgets::PageContext;
 use quorumscope_core::engine::scenario::Scenario;
@@ -29,6 +30,12 @@ pub(crate) fn notices(context: &PageContext, retry: Option<Callback<MouseEvent>>
         .zip(notice.as_ref());
     let editable = rejected.is_some_and(|(file, notice)| file.notice == notice.text);
     let edit = UiAction::ShowDialog(Some(Dialog::Editor(EditorStart::Rejected)));
+    let lacks_part = notice.as_ref().is_some_and(|it| {
+        it.text
+            .contains(t!("a part of the page could not be loaded"))
+    });
+    let retry =
+        retry.or_else(|| (lacks_part && offer).then(|| Callback::from(|_| window::reload())));
     html! {
         <div class={classes!("notices", "notice", bad.then_some("bad"))} role={if bad { "alert" } else { "status" }} hidden={notice.is_none()}>
             <p>{ notice.map(|notice| notice.text).unwrap_or_default() }</p>

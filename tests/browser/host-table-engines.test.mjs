@@ -1,0 +1,26 @@
+// The journey of the table of hosts, in Firefox and WebKitGTK.
+
+import { test } from 'node:test';
+import { By } from 'selenium-webdriver';
+import { close, theFirefox } from './firefox.mjs';
+import { HOSTS, driverOf, journey } from './host-table.mjs';
+import { withWebKit } from './webkit.mjs';
+
+test('Firefox', async (t) => {
+  t.after(close);
+  const page = await (await theFirefox()).newPage();
+  await page.setViewport({ width: 1280, height: 800 });
+  for (const [name, host] of Object.entries(HOSTS)) await t.test(name, () => journey(host, driverOf(page)));
+});
+
+test('WebKit', { skip: process.platform !== 'linux' && 'WebKitGTK needs Linux' }, (t) => withWebKit(async (browser) => {
+  const driver = {
+    async goto(url) {
+      await browser.get(url);
+      for (const frame of await browser.findElements(By.css('iframe'))) await browser.switchTo().frame(frame);
+    },
+    evaluate: (script, argument = null) => browser.executeScript(script, argument),
+    click: (css) => browser.findElement(By.css(css)).click(),
+  };
+  for (const [name, host] of Object.entries(HOSTS)) await t.test(name, () => journey(host, driver));
+}));
