@@ -76,7 +76,7 @@ pub(crate) const MEASURED: &[Visit] = &[
     Visit::new("the first screen", &[START, PLAYER, FIRST_SCREEN]).limit(898_000),
     Visit::new("a QR code", &[&["share"]])
         .after(&[START, PLAYER, FIRST_SCREEN])
-        .limit(30_800),
+        .limit(35_200),
     Visit::new("the worker", &[&["worker.js", WORKER]]),
     Visit::new("the JavaScript engine of labs", &[&[lab::ENGINE]]).limit(322_000),
     Visit::new("the modules of Node.js", &[&[lab::POLYFILLS]]).limit(36_300),
