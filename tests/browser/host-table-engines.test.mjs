@@ -13,14 +13,18 @@ test('Firefox', async (t) => {
   for (const [name, host] of Object.entries(HOSTS)) await t.test(name, () => journey(host, driverOf(page)));
 });
 
-test('WebKit', { skip: process.platform !== 'linux' && 'WebKitGTK needs Linux' }, (t) => withWebKit(async (browser) => {
-  const driver = {
+function webDriverOf(browser) {
+  return {
     async goto(url) {
+      await browser.switchTo().defaultContent();
       await browser.get(url);
       for (const frame of await browser.findElements(By.css('iframe'))) await browser.switchTo().frame(frame);
     },
     evaluate: (script, argument = null) => browser.executeScript(script, argument),
     click: (css) => browser.findElement(By.css(css)).click(),
   };
-  for (const [name, host] of Object.entries(HOSTS)) await t.test(name, () => journey(host, driver));
-}));
+}
+
+test('WebKit', { skip: process.platform !== 'linux' && 'WebKitGTK needs Linux' }, async (t) => {
+  for (const [name, host] of Object.entries(HOSTS)) await t.test(name, () => withWebKit((browser) => journey(host, webDriverOf(browser))));
+});

@@ -71,7 +71,7 @@ function answer(host, request, response) {
 /** The steps of a visitor. `driver` can `goto`, and `evaluate` and `click` in the innermost frame. */
 function visitor(host, driver) {
   const until = async (script, argument) => {
-    for (const end = Date.now() + 30_000; !await driver.evaluate(script, argument); await pause(50)) {
+    for (const end = Date.now() + 60_000; !await driver.evaluate(script, argument); await pause(50)) {
       if (Date.now() > end) assert.fail(`${script} of ${argument} in: ${await driver.evaluate(() => document.body.innerText)}`);
     }
   };

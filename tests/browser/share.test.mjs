@@ -91,12 +91,12 @@ test('the clipboard has the link, and each form is what its place wants', async 
     const frame = new DOMParser().parseFromString(text, 'text/html').querySelector('iframe');
     return [frame.src, frame.title];
   }, markup);
-  assert.ok(frame[0].includes('?embed=1#s=1.') && frame[1].includes('replicas'));
+  assert.ok(frame[0].includes('?embed=1&view=stage,overview#s=1.') && frame[1].includes('replicas'));
   assert.match(await handed(dialog, 'Markdown'), /^\[.*\]\(http.*#s=1\..*\)$/);
-  assert.match(await handed(dialog, 'Jupyter'), /^from IPython\.display import IFrame\nIFrame\("http.*\?embed=1#s=1\.[^"]*", /);
+  assert.match(await handed(dialog, 'Jupyter'), /^from IPython\.display import IFrame\nIFrame\("http.*\?embed=1&view=stage,overview#s=1\.[^"]*", /);
   assert.match(await handed(dialog, 'LaTeX'), /^\\href\{http[^#]*\\#s=1\.[^}]*\}\{.*\}$/);
   await dialog.getByLabel('Only the run, as when embedded').check();
-  assert.ok((await handed(dialog, 'Link')).includes('?embed=1#'));
+  assert.ok((await handed(dialog, 'Link')).includes('?embed=1&view=stage,overview#'));
 });
 
 for (const [open, said] of [[true, 'Link: copied.'], [false, 'Link: selected; press Ctrl+C or ⌘C.']]) {

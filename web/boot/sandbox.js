@@ -29,10 +29,23 @@ export function watchBlockedClicks() {
       explainDownload();
     } else if (target instanceof HTMLAnchorElement && target.target === '_blank') {
       event.preventDefault();
-      const tab = open(target.href);
+      const tab = openTab(target.href);
       if (!tab) showHint(hints.tab, target.href);
       // Without an origin, a frame has no access to the tab.
       else if (origin !== 'null') tab.opener = null;
     }
   });
+}
+
+/**
+ * The new tab, unless it is blocked.
+ * @param {string} address
+ */
+function openTab(address) {
+  try {
+    return open(address);
+  } catch {
+    // Firefox throws in a sandbox.
+    return null;
+  }
 }

@@ -138,7 +138,7 @@ fn names_stay_text() {
         ("svg", r">=&lt;b&gt;&amp;&quot;\x{%;#$,<"),
         (
             "tikz",
-            r#"=\textless{}b\textgreater{}\&"\textbackslash{}x\{\%;\#\$,"#,
+            r"=\textless{}b\textgreater{}\&\texttt{\char34}\textbackslash{}x\{\%;\#\$,",
         ),
         ("mermaid", "=#60;b#62;#38;#34;#92;x#123;#37;#59;#35;#36;,"),
     ] {
