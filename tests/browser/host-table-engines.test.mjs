@@ -26,5 +26,8 @@ function webDriverOf(browser) {
 }
 
 test('WebKit', { skip: process.platform !== 'linux' && 'WebKitGTK needs Linux' }, async (t) => {
-  for (const [name, host] of Object.entries(HOSTS)) await t.test(name, () => withWebKit((browser) => journey(host, webDriverOf(browser))));
+  // WebKit compiles a streamed module despite this policy, so there the whole journey must work.
+  const lenient = 'a policy without WebAssembly';
+  const hosts = { ...HOSTS, [lenient]: { policy: HOSTS[lenient].policy } };
+  for (const [name, host] of Object.entries(hosts)) await t.test(name, () => withWebKit((browser) => journey(host, webDriverOf(browser))));
 });
