@@ -8,9 +8,19 @@ import { withWebKit } from './webkit.mjs';
 
 test('Firefox', async (t) => {
   t.after(close);
-  const page = await (await theFirefox()).newPage();
-  await page.setViewport({ width: 1280, height: 800 });
-  for (const [name, host] of Object.entries(HOSTS)) await t.test(name, () => journey(host, driverOf(page)));
+  let page;
+  const driver = {
+    // A new service worker waits until the tabs of the old one are closed.
+    async goto(url) {
+      await page?.close();
+      page = await (await theFirefox()).newPage();
+      await page.setViewport({ width: 1280, height: 800 });
+      await page.goto(url);
+    },
+    evaluate: (...call) => driverOf(page).evaluate(...call),
+    click: (css) => driverOf(page).click(css),
+  };
+  for (const [name, host] of Object.entries(HOSTS)) await t.test(name, () => journey(host, driver));
 });
 
 function webDriverOf(browser) {
@@ -26,8 +36,8 @@ function webDriverOf(browser) {
 }
 
 test('WebKit', { skip: process.platform !== 'linux' && 'WebKitGTK needs Linux' }, async (t) => {
-  // WebKit compiles a streamed module despite this policy, so there the whole journey must work.
+  // WebKit enforces this policy on some visits only, so the page either starts or gives the notice.
   const lenient = 'a policy without WebAssembly';
-  const hosts = { ...HOSTS, [lenient]: { policy: HOSTS[lenient].policy } };
+  const hosts = { ...HOSTS, [lenient]: { ...HOSTS[lenient], notice: /must allow 'wasm-unsafe-eval'|Servers, n/ } };
   for (const [name, host] of Object.entries(hosts)) await t.test(name, () => withWebKit((browser) => journey(host, webDriverOf(browser))));
 });
