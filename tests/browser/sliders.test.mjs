@@ -57,6 +57,7 @@ test('the settings follow into another protocol, and into the preview of its fra
   await page.getByRole('button', { name: 'Share', exact: true }).click();
   await page.getByRole('button', { name: 'Web page' }).click();
   await becomes(() => values(page.frameLocator('.frame-preview iframe')), '7,2,100');
+  assert.equal(await page.locator(':focus').innerText(), 'Web page');
   await shot(page, 'sliders-share');
 });
 

@@ -82,7 +82,7 @@ fn Game(context: &PageContext) -> Html {
                 if !answers.is_empty() { <span class="score">{ t!("{solved} of {count} solved", solved, count = answers.len()) }</span> }
                 { icon_button("cross", t!("Close"), false, context.on(UiAction::ShowDialog(None))) }
             </div>
-            { waiting }
+            { waiting.unwrap_or_default() }
             if let Some(file) = file.as_ref() {
                 <div class="case" key={key.1} data-case={key.1.to_string()} role="group" aria-labelledby="case-title" tabindex="0">
                     <div class="brief">

@@ -243,7 +243,7 @@ fn Share(context: &PageContext) -> Html {
                 </div>
                 <p class="said" role="status">{ (**status).clone() }</p>
                 { code::qr(code, chosen) }
-                { preview(link, chosen).filter(|_| !is_page) }
+                { preview(link, chosen).filter(|_| !is_page).unwrap_or_default() }
                 { open.then(localhost_warning).flatten() }
             </div>
             <p class="end">
