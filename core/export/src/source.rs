@@ -2,7 +2,7 @@
 //!
 //! A text is parsed into a tree with positions. Its names and values are then rewritten to their
 //! standard spelling, and [`Scenario::from_value`] validates the result. The path of a validation
-//! error leads back to a position in the tree. Links share only the readers of values.
+//! error leads back to a position in the tree. Links share its values and parameters.
 
 use crate::values::{numbers, protocols, spelling};
 use crate::{foreign, link};
