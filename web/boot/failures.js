@@ -19,7 +19,7 @@ export function reportFailedStart(error) {
   } else if (/unsafe-eval|Content Security|CSP/i.test(String(error))) {
     showFatal("This site's Content-Security-Policy blocks WebAssembly. Its administrator must allow 'wasm-unsafe-eval' for this folder.");
   } else if (origin === 'null' && build.parts && navigator.onLine) {
-    showFatal("The program could not be loaded in this frame's sandbox. The host page must add allow-same-origin to it.", error);
+    showFatal("The program could not be loaded in this frame's sandbox. If the connection works, the host page must add allow-same-origin to it.", error);
   } else if (!navigator.onLine) {
     showFatal('You are offline, and the program is not saved on this device.');
   } else {

@@ -28,11 +28,13 @@ export function watchBlockedClicks() {
     } else if (target instanceof HTMLAnchorElement && target.download) {
       explainDownload();
     } else if (target instanceof HTMLAnchorElement && target.target === '_blank') {
+      // Without an origin, a frame could not take the opener away from the tab. So the browser follows
+      // the link, and nobody learns whether it was blocked.
+      if (origin === 'null') return showHint(hints.tab, target.href);
       event.preventDefault();
       const tab = openTab(target.href);
-      if (!tab) showHint(hints.tab, target.href);
-      // Without an origin, a frame has no access to the tab.
-      else if (origin !== 'null') tab.opener = null;
+      if (tab) tab.opener = null;
+      else showHint(hints.tab, target.href);
     }
   });
 }

@@ -14,19 +14,16 @@ pub(crate) fn blob(bytes: &[u8], media_type: &str) -> Result<Blob, JsValue> {
 
 /// Starts a download. Returns false if the browser may have blocked it silently.
 ///
-/// An iframe cannot detect whether it may download. An opaque origin indicates a sandbox, where no
-/// download is attempted.
+/// An iframe cannot detect whether it may download.
 pub(crate) fn save(name: &str, file: &Blob) -> Result<bool, JsValue> {
     let window = web_sys::window().ok_or("no window")?;
     let document = window.document().ok_or("no document")?;
     let sandbox = window.origin() == "null" && window.location().protocol()? != "file:";
-    if !sandbox {
-        let url = Url::create_object_url_with_blob(file)?;
-        let link: HtmlAnchorElement = document.create_element("a")?.dyn_into()?;
-        link.set_href(&url);
-        link.set_download(name);
-        link.click();
-    }
+    let url = Url::create_object_url_with_blob(file)?;
+    let link: HtmlAnchorElement = document.create_element("a")?.dyn_into()?;
+    link.set_href(&url);
+    link.set_download(name);
+    link.click();
     let framed = JsValue::from(window.parent()?) != JsValue::from(&window);
     Ok(!sandbox && !framed)
 }

@@ -171,7 +171,7 @@ pub(crate) fn translate_loader_notices() {
             "If no file was saved, this frame lacks allow-downloads. Copy the text, or open the page in a tab of its own."
         ),
         t!(
-            "This frame cannot open a tab: it lacks allow-popups, or the browser blocks them. Copy the address:"
+            "If no tab opened, this frame lacks allow-popups, or the browser blocks them. Copy the address:"
         ),
     );
     loader::translate_offer(
