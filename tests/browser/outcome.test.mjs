@@ -70,3 +70,24 @@ test('the latency slider marks where timeouts begin, and a run beyond it says so
   assert.equal(await kind(page), 'timeout-too-short');
   await accessible(page, '.explanation');
 });
+
+test('the timeline marks a cause, and the run without it plays beside this one, also from a link', async () => {
+  const page = await openPage({ path: '?preset=every-copy-must-have-it&autoplay=0', calm: true });
+  await page.locator('.phase-bar .verdict').click();
+  assert.equal(await kind(page), 'requests-failed');
+  assert.match(await page.locator('#why-says').innerText(), /W” = 3 and the crash of replica 2 at 1 s/);
+  assert.equal(await page.locator('.scrub .tick.cause').count(), 1);
+  await button(page, 'Without it').click();
+  const linked = await openPage({ path: '?preset=every-copy-must-have-it&autoplay=0&beside=without:1,settings.w', calm: true });
+  for (const it of [page, linked]) {
+    await it.keyboard.press('End');
+    await it.getByText('36 of 36 answered').first().waitFor();
+  }
+});
+
+test('a small screen shows the whole reason', async () => {
+  const page = await openPage({ width: 1024, height: 768, path: `${FORK}&t=0.3`, calm: true });
+  const box = await page.locator('.explanation').boundingBox();
+  assert.ok(box.y + box.height <= 768.5, JSON.stringify(box));
+  assert.deepEqual(await overflow(page), [0, 0]);
+});

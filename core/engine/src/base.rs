@@ -14,6 +14,8 @@ pub mod quorum;
 pub mod rng;
 pub(crate) mod setters;
 #[doc(hidden)]
+pub mod shrinking;
+#[doc(hidden)]
 pub mod sorted;
 pub(crate) mod table;
 pub mod time;

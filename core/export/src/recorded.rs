@@ -127,11 +127,13 @@ fn replay(scenario: &Scenario, record: bool, until: Time) -> Result<Box<dyn Worl
 fn against_report(recorded: &Value, scenario: &Scenario) -> Result<ReplayComparison, Problem> {
     let world = replay(scenario, false, Time::NEVER)?;
     let mut here = report(world.as_ref());
-    // A report without an outcome comes from a version that also found fewer actions without effect.
-    if let (None, Some(fields)) = (recorded.get("outcome"), here.as_object_mut()) {
-        fields.remove("outcome");
-        if let Some((then, now)) = recorded.get("no_effect").zip(fields.get_mut("no_effect")) {
-            now.clone_from(then);
+    // Versions without `confirmed` judged the outcome and the actions without effect by other rules.
+    if let (None, Some(fields)) = (recorded.pointer("/outcome/confirmed"), here.as_object_mut()) {
+        for name in ["outcome", "no_effect"] {
+            match recorded.get(name) {
+                Some(then) => fields.insert(name.into(), then.clone()),
+                None => fields.remove(name),
+            };
         }
     }
     if let (None, Some(fields)) = (recorded.get("warnings"), here.as_object_mut()) {

@@ -247,7 +247,6 @@ fn a_traitor_that_never_deviates_is_reported_with_what_it_needs() {
         (json!({}), 3, "lying-new-view", "become primary"),
         (json!({}), 3, "lying-checkpoint", "a checkpoint"),
         (json!({}), 3, "lying-state", "a lagging replica"),
-        (json!({}), 3, "two-faced", "a two-faced primary"),
         (generals, 3, "always-attack", "another order"),
         (signed, 3, "flip", "has signed"),
         (powerless, 0, "selfish", "find a block"),
@@ -258,7 +257,13 @@ fn a_traitor_that_never_deviates_is_reported_with_what_it_needs() {
             "{behaviour}: {reasons:?}"
         );
     }
-    for (node, behaviour) in [(0, "two-faced"), (4, "two-requests"), (4, "unverifiable")] {
+    // A two-faced backup tells no lie, but keeps its votes from one group.
+    for (node, behaviour) in [
+        (0, "two-faced"),
+        (3, "two-faced"),
+        (4, "two-requests"),
+        (4, "unverifiable"),
+    ] {
         assert_eq!(reasons(json!({}), node, behaviour), [""; 0], "{behaviour}");
     }
 }

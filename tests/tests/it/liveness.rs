@@ -2,7 +2,7 @@
 
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::world::World;
-use quorumscope_core::export::report::report;
+use quorumscope_core::export::report::without_outcome;
 use quorumscope_core::systems;
 use quorumscope_tests::{read, run};
 use serde_json::{Value, json};
@@ -83,7 +83,7 @@ fn failures(minority: &[u16], servers: u16, at_ms: u64) -> [(&'static str, Vec<V
 
 /// The status of a property, and whether it is guaranteed.
 fn verdict(world: &dyn World, name: &str) -> (Value, bool) {
-    let report = report(world);
+    let report = without_outcome(world);
     let mut all = report["properties"].as_array().into_iter().flatten();
     let found = all.find(|it| it["name"] == name).expect("a property");
     (

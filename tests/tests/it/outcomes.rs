@@ -1,6 +1,8 @@
 //! The outcome of a run: its kind, and its reason against the trace.
 
+mod causes;
 mod oracle;
+mod replays;
 
 use oracle::Trace;
 use proptest::prelude::*;
@@ -17,7 +19,7 @@ use quorumscope_core::systems::{self, attack, declared};
 use quorumscope_testkit::{read, report_on, run};
 use serde_json::{Value, json};
 
-/// The default scenario of each system that explains its outcomes.
+/// The default scenario of each system that has reasons of its own.
 fn explained() -> Vec<Scenario> {
     let specs = systems::ALL.iter().map(|system| system.spec);
     let specs = specs.filter(|spec| declared::explains_outcomes(spec.name));
@@ -80,19 +82,16 @@ proptest! {
 }
 
 #[test]
-fn every_preset_has_an_outcome_exactly_if_its_system_explains_them() {
+fn every_preset_has_an_outcome() {
     for preset in systems::presets::known() {
         let scenario = preset.scenario();
-        if !declared::explains_outcomes(scenario.spec.name) {
-            assert_eq!(outcome::of(open(&scenario).as_ref()), None);
-            continue;
-        }
         let outcome = outcome::of(run(&scenario).as_ref()).expect(preset.name);
         let is_unsafe = preset.expects.breaks.iter().any(|it| *it != "progress");
         let is_violated = outcome.kind() == OutcomeKind::Violated;
         assert_eq!(is_violated, is_unsafe, "{}", preset.name);
         for sentence in outcome.sentences() {
-            let is_whole = sentence.ends_with('.') && !sentence.contains(['{', '[', '#']);
+            let is_whole = sentence.ends_with('.')
+                && !["{w", "[ ", "# "].iter().any(|it| sentence.contains(it));
             assert!(is_whole && !sentence.contains("  "), "{sentence}");
         }
     }
@@ -145,7 +144,7 @@ fn pbft_has_each_kind_with_its_reason() {
         (
             json!({ "script": heals_late }),
             "out-of-time",
-            "only after the time limit",
+            "80 s instead of 20 s",
         ),
         (
             json!({ "script": idle }),

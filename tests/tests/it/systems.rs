@@ -19,7 +19,7 @@ use quorumscope_core::engine::scenario::code::Code;
 use quorumscope_core::engine::trace::{EventKind, MessageId, Transit};
 use quorumscope_core::engine::world::{World, open};
 use quorumscope_core::export::link::{self, LinkExtras};
-use quorumscope_core::export::report::report;
+use quorumscope_core::export::report::{report, without_outcome};
 use quorumscope_core::export::{self, Stretch, export};
 use quorumscope_core::systems::{charts_of, presets, presets_of};
 use quorumscope_tests::arbitrary::{applicable, scenarios_of, scenarios_with};
@@ -152,8 +152,8 @@ fn a_node_restarts_from_every_disk() {
                 let scenario = read(&json!({ "protocol": spec.name, "script": [restart] }));
                 let (one, other) = (run(&scenario), run(&scenario));
                 assert_eq!(
-                    report(one.as_ref()),
-                    report(other.as_ref()),
+                    without_outcome(one.as_ref()),
+                    without_outcome(other.as_ref()),
                     "{}",
                     spec.name
                 );

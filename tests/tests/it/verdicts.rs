@@ -2,14 +2,14 @@
 
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::world::open;
-use quorumscope_core::export::report::report;
+use quorumscope_core::export::report::without_outcome;
 use quorumscope_core::systems::ALL;
 use quorumscope_core::systems::presets;
 use quorumscope_tests::{read, run};
 use serde_json::{Value, json};
 
 fn report_of(document: &Value) -> Value {
-    report(run(&read(document)).as_ref())
+    without_outcome(run(&read(document)).as_ref())
 }
 
 fn property<'a>(report: &'a Value, name: &str) -> &'a Value {
@@ -73,7 +73,7 @@ fn every_system_reports_states_and_consistent_verdicts() {
         for until in [Time::ZERO, Time::NEVER] {
             let mut world = open(&scenario);
             world.run_until(until, u64::MAX);
-            let (report, name) = (report(world.as_ref()), system.spec.name);
+            let (report, name) = (without_outcome(world.as_ref()), system.spec.name);
             assert_eq!(report["stalled"], Value::Null, "{name}");
             for role in scenario.cast.roles() {
                 for node in report[role.plural].as_array().into_iter().flatten() {

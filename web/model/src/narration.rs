@@ -4,7 +4,6 @@
 
 pub mod comparison;
 pub mod conclusion;
-pub mod lessons;
 pub mod narrator;
 pub mod ongoing;
 pub mod puppet;

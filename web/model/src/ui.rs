@@ -334,4 +334,6 @@ pub struct Notice {
     pub text: String,
     /// Whether to offer a restart with the default scenario.
     pub offer_default: bool,
+    /// Whether to offer a reload, because a part of the page did not arrive.
+    pub offer_reload: bool,
 }

@@ -78,6 +78,7 @@ pub fn tick_shape(class: &str) -> &'static str {
         "lifted" => "M0 26v-8l4.5-5L0 8l-4.5 5L0 18",
         "order" => "M0 30V11l4.5-5L0 1l-4.5 5L0 11",
         "note" => "M0 22l3 4h3v7H-6v-7h3z",
+        "cause" => "M0 30V13a7 7 0 1 1 .01 0M0 5.5v1",
         "bad" => "M0 11v19M-4.5 2l9 9M4.5 2l-9 9",
         _ => "M0 10v16",
     }

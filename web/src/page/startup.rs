@@ -103,7 +103,11 @@ pub(super) async fn of_address() -> Startup {
                 false => t!("a part of the page could not be loaded"),
             };
             let missing = sandbox::unavailable().unwrap_or(missing);
-            let default = Startup::of(Options::default(), Err(Problem::new("", missing)), &Window);
+            let mut default =
+                Startup::of(Options::default(), Err(Problem::new("", missing)), &Window);
+            if let Some(notice) = &mut default.notice {
+                notice.offer_reload = sandbox::unavailable().is_none();
+            }
             Startup {
                 parser_failed: sandbox::unavailable().is_none(),
                 ..default

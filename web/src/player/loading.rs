@@ -135,5 +135,6 @@ pub(super) fn load_error(text: &str) -> Notice {
         is_error: true,
         text: window::with_cause(text),
         offer_default: false,
+        offer_reload: false,
     }
 }

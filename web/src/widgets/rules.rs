@@ -47,6 +47,7 @@ pub(crate) fn challenge(
                         problem
                     ),
                     offer_default: false,
+                    offer_reload: false,
                 };
                 act.emit(UiAction::Notify(Some(notice)).into());
             }

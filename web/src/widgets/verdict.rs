@@ -5,6 +5,7 @@ use crate::browser::icons::icon;
 use crate::widgets::PageContext;
 use quorumscope_core::analysis::outcome::OutcomeKind;
 use quorumscope_core::analysis::overview::Topic;
+use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::engine::text::language::decimal;
 use quorumscope_core::{systems, t};
 use quorumscope_model::action::{Action, Navigation, UiAction};
@@ -14,7 +15,7 @@ use quorumscope_model::view::View;
 use yew::prelude::*;
 
 /// The verdict. A click on a violation goes to its instant, and on another verdict to the end; then
-/// the reason is shown, if the system gives one.
+/// the reason is shown.
 pub(crate) fn verdict(context: &PageContext, present: &Present) -> Html {
     let (view, overview) = (&context.view, systems::overview(present.spec.name));
     let explains = view.can_explain();
@@ -81,8 +82,11 @@ fn without_violation(view: &View, present: &Present) -> (&'static str, &'static 
         .any(|it| it.promise.name == "agreement" && it.promise.is_state_based() && !it.judged);
     let is_program = present.spec.is_programmable();
     let is_beyond_bound = || {
-        (view.can_explain() || is_program)
-            && (overview.bound)(&view.scenario).is_some_and(|it| !it.holds)
+        // Crashes count towards the bound, but only traitors endanger agreement.
+        let mut attack = Scenario::clone(&view.scenario);
+        attack.script.retain(|it| it.fault.name != "crash");
+        (view.can_explain() && view.has_own_reasons() || is_program)
+            && (overview.bound)(&attack).is_some_and(|it| !it.holds)
     };
     let alert = (present.board.headline.alert.as_ref()).filter(|_| kind.is_none());
     match (overview.topic, alert) {

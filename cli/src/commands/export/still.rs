@@ -60,10 +60,7 @@ impl Still {
             }
             Self::Reason => {
                 warnings::warn(world.as_ref(), Time::NEVER);
-                let outcome = outcome::of(world.as_ref()).ok_or_else(|| {
-                    let name = scenario.spec.name;
-                    format!("the system \"{name}\" gives no reason for its outcomes: use stage-svg")
-                })?;
+                let outcome = outcome::of(world.as_ref()).ok_or("the run has not ended")?;
                 reason_figure::svg(&outcome, &scenario.cast, size)?
             }
         };

@@ -18,6 +18,7 @@ pub(super) fn add(sheet: &mut Sheet, world: &dyn World) {
         return;
     };
     let culprits = audit.culprits(audit.correct());
+    sheet.blank();
     sheet.paragraph(STRONG, "Audit", 1);
     let found = match (culprits.is_empty(), audit.is_signed()) {
         (false, _) => names(&audit, culprits),

@@ -51,7 +51,6 @@ pub(super) fn summary(
     );
     sheet.blank();
     properties::add(&mut sheet, world);
-    sheet.blank();
     audit::add(&mut sheet, world);
     add_outcome(&mut sheet, world);
     sheet.row((STRONG, "Metrics  "), (PLAIN, &metrics(world)), 8);
@@ -151,10 +150,10 @@ fn add_timeline(sheet: &mut Sheet, (mut entries, all): (Vec<Entry>, usize), by_u
     }
 }
 
-/// The kind of the run's outcome and its reason, if the system explains one.
+/// The kind of the run's outcome and its reason.
 fn add_outcome(sheet: &mut Sheet, world: &dyn World) {
     if let Some(outcome) = outcome::of(world) {
-        let text = format!("{}. {}", outcome.kind().title(), outcome.says());
+        let text = format!("{}. {}", outcome.title(), outcome.says());
         sheet.row((STRONG, "Outcome  "), (PLAIN, &text), 8);
     }
 }

@@ -1,6 +1,8 @@
 //! What the page's first screen says about a system: its topic, phases, bound and violations.
 
 use crate::base::time::Time;
+use crate::fault::FaultInjection;
+use crate::model::protocol::NodeId;
 use crate::scenario::Scenario;
 use crate::{t, text};
 
@@ -120,16 +122,34 @@ pub struct Bound {
 }
 
 impl Bound {
-    /// The bound n ≥ `factor` · f + `extra` on the servers that are Byzantine from the start.
+    /// The bound n ≥ `factor` · f + `extra` on the servers that are Byzantine from the start, or
+    /// crash for good.
     #[must_use]
     pub fn byzantine(scenario: &Scenario, factor: u32, extra: u32) -> Self {
         let (n, f) = (u32::from(scenario.servers()), byzantine_count(scenario));
-        let (max, needed) = (n.saturating_sub(extra) / factor, factor * f + extra);
+        let crashes = lasting_crashes(scenario);
+        let (max, needed) = (
+            n.saturating_sub(extra) / factor,
+            factor * (f + crashes) + extra,
+        );
         let formula = match factor {
             1 => format!("n ≥ f + {extra}"),
             _ => format!("n ≥ {factor}f + {extra}"),
         };
         let description = match n >= needed {
+            true if crashes > 0 => t!(
+                "{formula} holds: f = {f}, counting {crashes:a crash|# crashes}.",
+                formula,
+                f = f + crashes,
+                crashes
+            ),
+            false if crashes > 0 => t!(
+                "{formula} fails: f = {f}, counting {crashes:a crash|# crashes}, needs n = {needed}.",
+                formula,
+                f = f + crashes,
+                crashes,
+                needed
+            ),
             true => t!(
                 "{formula} holds: n = {n} tolerates {most:# traitor|# traitors}.",
                 formula,
@@ -145,7 +165,7 @@ impl Bound {
         };
         Self {
             setting: "byzantine",
-            threshold: Some(max),
+            threshold: Some(max.saturating_sub(crashes)),
             holds: n >= needed,
             description,
         }
@@ -175,6 +195,30 @@ impl Bound {
             description,
         }
     }
+}
+
+/// How many correct servers the script crashes and does not restart.
+fn lasting_crashes(scenario: &Scenario) -> u32 {
+    let actions = |name| {
+        scenario
+            .script
+            .iter()
+            .filter(move |it| it.fault.name == name && it.at <= scenario.until)
+    };
+    // A reference such as `leader` is bound only when its action begins.
+    let node = |action: &FaultInjection| action.args.fixed_node("node");
+    let is_down = |server: &NodeId| {
+        let last = |name| {
+            actions(name)
+                .filter(|it| node(it) == Some(*server))
+                .map(|it| it.at)
+                .max()
+        };
+        last("crash") > last("restart") && scenario.behaviour_of(*server, Time::ZERO).is_none()
+    };
+    let unbound = |name| actions(name).filter(|it| node(it).is_none()).count();
+    let known = (0..scenario.servers()).map(NodeId).filter(is_down).count();
+    (known + unbound("crash")).saturating_sub(unbound("restart")) as u32
 }
 
 /// How many servers are Byzantine from the start.

@@ -1,7 +1,10 @@
 //! What a system supplies to explain the outcomes of its runs.
 
 use super::figure::{Figure, VoteTable};
+use super::naming::not_guaranteed;
+use super::slices::Sliced;
 use super::timeouts::Timeout;
+use super::work;
 use crate::check::assumptions::FaultAssumptions;
 use crate::check::property::{Property, Witness};
 use crate::declarations::overview::Bound;
@@ -10,21 +13,28 @@ use crate::scenario::Scenario;
 use crate::t;
 use crate::text::template::{Fields, say};
 use crate::trace::{Event, EventKind};
-use crate::world::{World, issued_requests};
+use crate::world::World;
 
 /// A group of voters, and the size of its quorum.
 pub type Electorate = (Vec<NodeId>, usize);
+
+/// A reason that a replay is working out.
+pub type Explaining<'a> = Sliced<'a, Option<Reason>>;
 
 /// A system's part in the explanation of a run. A function that returns `None` leaves the
 /// explanation to the sentences that fit all systems.
 #[derive(Clone, Copy, Debug)]
 pub struct Explainer {
+    /// Whether its work ends with its decisions, and all its properties but `progress` are about safety.
+    pub is_consensus: bool,
     /// The condition on the settings that the algorithm needs.
     pub bound: fn(&Scenario) -> Option<Bound>,
     /// Its timeouts that a high latency makes expire.
     pub timeouts: &'static [Timeout],
     /// The correct, running nodes that wait for work to finish.
     pub waiting: fn(&dyn World) -> Vec<NodeId>,
+    /// Whether work is left for which no running node waits.
+    pub is_incomplete: fn(&dyn World) -> bool,
     /// The groups of which each needs a quorum for progress.
     pub electorates: fn(&dyn World) -> Vec<Electorate>,
     /// Whether a waiting node collects the votes itself, and not through a leader.
@@ -35,10 +45,10 @@ pub struct Explainer {
     pub slots: Option<Slots>,
     /// What an event means for leadership. The run is just after the event's step.
     pub leadership: fn(&dyn World, &Event) -> Option<Leadership>,
-    /// The reason for a violation.
-    pub violated: fn(&dyn World, &Property, &Witness) -> Option<Reason>,
+    /// The reason for a violation. An empty `cause` stands for the assumption that has failed.
+    pub violated: for<'a> fn(&'a dyn World, &'a Property, &'a Witness) -> Explaining<'a>,
     /// Why all properties held in a run that has finished its work.
-    pub held: fn(&dyn World) -> Option<Reason>,
+    pub held: fn(&dyn World) -> Explaining<'_>,
     /// What a run with work left waits for, in a sentence.
     pub awaited: fn(&dyn World) -> Option<String>,
     /// What a run has achieved, in a sentence.
@@ -50,16 +60,35 @@ impl Explainer {
     pub const PLAIN: Self = Self {
         bound: |_| None,
         timeouts: &[],
-        waiting: waiting_clients,
+        is_consensus: true,
+        waiting: work::waiting_clients,
+        is_incomplete: |world| work::unissued(world) > 0,
         electorates: all_servers,
         collects_votes: false,
         first_round: None,
         slots: None,
         leadership: |_, event| claimed_leadership(event),
-        violated: |_, _, _| None,
-        held: |_| None,
+        violated: |_, _, _| Box::pin(async { None }),
+        held: |_| Box::pin(async { None }),
         awaited: |_| None,
-        achieved: answered,
+        achieved: |world| {
+            work::answered(world).unwrap_or_else(|| {
+                t!("No request was sent, so there was nothing to agree on.").into()
+            })
+        },
+    };
+
+    /// For a system that declares none: its headline tells what it has achieved, and why it stalls.
+    pub(super) const GENERAL: Self = Self {
+        is_consensus: false,
+        is_incomplete: |world| match work::answered(world) {
+            Some(_) => work::unissued(world) > 0,
+            None => work::is_undecided(world) || work::alert(world).is_some(),
+        },
+        electorates: |_| Vec::new(),
+        awaited: work::alert,
+        achieved: |world| work::answered(world).unwrap_or_else(|| work::final_figures(world)),
+        ..Self::PLAIN
     };
 }
 
@@ -90,6 +119,8 @@ pub struct Reason {
     pub fact: String,
     /// Why.
     pub cause: String,
+    /// Further sentences, which a small frame leaves out.
+    pub details: String,
     /// The picture.
     pub figure: Option<Figure>,
     /// The voters for each of two conflicting values.
@@ -103,6 +134,7 @@ impl Reason {
         Self {
             fact,
             cause,
+            details: String::new(),
             figure: None,
             quorums: None,
         }
@@ -120,12 +152,7 @@ impl Reason {
     /// The reason for a violation in which two values each got a quorum. Row `k` of the table holds
     /// the votes for value `k`; who is in both quorums tells why.
     #[must_use]
-    pub fn two_quorums(
-        world: &dyn World,
-        property: &Property,
-        fact: String,
-        table: VoteTable,
-    ) -> Self {
+    pub fn two_quorums(world: &dyn World, fact: String, table: VoteTable) -> Self {
         let table = table.marking_overlap(t!("in both quorums"));
         let quorums = [0, 1].map(|value| table.rows[value].voters_for(value));
         let mut correct = table.marked.clone();
@@ -158,10 +185,7 @@ impl Reason {
             .nodes("who", &correct)
             .text("first", &table.values[0])
             .text("second", &table.values[1]);
-        let cause = match template {
-            "" => why_violated(world, property),
-            some => say(some, &fields).text,
-        };
+        let cause = say(template, &fields).text;
         Self {
             quorums: Some(quorums),
             ..Self::new(fact, cause).showing(Figure::Votes(table))
@@ -170,11 +194,15 @@ impl Reason {
 }
 
 /// The assumption whose failure allows a violation of a property, in a sentence.
-#[must_use]
-pub fn why_violated(world: &dyn World, property: &Property) -> String {
+pub(super) fn why_violated(world: &dyn World, property: &Property) -> String {
     let guarantee = FaultAssumptions::of(world).guarantee(property);
-    let unexpected = t!("Theory guarantees this property here, so this should not have happened.");
-    guarantee.why_not().unwrap_or(unexpected).into()
+    let unexpected = match world.scenario().spec.is_programmable() {
+        true => t!("A correct program keeps this property in this run."),
+        false => t!("Theory guarantees this property here, so this should not have happened."),
+    };
+    guarantee.why_not().map_or(unexpected.into(), |why| {
+        not_guaranteed(world.scenario(), property, why)
+    })
 }
 
 /// The fields that every sentence may use: `one` and `many` for the voters' noun, and `term` and
@@ -203,30 +231,6 @@ pub fn all_servers(world: &dyn World) -> Vec<Electorate> {
     let scenario = world.scenario();
     let servers = Vec::from_iter((0..scenario.servers()).map(NodeId));
     Vec::from_iter(scenario.quorums().map(|it| (servers, it.quorum as usize)))
-}
-
-fn waiting_clients(world: &dyn World) -> Vec<NodeId> {
-    let now = world.now();
-    let open = issued_requests(world).filter(|it| {
-        let end = (it.answered.map(|(at, _)| at)).or(it.failed.map(|(at, _)| at));
-        end.is_none_or(|at| at > now) && is_working(world, it.op.client)
-    });
-    let mut clients = Vec::from_iter(open.map(|it| it.op.client));
-    clients.dedup();
-    clients
-}
-
-fn answered(world: &dyn World) -> String {
-    let (now, asked) = (world.now(), issued_requests(world).count());
-    let answered = issued_requests(world).filter(|it| it.answered.is_some_and(|it| it.0 <= now));
-    match asked {
-        0 => t!("No request was sent, so there was nothing to agree on.").into(),
-        _ => t!(
-            "{count} of {asked:# request|# requests} got a response.",
-            count = answered.count(),
-            asked
-        ),
-    }
 }
 
 /// What a node's claim means for leadership.

@@ -125,8 +125,6 @@ pub struct Roll {
 pub enum Presence {
     /// It is correct, up and connected.
     Correct,
-    /// It is Byzantine, and answers for now.
-    AnsweringTraitor,
     /// It is Byzantine, and is not counted.
     Traitor,
     /// It has crashed.
@@ -142,10 +140,10 @@ impl Roll {
         self.members.iter().filter(|it| it.1 == presence).count()
     }
 
-    /// How many voters answer.
+    /// How many correct voters answer.
     #[must_use]
     pub fn answering(&self) -> usize {
-        self.count(Presence::Correct) + self.count(Presence::AnsweringTraitor)
+        self.count(Presence::Correct)
     }
 }
 

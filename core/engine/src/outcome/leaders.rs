@@ -4,15 +4,12 @@ use super::explainer::{Explainer, Leadership, is_working};
 use super::figure::Presence;
 use super::replay::{replay, until};
 use super::responders::roll;
-use super::timeouts::headroom;
+use super::trials::Trials;
 use crate::base::time::Time;
-use crate::check::assumptions::FaultAssumptions;
-use crate::fault::Family;
 use crate::model::protocol::NodeId;
 use crate::shared::stage::Connectivity;
-use crate::trace::{DropReason, Event, EventKind};
+use crate::trace::{Event, EventKind};
 use crate::world::{InFlight, World};
-use std::collections::BTreeSet;
 
 /// The leader changes of a run.
 #[derive(Clone, Debug, Default)]
@@ -21,7 +18,7 @@ pub(super) struct Leaders {
     pub(super) needless: u32,
     /// The timeout that began the first such change.
     pub(super) first_needless: Option<Suspicion>,
-    /// The first replacement of a leader that had failed or was Byzantine.
+    /// The first replacement of a faulty leader since the last script action that one followed.
     pub(super) failover: Option<Failover>,
     /// Each round after the first leader's, with the time at which a correct node first turned to it.
     pub(super) rounds: Vec<(u32, Time)>,
@@ -59,9 +56,8 @@ struct Reader<'a> {
     current: Option<(u32, NodeId)>,
     /// The first timeout that asked for each later round.
     suspicions: Vec<(u32, Suspicion)>,
-    /// The links on which a message was lost under that leader. Where each slot counts its rounds
-    /// anew, under any: a node that has missed a decision is late for the rounds of later slots.
-    lossy: BTreeSet<(NodeId, NodeId)>,
+    /// The failed leader that has no working successor yet.
+    failed: Option<NodeId>,
     /// For each node, when each of its timers was last set.
     timers: Vec<Vec<(&'static str, Time)>>,
     /// For each node, when its last expired timer was set, and when it expired.
@@ -69,7 +65,7 @@ struct Reader<'a> {
 }
 
 /// Replays the run as far as its leaders change.
-pub(super) fn history(world: &dyn World, explainer: &Explainer) -> Leaders {
+pub(super) async fn history(world: &dyn World, explainer: &Explainer, trials: &Trials) -> Leaders {
     let servers = (0..world.scenario().servers()).map(NodeId);
     let correct = servers.filter(|node| world.node_status(*node).honest);
     let last = match explainer.slots {
@@ -79,7 +75,7 @@ pub(super) fn history(world: &dyn World, explainer: &Explainer) -> Leaders {
     let (Some(first), Some(last)) = (explainer.first_round, last) else {
         return Leaders::default();
     };
-    if last <= first {
+    if last <= first || !trials.afford(world) {
         return Leaders::default();
     }
     let mut reader = Reader {
@@ -91,7 +87,7 @@ pub(super) fn history(world: &dyn World, explainer: &Explainer) -> Leaders {
         slot: 0,
         current: None,
         suspicions: Vec::new(),
-        lossy: BTreeSet::new(),
+        failed: None,
         timers: vec![Vec::new(); world.nodes()],
         expired: vec![None; world.nodes()],
     };
@@ -105,7 +101,8 @@ pub(super) fn history(world: &dyn World, explainer: &Explainer) -> Leaders {
         reader.read(past, events);
         let is_last = reader.current.is_some_and(|(round, _)| round >= last);
         until(is_last && explainer.slots.is_none())
-    });
+    })
+    .await;
     reader.leaders
 }
 
@@ -119,9 +116,6 @@ impl Reader<'_> {
             let deadline = &mut self.leaders.deadlines[event.node.index()];
             match event.what {
                 EventKind::TimerCancelled { timer } if is_alarm(timer) => *deadline = None,
-                EventKind::Dropped(transit, why) if why != DropReason::Withheld => {
-                    self.lossy.insert((transit.from, transit.to));
-                }
                 // A deadline that only yields to a message of its instant is still the same timer.
                 EventKind::TimerSet { until, .. } if until == event.at => {}
                 EventKind::TimerSet { timer, until } => {
@@ -149,6 +143,7 @@ impl Reader<'_> {
         match leadership {
             Leadership::Entered(round, leader) if slot > self.slot => {
                 (self.slot, self.current) = (slot, Some((round, leader)));
+                self.failed = None;
                 self.suspicions.clear();
                 self.leaders.rounds.clear();
             }
@@ -174,11 +169,7 @@ impl Reader<'_> {
         let (Some((_, leader)), Some(timer)) = (self.current, self.expired[node.index()]) else {
             return;
         };
-        // A leader that a fault has made step down is not replaced because of the timeout.
-        let script = &past.scenario().script;
-        let has_faults = script.iter().any(|it| it.fault.family != Family::Control);
-        let has_stepped_down = !self.explainer.collects_votes && !past.sketch(leader).leads;
-        if has_stepped_down && has_faults || !Connectivity::of(past).connected(node, leader) {
+        if !Connectivity::of(past).connected(node, leader) || !self.can_lead(past, leader) {
             return;
         }
         let mut late = Vec::new();
@@ -216,22 +207,30 @@ impl Reader<'_> {
         let suspicion = self.suspicions.iter().find(|it| it.0 <= round);
         let suspicion = suspicion.map(|it| it.1.clone());
         self.suspicions.retain(|it| it.0 > round);
-        if let Some((_, old)) = self.current.replace((round, new)) {
-            if !self.can_lead(past, old) {
-                let failover = Failover {
+        let Some((_, old)) = self.current.replace((round, new)) else {
+            return;
+        };
+        if self.can_lead(past, old) {
+            self.leaders.needless += u32::from(suspicion.is_some());
+            self.leaders.first_needless = self.leaders.first_needless.take().or(suspicion);
+        } else if !is_working(past, old) || self.can_lead(past, new) {
+            self.failed.get_or_insert(old);
+        }
+        if let Some(old) = self
+            .failed
+            .take_if(|_| is_working(past, new))
+            .filter(|it| *it != new)
+        {
+            let mut script = past.scenario().script.iter();
+            let is_outdated = |known: Failover| script.any(|it| known.at < it.at && it.at <= at);
+            if self.leaders.failover.is_none_or(is_outdated) {
+                self.leaders.failover = Some(Failover {
                     old,
                     new,
                     round,
                     at,
-                };
-                self.leaders.failover = self.leaders.failover.or((old != new).then_some(failover));
-            } else if let Some(suspicion) = suspicion.filter(|it| self.has_only_waited(past, it)) {
-                self.leaders.needless += 1;
-                self.leaders.first_needless.get_or_insert(suspicion);
+                });
             }
-        }
-        if self.explainer.slots.is_none() {
-            self.lossy.clear();
         }
     }
 
@@ -240,34 +239,5 @@ impl Reader<'_> {
         let groups = (self.explainer.electorates)(past);
         let mut rolls = groups.iter().map(|group| roll(past, leader, group));
         is_working(past, leader) && rolls.all(|it| it.count(Presence::Correct) >= it.needed)
-    }
-
-    /// Whether a Byzantine server must be behind a timeout, because the network is too fast to
-    /// cause one. For example, a request that it showed only to some is unknown to its successor.
-    fn is_due_to_traitor(&self, past: &dyn World) -> bool {
-        let scenario = past.scenario();
-        let mut faults = scenario.script.iter().map(|it| it.fault);
-        scenario.byzantine_by(past.now()).next().is_some()
-            && !faults.any(|it| it.family == Family::Timing && it.lasts)
-            && headroom(scenario, self.explainer.timeouts).is_some_and(|it| it >= 1000)
-    }
-
-    /// Whether nothing but delay explains a timeout: no message was lost among the correct nodes
-    /// that the leader reaches, no Byzantine node is behind it, the protocol is whole, and the leader is
-    /// still a member.
-    fn has_only_waited(&self, past: &dyn World, suspicion: &Suspicion) -> bool {
-        let (network, scenario) = (Connectivity::of(past), past.scenario());
-        let Suspicion { node, leader, .. } = *suspicion;
-        let matters =
-            |it: NodeId| it == node || is_working(past, it) && network.connected(leader, it);
-        let mut clients = (scenario.servers()..scenario.total_nodes()).map(NodeId);
-        let groups = (self.explainer.electorates)(past);
-        let is_member = self.explainer.collects_votes
-            || groups.iter().all(|(members, _)| members.contains(&leader));
-        is_member
-            && !self.is_due_to_traitor(past)
-            && FaultAssumptions::of(past).broken.is_none()
-            && clients.all(|client| past.node_status(client).honest)
-            && !self.lossy.iter().any(|it| matters(it.0) && matters(it.1))
     }
 }

@@ -1,5 +1,7 @@
 //! Replays a run to read its events, in bounded memory.
 
+use super::slices::pause;
+use super::trials::SLICE;
 use crate::trace::{Event, event_index};
 use crate::world::{World, open};
 use std::ops::ControlFlow;
@@ -12,13 +14,16 @@ pub type Reader<'a> = dyn FnMut(&dyn World, &[Event]) -> ControlFlow<()> + 'a;
 
 /// Replays a run up to its present, or until `read` breaks. Returns the replayed run, which knows
 /// the values behind the digests that it has met.
-pub fn replay(world: &dyn World, read: &mut Reader<'_>) -> Box<dyn World> {
+pub async fn replay(world: &dyn World, read: &mut Reader<'_>) -> Box<dyn World> {
     let mut again = open(world.scenario());
     again.record(true);
     while again.events() < world.events() {
         let first = again.events();
         if !again.step() {
             break;
+        }
+        if first / SLICE < again.events() / SLICE {
+            pause().await;
         }
         let events = &again.event_log().events;
         if read(again.as_ref(), &events[event_index(events, first)..]).is_break() {

@@ -3,12 +3,14 @@
 use super::explainer::{Electorate, Explainer};
 use super::figure::{Presence, Roll};
 use super::replay::{replay, until};
+use super::trials::Trials;
+use super::work::last_response;
 use crate::base::time::Time;
-use crate::fault::behaviours::SILENT;
+
 use crate::model::protocol::NodeId;
 use crate::shared::stage::Connectivity;
 use crate::trace::EventKind;
-use crate::world::{World, issued_requests};
+use crate::world::World;
 
 /// How many servers are tried as the one that collects the votes.
 const MAX_COLLECTORS: usize = 16;
@@ -55,58 +57,70 @@ pub(super) fn best_roll(
     rolls.min_by_key(|it| it.answering() as i64 - it.needed as i64)
 }
 
-/// A waiting node whose work too few voters answer for, and their roll.
-pub(super) fn shortage(
+/// The roll of a waiting node for which too few correct voters answer, if there is one.
+pub(super) fn shortage(world: &dyn World, explainer: &Explainer) -> Option<Roll> {
+    let waiting = (explainer.waiting)(world);
+    let mut rolls = waiting
+        .into_iter()
+        .filter_map(|it| best_roll(world, explainer, Some(it)));
+    rolls.find(is_short)
+}
+
+fn is_short(roll: &Roll) -> bool {
+    roll.answering() < roll.needed
+}
+
+/// An interval without a quorum.
+pub(super) struct Outage {
+    pub(super) from: Time,
+    pub(super) to: Time,
+    /// The voters at its start.
+    pub(super) roll: Roll,
+}
+
+/// The longest outage that has ended, of those for whose end work had to wait.
+pub(super) async fn longest_outage(
     world: &dyn World,
     explainer: &Explainer,
-    waiting: &[NodeId],
-) -> Option<(NodeId, Roll)> {
-    let mut heard = None;
-    waiting.iter().find_map(|&asker| {
-        let mut roll = best_roll(world, explainer, Some(asker))?;
-        if roll.answering() >= roll.needed {
-            return None;
-        }
-        let heard: &Vec<NodeId> = heard.get_or_insert_with(|| answering_traitors(world));
-        for (node, presence) in &mut roll.members {
-            if *presence == Presence::Traitor && heard.contains(node) {
-                *presence = Presence::AnsweringTraitor;
-            }
-        }
-        (roll.answering() < roll.needed).then_some((asker, roll))
-    })
-}
-
-/// When the last response arrived.
-pub(super) fn last_response(world: &dyn World) -> Option<Time> {
-    let responses = issued_requests(world).filter_map(|it| Some(it.answered?.0));
-    responses.filter(|at| *at <= world.now()).max()
-}
-
-/// The Byzantine servers that still take part: since the last response, a correct server has
-/// received a genuine message from each.
-fn answering_traitors(world: &dyn World) -> Vec<NodeId> {
-    let (scenario, now) = (world.scenario(), world.now());
-    let mut unheard = Vec::from_iter((0..scenario.servers()).map(NodeId));
-    unheard.retain(|node| (scenario.behaviour_of(*node, now)).is_some_and(|it| it != SILENT.name));
-    let (since, mut heard) = (last_response(world).unwrap_or_default(), Vec::new());
-    if unheard.is_empty() {
-        return heard;
+    trials: &Trials,
+) -> Option<Outage> {
+    let scenario = world.scenario();
+    let mut script = scenario.script.iter();
+    let has_recovery =
+        script.any(|it| it.until.is_some() || matches!(it.fault.name, "restart" | "heal" | "wear"));
+    if !has_recovery || (explainer.electorates)(world).is_empty() || !trials.afford(world) {
+        return None;
     }
+    let (mut current, mut longest) = (None::<(Time, Roll)>, None::<Outage>);
     replay(world, &mut |past, events| {
-        for event in events {
-            if let EventKind::Delivered(transit) = event.what
-                && !transit.lie
-                && transit.sent >= since
-                && transit.to.0 < scenario.servers()
-                && past.node_status(transit.to).honest
-                && !past.node_status(transit.from).honest
-                && let Some(index) = unheard.iter().position(|it| *it == transit.from)
-            {
-                heard.push(unheard.swap_remove(index));
+        use EventKind::{Lifted, Ordered, Repaired, WornOut};
+        // Who waits is known only once the nodes have started.
+        if past.now() > Time::ZERO
+            && !events
+                .iter()
+                .any(|it| matches!(it.what, Ordered(_) | Lifted(_) | WornOut | Repaired))
+        {
+            return until(false);
+        }
+        let (to, waiting) = (past.now(), (explainer.waiting)(past));
+        let mut clients = (scenario.servers()..scenario.total_nodes()).map(NodeId);
+        let asker = clients
+            .find(|it| past.node_status(*it).up)
+            .or(waiting.first().copied());
+        if let Some(roll) = best_roll(past, explainer, asker).filter(is_short) {
+            let from = current.take().filter(|it| it.0 < to);
+            current = from.or(Some((to, roll)));
+        } else if let Some((from, roll)) = current.take() {
+            // Traitors are not counted, although their votes may have kept the work going.
+            let has_waited =
+                !waiting.is_empty() && last_response(past) < Some(Time(from.0.midpoint(to.0)));
+            let record = longest.as_ref().map(|it| it.to.since(it.from));
+            if has_waited && to.since(from) > record.unwrap_or_default() {
+                longest = Some(Outage { from, to, roll });
             }
         }
-        until(unheard.is_empty())
-    });
-    heard
+        until(false)
+    })
+    .await;
+    longest
 }

@@ -54,12 +54,22 @@ pub fn headroom(scenario: &Scenario, timeouts: &[Timeout]) -> Option<u64> {
     timeouts.iter().filter_map(factor).min()
 }
 
-/// The scenario with all timeouts multiplied by one power of two, so that they exceed the longest
-/// wait without faults by half.
+/// The power of two by which the timeouts must grow to exceed the longest wait without faults by half.
+#[must_use]
+pub fn fitting_factor(scenario: &Scenario, timeouts: &[Timeout]) -> u64 {
+    let headroom = headroom(scenario, timeouts).unwrap_or(1000).max(1);
+    1500u64.div_ceil(headroom).next_power_of_two().max(2)
+}
+
+/// The scenario with all timeouts multiplied by the [`fitting_factor`].
 #[must_use]
 pub fn raised(scenario: &Scenario, timeouts: &[Timeout]) -> Scenario {
-    let headroom = headroom(scenario, timeouts).unwrap_or(1000).max(1);
-    let factor = 1500u64.div_ceil(headroom).next_power_of_two().max(2);
+    scaled(scenario, timeouts, fitting_factor(scenario, timeouts))
+}
+
+/// The scenario with all timeouts multiplied.
+#[must_use]
+pub fn scaled(scenario: &Scenario, timeouts: &[Timeout], factor: u64) -> Scenario {
     let mut raised = scenario.clone();
     for Timeout { setting, .. } in timeouts {
         if let Some(span) = scenario.settings.span(setting) {

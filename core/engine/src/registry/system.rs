@@ -79,7 +79,7 @@ pub struct Extras {
     pub failover: Option<Failover>,
     /// The formulas that a sweep draws beside its measurements.
     pub closed_forms: &'static [ClosedForm],
-    /// What explains the outcome of its runs.
+    /// Its own reasons for outcomes, if those for all systems say too little.
     pub explainer: Option<&'static Explainer>,
     /// The facts of a violation of one of its properties. `None` leaves them to the witness's values.
     pub facts: fn(&Violation<'_>) -> Option<Facts>,

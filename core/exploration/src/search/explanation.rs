@@ -8,8 +8,9 @@ use quorumscope_engine::base::time::Time;
 use quorumscope_engine::check::assumptions::FaultAssumptions;
 use quorumscope_engine::check::property::{Property, Witness};
 use quorumscope_engine::fault::sentence;
-use quorumscope_engine::model::protocol::{About, Claim, Label, NodeId, Op, Rule, value_name};
+use quorumscope_engine::model::protocol::{About, Claim, NodeId, Op, value_name};
 use quorumscope_engine::model::removable::{self, RemovableRule};
+use quorumscope_engine::outcome::reaction::applied;
 use quorumscope_engine::scenario::{Commentary, Note, Scenario};
 use quorumscope_engine::t;
 use quorumscope_engine::text::template::{Fields, capital, say};
@@ -349,19 +350,4 @@ fn response(world: &dyn World, op: Op, result: u64) -> Option<String> {
         ),
     };
     Some(capital(&text))
-}
-
-fn applied(world: &dyn World, node: NodeId, rule: &Rule, label: Label) -> String {
-    let (scenario, names) = (world.scenario(), Operations::of(world));
-    let is_own_request = rule.about == About::Request && scenario.cast.role(node).asks;
-    let op = is_own_request.then(|| names.name(Op::plain(node, label.sequence as u32, false)));
-    let votes = scenario.votes();
-    let fields = Fields::new(&scenario.cast)
-        .node("who", node)
-        .maybe("op", op)
-        .number("quorum", votes.quorum)
-        .number("prepares", votes.prepares())
-        .number("weak", votes.weak());
-    let fields = scenario.spec.labelled(fields, rule.about, label);
-    say(rule.says, &fields).text
 }

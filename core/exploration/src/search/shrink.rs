@@ -8,6 +8,7 @@ use super::classify::{self, Basis};
 use super::second_search::SecondSearch;
 use super::sliced_run::SlicedRun;
 use super::{Counterexample, FaultClass, Finding, Search, explanation};
+use quorumscope_engine::base::shrinking::removals;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::check::property::Property;
 use quorumscope_engine::fault::{FaultInjection, NodeArgument};
@@ -350,19 +351,10 @@ fn without_complex_faults(scenario: &Scenario) -> Vec<Scenario> {
     all.filter(|it| it != scenario).collect()
 }
 
-/// Candidates that remove the whole script, two adjacent actions (such as a crash and its restart),
-/// or one action.
+/// Candidates that remove a part of the script.
 fn without_actions(scenario: &Scenario) -> Vec<Scenario> {
-    let count = scenario.script.len();
-    let mut lengths = vec![count, 2, 1];
-    lengths.retain(|length| (1..=count).contains(length));
-    lengths.dedup();
-    let ranges = lengths.into_iter().flat_map(|length| {
-        let starts = (0..=count - length).rev();
-        starts.map(move |start| start..start + length)
-    });
     let without = |range| changed(scenario, |it| drop(it.script.drain(range)));
-    ranges.map(without).collect()
+    removals(scenario.script.len()).map(without).collect()
 }
 
 fn with_fewer_requests(scenario: &Scenario) -> Vec<Scenario> {

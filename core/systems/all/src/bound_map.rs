@@ -5,13 +5,16 @@
 //! any way. Runs are numbered by f, then n, then attack, so that the costly ones come last.
 
 use crate::attack::{leading, with_servers, with_traitors};
-use crate::declared::{Meaning, named};
+use crate::declared::{Meaning, named, timeouts};
 use crate::overview;
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::check::property::Property;
 use quorumscope_engine::declarations::overview::Bound;
 use quorumscope_engine::model::knob;
-use quorumscope_engine::outcome::{OutcomeKind, kind_of};
+use quorumscope_engine::outcome::slices::finish;
+use quorumscope_engine::outcome::timeouts::headroom;
+use quorumscope_engine::outcome::trials::Trials;
+use quorumscope_engine::outcome::{OutcomeKind, kind_of, kind_within};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_exploration::sweep::Execution;
 use quorumscope_exploration::task::Task;
@@ -237,14 +240,20 @@ impl BoundMap {
 /// The result of a run that is over, as data without translated text.
 fn result_of(execution: &Execution) -> Value {
     let world = execution.world();
-    match kind_of(world) {
+    // A map has many runs, so they are replayed only if the latency alone can cause a timeout.
+    let scenario = world.scenario();
+    let kind = match headroom(scenario, timeouts(scenario.spec.name)).is_some_and(|it| it < 1000) {
+        true => kind_of(world),
+        false => finish(kind_within(world, &Trials::with_budget(0))),
+    };
+    match kind {
         OutcomeKind::Violated => {
             let violated = world.properties().iter().rev().filter(|it| !it.holds());
             let gravest = violated.max_by_key(|it| it.promise.gravity);
             json!({ "violated": gravest.map(|it| it.promise.name) })
         }
         _ if execution.is_cut_short() => json!({}),
-        // The outcome knows only the bound of a system that explains its outcomes.
+        // The outcome knows only the bound of a system with an explainer of its own.
         OutcomeKind::Tolerated if traitor_bound(world.scenario()).is_some_and(|it| !it.holds) => {
             json!({ "kind": OutcomeKind::Unguaranteed.name() })
         }

@@ -44,7 +44,8 @@ macro_rules! tables {
             TABLE[row(system)]
         }
 
-        /// Whether a system explains the outcome of its runs. Asking links none of that code.
+        /// Whether a system has reasons and pictures of its own for its outcomes.
+        /// Asking links none of that code.
         #[must_use]
         pub fn explains_outcomes(system: &str) -> bool {
             const TABLE: &[bool] = &[$(crate::$system::EXTRAS.explainer.is_some(),)* false];

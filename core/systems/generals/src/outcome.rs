@@ -10,7 +10,7 @@ use count::{Count, Counts};
 use quorumscope_engine::check::property::{Property, Witness};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::duration;
-use quorumscope_engine::outcome::explainer::{Explainer, Reason, fields, is_working, why_violated};
+use quorumscope_engine::outcome::explainer::{Explainer, Reason, fields, is_working};
 use quorumscope_engine::outcome::figure::{Figure, VoteRow, VoteTable};
 use quorumscope_engine::outcome::timeouts::Timeout;
 use quorumscope_engine::t;
@@ -22,10 +22,10 @@ pub(crate) const EXPLAINER: Explainer = Explainer {
     timeouts: TIMEOUTS,
     waiting,
     electorates: |_| Vec::new(),
-    violated,
-    held,
+    violated: |world, property, witness| Box::pin(violated(world, property, witness)),
+    held: |world| Box::pin(held(world)),
     awaited,
-    achieved: |_| t!("No loyal lieutenant had an order to decide on.").into(),
+    achieved,
     ..Explainer::PLAIN
 };
 
@@ -51,6 +51,17 @@ fn waiting(world: &dyn World) -> Vec<NodeId> {
     undecided.filter(|it| is_working(world, *it)).collect()
 }
 
+fn achieved(world: &dyn World) -> String {
+    let loyal = generals(world)
+        .iter()
+        .filter(|it| world.node_status(it.context.id()).honest);
+    let count = loyal.filter(|it| !it.decisions.is_empty()).count();
+    t!(
+        "{count:# loyal general has|# loyal generals have} decided on an order.",
+        count
+    )
+}
+
 fn awaited(world: &dyn World) -> Option<String> {
     let general = generals(world).get(waiting(world).first()?.index())?;
     Some(t!(
@@ -61,9 +72,9 @@ fn awaited(world: &dyn World) -> Option<String> {
     ))
 }
 
-fn violated(world: &dyn World, property: &Property, witness: &Witness) -> Option<Reason> {
+async fn violated(world: &dyn World, property: &Property, witness: &Witness) -> Option<Reason> {
     let commander = Path::from_number(witness.sequence).first();
-    let counts = count::read(world, commander.unwrap_or_default());
+    let counts = count::read(world, commander.unwrap_or_default()).await;
     let wrong = counts.of(*witness.nodes.last()?)?;
     let named = witness.nodes.first().and_then(|node| counts.of(*node));
     let named = named.filter(|it| it.general != wrong.general);
@@ -78,7 +89,7 @@ fn violated(world: &dyn World, property: &Property, witness: &Witness) -> Option
             message looks like a traitor's silence.";
         say(template, &fields).text
     } else {
-        why_violated(world, property)
+        String::new()
     };
     let fact = match property.name {
         "IC1" => decisions(world, &shown),
@@ -91,7 +102,7 @@ fn violated(world: &dyn World, property: &Property, witness: &Witness) -> Option
     })
 }
 
-fn held(world: &dyn World) -> Option<Reason> {
+async fn held(world: &dyn World) -> Option<Reason> {
     let settings = &generals(world).first()?.context.settings;
     let mut traitors = world.scenario().byzantine_by(world.now());
     // If each commands in turn, a traitor's order is the hardest to agree on.
@@ -99,7 +110,7 @@ fn held(world: &dyn World) -> Option<Reason> {
         .next()
         .filter(|_| settings.each)
         .unwrap_or_default();
-    let counts = count::read(world, commander);
+    let counts = count::read(world, commander).await;
     let first = counts.all.first()?;
     let shown = Vec::from_iter([first].into_iter().chain(counts.partner(first)));
     let is_loyal = world.node_status(commander).honest;

@@ -13,7 +13,7 @@ use quorumscope_engine::outcome::explainer::{
 };
 use quorumscope_engine::outcome::figure::{VoteRow, VoteTable};
 use quorumscope_engine::outcome::replay::{replay, until};
-use quorumscope_engine::outcome::timeouts::Timeout;
+use quorumscope_engine::outcome::timeouts::{Timeout, headroom};
 use quorumscope_engine::shared::stages::claimed;
 use quorumscope_engine::t;
 use quorumscope_engine::text::template::say;
@@ -24,11 +24,17 @@ pub(crate) const EXPLAINER: Explainer = Explainer {
     bound: overview::OVERVIEW.bound,
     timeouts: TIMEOUTS,
     waiting,
+    is_incomplete: |world| {
+        world
+            .checker::<Agreement>()
+            .is_some_and(|it| it.chosen == 0 && it.ballots > 0)
+    },
     electorates,
     collects_votes: true,
     first_round: Some(1),
     leadership,
-    violated,
+    violated: |world, property, witness| Box::pin(violated(world, property, witness)),
+    held: |world| Box::pin(held(world)),
     awaited,
     achieved,
     ..Explainer::PLAIN
@@ -41,8 +47,15 @@ fn quorums(world: &dyn World) -> Quorums {
     Quorums::of(&world.scenario().settings, &world.scenario().cast)
 }
 
-/// The proposers with an undecided value.
+/// The proposers with an undecided value. Without retries, one that has lost to another is done.
 fn waiting(world: &dyn World) -> Vec<NodeId> {
+    let scenario = world.scenario();
+    let retries = settings::read(&scenario.settings, &scenario.cast)
+        .retry
+        .is_some();
+    if !retries && world.checker::<Agreement>().is_some_and(|it| it.chosen > 0) {
+        return Vec::new();
+    }
     let nodes = world.node_states::<Node>().unwrap_or_default().iter();
     let busy = nodes.filter(|node| matches!(&node.role, Role::Proposer(it) if it.is_busy()));
     let busy = busy.map(|node| node.context.id());
@@ -90,9 +103,11 @@ fn awaited(world: &dyn World) -> Option<String> {
         );
     }
     let (proposers, ballots) = (waiting(world), world.checker::<Agreement>()?.ballots);
-    let template = "They keep preempting each other: {count} ballots have begun, and each new one \
+    let template = "The proposers keep preempting each other: {count} ballots have begun, and each new one \
         makes the acceptors refuse the last.";
-    let is_duel = proposers.len() > 1 && ballots > proposers.len() as u64;
+    // If the timeout is shorter than a ballot, a single proposer fails too.
+    let has_time = headroom(scenario, TIMEOUTS).is_none_or(|it| it >= 1000);
+    let is_duel = has_time && proposers.len() > 1 && ballots > proposers.len() as u64;
     is_duel.then(|| say(template, &fields(world).number("count", ballots)).text)
 }
 
@@ -105,7 +120,7 @@ fn achieved(world: &dyn World) -> String {
             some = value.shown(),
             ballots
         ),
-        _ if count == 0 => t!("No value was chosen, and no proposer waits for one.").into(),
+        _ if count == 0 => t!("No value was chosen.").into(),
         _ => t!(
             "{count} slots each got one value, in {ballots:# ballot|# ballots}.",
             count,
@@ -114,8 +129,32 @@ fn achieved(world: &dyn World) -> String {
     }
 }
 
+/// The last proposer that had to adopt a reported value.
+async fn held(world: &dyn World) -> Option<Reason> {
+    world.checker::<Agreement>().filter(|it| it.ballots > 1)?;
+    let mut adopted = None;
+    replay(world, &mut |_, events| {
+        for event in events {
+            if let EventKind::Because(rule, label) = event.what
+                && rule.name == rules::ADOPT.name
+            {
+                adopted = Some((event.node, Proposal::of(label)));
+            }
+        }
+        until(false)
+    })
+    .await;
+    let (proposer, proposal) = adopted?;
+    let fields = fields(world)
+        .node("who", proposer)
+        .text("some", proposal.value.shown());
+    let cause = "{Who} had to propose {some}, whatever its own value: an acceptor reported that it had \
+        accepted {some}, which may thus have been chosen.";
+    Some(Reason::new(achieved(world), say(cause, &fields).text))
+}
+
 /// The acceptors that chose each of two values for one slot.
-fn violated(world: &dyn World, property: &Property, witness: &Witness) -> Option<Reason> {
+async fn violated(world: &dyn World, property: &Property, witness: &Witness) -> Option<Reason> {
     if property.name != AGREEMENT.name {
         return None;
     }
@@ -138,7 +177,8 @@ fn violated(world: &dyn World, property: &Property, witness: &Witness) -> Option
             }
         }
         until(chosen.len() > 1)
-    });
+    })
+    .await;
     let cast = &world.scenario().cast;
     let row = |(side, (proposal, voters)): (usize, &(Proposal, Vec<NodeId>))| {
         let heading = t!("in ballot {some}", some = proposal.ballot.name(cast));
@@ -154,7 +194,7 @@ fn violated(world: &dyn World, property: &Property, witness: &Witness) -> Option
         both.iter().enumerate().map(row).collect(),
     );
     let fact = t!("{What}.", what = witness.says);
-    Some(Reason::two_quorums(world, property, fact, table))
+    Some(Reason::two_quorums(world, fact, table))
 }
 
 /// Adds an acceptor to a proposal's tally, in ascending order.

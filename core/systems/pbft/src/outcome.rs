@@ -17,8 +17,8 @@ pub(crate) const EXPLAINER: Explainer = Explainer {
     bound: overview::OVERVIEW.bound,
     timeouts: TIMEOUTS,
     first_round: Some(0),
-    violated: fork::explain,
-    held: defences::explain,
+    violated: |world, property, witness| Box::pin(fork::explain(world, property, witness)),
+    held: |world| Box::pin(defences::explain(world)),
     awaited,
     ..Explainer::PLAIN
 };

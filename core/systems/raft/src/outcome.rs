@@ -23,7 +23,7 @@ pub(crate) const EXPLAINER: Explainer = Explainer {
     timeouts: TIMEOUTS,
     electorates,
     first_round: Some(1),
-    violated,
+    violated: |world, property, witness| Box::pin(violated(world, property, witness)),
     awaited,
     ..Explainer::PLAIN
 };
@@ -70,24 +70,25 @@ fn awaited(world: &dyn World) -> Option<String> {
     Some(say(template, &fields).text)
 }
 
-fn violated(world: &dyn World, property: &Property, witness: &Witness) -> Option<Reason> {
+async fn violated(world: &dyn World, property: &Property, witness: &Witness) -> Option<Reason> {
     let nodes: [NodeId; 2] = witness.nodes[..].try_into().ok()?;
     let table = match property.name {
-        "election-safety" => two_leaders(world, property, nodes)?,
-        "state-machine-safety" => two_entries(world, property, nodes, witness.sequence)?,
+        "election-safety" => two_leaders(world, property, nodes).await?,
+        "state-machine-safety" => two_entries(world, property, nodes, witness.sequence).await?,
         _ => return None,
     };
     let fact = t!("{What}.", what = Operations::of(world).witness(witness));
-    Some(Reason::two_quorums(world, property, fact, table))
+    Some(Reason::two_quorums(world, fact, table))
 }
 
 /// Reads the events up to the first violation of a property.
-fn read_until_violated(world: &dyn World, property: &Property, mut read: impl FnMut(&Event)) {
+async fn read_until_violated(world: &dyn World, property: &Property, mut read: impl FnMut(&Event)) {
     replay(world, &mut |past, events| {
         events.iter().for_each(&mut read);
         let mut properties = past.properties().iter();
         until(properties.any(|it| it.promise.name == property.name && !it.holds()))
-    });
+    })
+    .await;
 }
 
 fn distinct(nodes: impl Iterator<Item = NodeId>) -> Vec<NodeId> {
@@ -95,7 +96,11 @@ fn distinct(nodes: impl Iterator<Item = NodeId>) -> Vec<NodeId> {
 }
 
 /// The votes that made two servers leader of one term.
-fn two_leaders(world: &dyn World, property: &Property, leaders: [NodeId; 2]) -> Option<VoteTable> {
+async fn two_leaders(
+    world: &dyn World,
+    property: &Property,
+    leaders: [NodeId; 2],
+) -> Option<VoteTable> {
     // Each vote is a term, a voter and a candidate.
     let (mut granted, mut counted) = (BTreeSet::new(), Vec::new());
     let (mut quorums, mut term) = ([None, None], 0);
@@ -117,7 +122,8 @@ fn two_leaders(world: &dyn World, property: &Property, leaders: [NodeId; 2]) -> 
             }
         }
         _ => {}
-    });
+    })
+    .await;
     let names = leaders.map(|node| world.scenario().cast.short(node));
     let row = |side: usize| {
         let voters: &Vec<NodeId> = quorums[side].as_ref()?;
@@ -136,7 +142,7 @@ fn two_leaders(world: &dyn World, property: &Property, leaders: [NodeId; 2]) -> 
 }
 
 /// The servers that had stored or acknowledged each of two entries that were applied at one index.
-fn two_entries(
+async fn two_entries(
     world: &dyn World,
     property: &Property,
     appliers: [NodeId; 2],
@@ -172,7 +178,8 @@ fn two_entries(
             applied.push((event.node, *label, name, distinct(holders.map(|it| it.1))));
         }
         _ => {}
-    });
+    })
+    .await;
     let second = applied.pop()?;
     let first = applied
         .into_iter()

@@ -27,8 +27,8 @@ pub(crate) const EXPLAINER: Explainer = Explainer {
         highest_round,
     }),
     leadership,
-    violated: fork::explain,
-    held: defences::explain,
+    violated: |world, property, witness| Box::pin(fork::explain(world, property, witness)),
+    held: |world| Box::pin(defences::explain(world)),
     awaited,
     ..Explainer::PLAIN
 };

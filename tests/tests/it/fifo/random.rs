@@ -7,7 +7,7 @@ use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::scenario::{Scenario, action_from_value};
 use quorumscope_core::engine::trace::{EventKind, MessageId};
 use quorumscope_core::engine::world::{World, open};
-use quorumscope_core::export::report::report;
+use quorumscope_core::export::report::without_outcome;
 use quorumscope_tests::arbitrary::scenarios_of;
 use quorumscope_tests::channels::{ANY, LOSSES, SimpleRng, recorded, with};
 use quorumscope_tests::{finish, read, systems};
@@ -76,11 +76,11 @@ fn a_saved_run_continues_as_the_original_did() {
             world.save()
         });
         finish(world.as_mut());
-        let original = report(&*world);
+        let original = without_outcome(&*world);
         for snapshot in &saved {
             world.load(snapshot);
             finish(world.as_mut());
-            assert_eq!(report(&*world), original, "{document}");
+            assert_eq!(without_outcome(&*world), original, "{document}");
         }
     }
 }

@@ -2,7 +2,7 @@
 
 use quorumscope_core::analysis::operations::Operations;
 use quorumscope_core::analysis::outcome::figure::{Figure, Presence, Roll, Timeline, VoteTable};
-use quorumscope_core::analysis::outcome::{Outcome, OutcomeKind};
+use quorumscope_core::analysis::outcome::{Outcome, OutcomeKind, violation};
 use quorumscope_core::engine::base::time::{Span, Time};
 use quorumscope_core::engine::check::verdict::verdicts;
 use quorumscope_core::engine::model::protocol::{Claim, Label, NodeId};
@@ -38,9 +38,19 @@ impl<'a> Trace<'a> {
             Some(Figure::Timeline(timeline)) => self.check_timeline(timeline)?,
             None => {}
         }
-        let mut sentences = outcome.sentences().to_vec();
-        sentences.retain(|it| !self.is_quoted(it));
-        let says = sentences.join(" ");
+        let says = outcome.says();
+        let mut sentences = says.split_inclusive(". ").map(str::trim);
+        sentences.try_for_each(|it| self.check_sentence(outcome, it))
+    }
+
+    fn check_sentence(&self, outcome: &Outcome, says: &str) -> Checked {
+        // These tell of other runs, and `replays.rs` checks them.
+        let is_replayed = ["Cause", "Otherwise", "A replay of", "With a time limit"]
+            .iter()
+            .any(|it| says.starts_with(it));
+        if is_replayed || self.is_quoted(says) {
+            return Ok(());
+        }
         let words = Vec::from_iter(says.split([' ', '(', ')']).map(str::to_lowercase));
         let words = Vec::from_iter(
             words
@@ -162,10 +172,8 @@ impl<'a> Trace<'a> {
             "the voters",
         )?;
         for (node, presence) in &roll.members {
-            let is_heard = self.delivered().any(|(_, it)| it.from == *node);
             let fits = match presence {
                 Presence::Correct => self.is_correct(*node),
-                Presence::AnsweringTraitor => !self.is_correct(*node) && is_heard,
                 Presence::Traitor => !self.is_correct(*node),
                 _ => {
                     self.world.scenario().script.len()
@@ -209,7 +217,12 @@ impl<'a> Trace<'a> {
             .keys()
             .filter_map(|it| scenario.settings.span(it));
         let round_trip = scenario.latency.upper_bound().map(|it| it.times(2));
-        let all = spans.chain(settings).chain(round_trip);
+        let scripted = scenario
+            .script
+            .iter()
+            .flat_map(|it| it.until)
+            .map(|it| it.since(Time::ZERO));
+        let all = spans.chain(scripted).chain(settings).chain(round_trip);
         let all = Vec::<Span>::from_iter(all.chain([self.world.now().since(Time::ZERO)]));
         let backoff = scenario.settings.span("view_timeout_ms").into_iter();
         let doubled = backoff.flat_map(|span| (0..20).map(move |it| span.times(1 << it)));
@@ -280,10 +293,19 @@ impl<'a> Trace<'a> {
             return vec![2 * quorum - n];
         } else if starts(&["replicas that agree", "nodes that agree", "replicas ask"]) {
             return vec![(n - 1) / 3 + 1];
+        } else if starts(&["others"])
+            && ["faults", "the run also"]
+                .iter()
+                .any(|it| before.starts_with(it))
+        {
+            return Vec::from_iter(2..self.world.scenario().script.len() as u64 - 2);
         } else if starts(&["traitor", "silent traitors"]) {
             return vec![traitors];
         } else if starts(&["request ", "requests got"]) {
-            return vec![asked().count() as u64];
+            let scenario = self.world.scenario();
+            let planned = scenario.workload.number("requests").unwrap_or(0) as u64
+                * u64::from(scenario.clients());
+            return vec![planned.max(asked().count() as u64)];
         } else if after.contains("got a response") && before.is_empty() {
             return vec![asked().filter(|it| it.answered.is_some()).count() as u64];
         } else if ends(&["among", "out of"]) && !starts(&["vote"])
@@ -359,13 +381,23 @@ impl<'a> Trace<'a> {
                     .filter(|it| matches!(it.1, Claim::GaveUp { .. }));
                 asked.filter(|it| !self.is_correct(it.0)).count() as u64
             }
+            () if starts("loyal general") => self
+                .voters()
+                .filter(|it| {
+                    self.is_correct(*it) && self.world.visuals().state(*it)["decision"].is_string()
+                })
+                .count() as u64,
             () if starts("false replies") => lies("reply"),
             () if starts("false view-changes") => lies("view-change"),
             () if starts("checkpoints") => lies("checkpoint"),
             () if starts("new-views") => lies("new-view"),
             () if starts("state requests") => lies("state-reply"),
             () if starts("messages missed") => {
-                let correct = self.events.iter().filter(|it| self.is_correct(it.node));
+                let (_, violated_at) = violation(self.world)?;
+                let correct = self
+                    .events
+                    .iter()
+                    .filter(|it| it.at <= violated_at && self.is_correct(it.node));
                 let late = correct.filter(
                     |it| matches!(it.what, EventKind::Because(rule, _) if rule.name == "late"),
                 );

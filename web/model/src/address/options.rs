@@ -186,6 +186,11 @@ pub fn options(pairs: &[(String, String)]) -> Options {
                 .push(t!("view=overview has no effect, because the run is read-only.").into());
         }
     }
+    if options.embed && !options.is_bare_frame() && options.views.contains(&"overview") {
+        options
+            .errors
+            .push(t!("view=overview has no effect in a lesson.").into());
+    }
     let unnamed = displaced_tabs(&options.views);
     options.hidden.extend(unnamed);
     if options.embed && !options.views.is_empty() && !options.views.contains(&"stage") {

@@ -1,181 +1,264 @@
-//! The one next step that follows from a run's outcome.
+//! The one next step that follows from a run's outcome. It is offered only after a trial run has
+//! shown that it does what it says.
 
 use super::experiments::fitting;
 use super::rules;
 use super::setup::{Field, byzantine_nodes, check};
-use quorumscope_core::analysis::experiment::{Experiment, RECOVERIES};
-use quorumscope_core::analysis::outcome::{OutcomeKind, finished, kind_of, timeouts};
+use quorumscope_core::analysis::experiment::{Experiment, Plan, RECOVERIES};
+use quorumscope_core::analysis::outcome::slices::pause;
+use quorumscope_core::analysis::outcome::timeouts::{fitting_factor, scaled};
+use quorumscope_core::analysis::outcome::trials::{Trials, longer};
+use quorumscope_core::analysis::outcome::{Outcome, OutcomeKind, is_unfinished, kind_within};
 use quorumscope_core::engine::base::time::{Span, Time};
-use quorumscope_core::engine::fault::Family;
-use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::scenario::{Scenario, action_from_value};
+use quorumscope_core::engine::world::open;
 use quorumscope_core::systems::{self, attack, declared};
 use quorumscope_core::t;
+use serde_json::Value;
 use std::rc::Rc;
 
-/// By what factor "Run longer" extends the time limit.
-const EXTENSION: u64 = 4;
-/// The most steps spent on finding out whether an attack succeeds.
-const MAX_TRIAL_STEPS: u64 = 500_000;
+/// How long after a fault its recovery comes.
+const OUTAGE: Span = Span::from_ms(2_000);
+/// For how many events an experiment waits for its occasion.
+const MAX_WAIT: u64 = 20_000;
 
 /// A change that answers the question which an outcome raises.
 #[derive(Clone, Debug)]
 pub struct NextStep {
     /// The label of its button.
     pub title: String,
-    /// What it does.
-    pub step: Step,
+    /// The scenario that was tried.
+    pub scenario: Rc<Scenario>,
+    /// What its run does.
+    pub promise: Promise,
 }
 
-/// What a next step does.
-#[derive(Clone, Debug)]
-pub enum Step {
-    /// Plays another scenario from its start.
-    Rerun(Rc<Scenario>),
-    /// Continues the run up to a later time limit.
-    Extend(Time),
-    /// Runs one of the experiments.
-    Experiment(&'static Experiment),
+/// What the title of a step leads the user to expect.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Promise {
+    /// The same run goes on, and finishes its work.
+    Finishes,
+    /// Nothing is violated, and all work is done without a needless timeout.
+    Cures,
+    /// The faults act, and neither violate a property nor stop the run.
+    Survives,
+    /// A property is violated, or the quorum is lost.
+    Harms,
+    /// The faults act.
+    Acts,
 }
 
-type Candidate = fn(&Scenario) -> Option<NextStep>;
+impl NextStep {
+    fn new(title: impl Into<String>, scenario: &Scenario, promise: Promise) -> Self {
+        // The author's notes describe the original run.
+        Self {
+            title: title.into(),
+            scenario: Rc::new(scenario.unannotated()),
+            promise,
+        }
+    }
 
-/// The first step that fits a scenario with this outcome.
-#[must_use]
-pub fn next_step(scenario: &Scenario, kind: OutcomeKind) -> Option<NextStep> {
-    let candidates: &[Candidate] = match kind {
-        OutcomeKind::Violated => &[restore_rule, fit_timeouts, more_servers, remove_faults],
-        OutcomeKind::NoQuorum => &[recover, more_servers, remove_faults],
+    async fn keeps_promise(&self, original: &Scenario, trials: &Trials) -> bool {
+        use OutcomeKind::{NoQuorum, NotAttacked, Recovered, Stuck};
+        if *self.scenario == original.unannotated() || check(&self.scenario).is_err() {
+            return false;
+        }
+        let Some(world) = trials.run(&self.scenario).await else {
+            return false;
+        };
+        let kind = kind_within(&*world, trials).await;
+        let is_kept = match self.promise {
+            Promise::Finishes => !is_unfinished(&*world),
+            Promise::Cures => kind >= Recovered,
+            Promise::Survives => kind > NoQuorum && !matches!(kind, Stuck | NotAttacked),
+            Promise::Harms => kind <= NoQuorum,
+            Promise::Acts => kind != NotAttacked,
+        };
+        is_kept && !trials.is_exceeded()
+    }
+}
+
+type Candidates = fn(&Scenario) -> Vec<NextStep>;
+
+/// The first step that fits this outcome and keeps its promise. After a run that went well, that
+/// may be one of the system's experiments.
+pub async fn next_step(scenario: &Scenario, outcome: &Outcome) -> Option<NextStep> {
+    let has_faulty_cause = outcome
+        .causes()
+        .iter()
+        .any(|it| it.action(scenario).is_some());
+    let sources: &[Candidates] = match outcome.kind() {
+        _ if !outcome.is_confirmed() => return None,
+        // Other timing can make an attack miss, which is no cure for it.
+        OutcomeKind::Violated
+            if has_faulty_cause || outcome.quorums().is_some() && scenario.quorums().is_some() =>
+        {
+            &[restore_rule, more_servers, recover]
+        }
+        OutcomeKind::Violated => &[restore_rule, raise_timeouts],
         OutcomeKind::TimeoutTooShort => &[raise_timeouts],
-        OutcomeKind::OutOfTime => &[restore_rule, fit_timeouts, run_longer],
-        OutcomeKind::Stuck => &[restore_rule, recover, remove_faults],
-        OutcomeKind::NotAttacked => &[let_traitors_act, experiment],
-        OutcomeKind::Unguaranteed => &[restore_rule, show_attack, fit_timeouts, more_servers],
-        _ => &[add_traitor, experiment],
+        OutcomeKind::OutOfTime => &[restore_rule, run_longer],
+        OutcomeKind::NoQuorum | OutcomeKind::Stuck | OutcomeKind::RequestsFailed => {
+            &[restore_rule, recover, more_servers]
+        }
+        OutcomeKind::Recovered => &[],
+        OutcomeKind::NotAttacked => &[let_traitors_act],
+        OutcomeKind::Unguaranteed => &[restore_rule, show_attack, more_servers],
+        _ => &[add_traitor],
     };
-    let fallbacks: [Candidate; 2] = [default_settings, remove_faults];
-    let mut all = candidates.iter().chain(&fallbacks);
-    all.find_map(|candidate| candidate(scenario))
+    let trials = Trials::default();
+    for step in sources.iter().flat_map(|source| source(scenario)) {
+        if step.keeps_promise(scenario, &trials).await {
+            return Some(step);
+        }
+    }
+    let went_well = outcome.kind() > OutcomeKind::Recovered;
+    for experiment in fitting(scenario).into_iter().filter(|_| went_well) {
+        if let Some(changed) = with_experiment(scenario, experiment).await {
+            let step = NextStep::new(t(experiment.title), &changed, Promise::Acts);
+            if step.keeps_promise(scenario, &trials).await {
+                return Some(step);
+            }
+        }
+    }
+    None
 }
 
-/// A step to another scenario, if that is valid and differs.
-fn rerun(title: impl Into<String>, scenario: &Scenario, changed: &Scenario) -> Option<NextStep> {
-    // The author's notes describe the original run.
-    let changed = changed.unannotated();
-    (changed != scenario.unannotated() && check(&changed).is_ok()).then(|| NextStep {
-        title: title.into(),
-        step: Step::Rerun(Rc::new(changed)),
-    })
+/// The scenario with an experiment, whose action comes as soon as the run is ready for it.
+async fn with_experiment(scenario: &Scenario, experiment: &Experiment) -> Option<Scenario> {
+    let mut action = match experiment.plan(scenario)? {
+        Plan::Rerun(changed) => return Some(*changed),
+        Plan::Inject(_) if RECOVERIES.iter().any(|it| it.title == experiment.title) => return None,
+        Plan::Inject(action) => action,
+    };
+    let mut world = open(scenario);
+    while !(experiment.ready)(&*world) {
+        if !world.step() || world.events() > MAX_WAIT {
+            return None;
+        }
+        pause().await;
+    }
+    if let Some(node) = experiment.target(&*world) {
+        action["node"] = node.0.into();
+    }
+    with_action(scenario, &action, world.now() + Span(world.events().min(1)))
 }
 
-fn restore_rule(scenario: &Scenario) -> Option<NextStep> {
-    rules::removed(scenario)?;
-    let restored = rules::without(scenario, None);
-    rerun(t!("The same run with the rule"), scenario, &restored)
+fn with_action(scenario: &Scenario, action: &Value, at: Time) -> Option<Scenario> {
+    let (mut changed, mut action) = (
+        scenario.clone(),
+        action_from_value(action, scenario, "").ok()?,
+    );
+    action.at = at;
+    changed.script.push(action);
+    Some(changed)
 }
 
-fn raise_timeouts(scenario: &Scenario) -> Option<NextStep> {
-    let raised = timeouts::raised(scenario, declared::timeouts(scenario.spec.name));
-    rerun(t!("Raise the timeout"), scenario, &raised)
+fn recover(scenario: &Scenario) -> Vec<NextStep> {
+    let step = |recovery: &Experiment| {
+        let Plan::Inject(action) = recovery.plan(scenario)? else {
+            return None;
+        };
+        let changed = with_action(scenario, &action, scenario.script.last()?.at + OUTAGE)?;
+        Some(NextStep::new(t(recovery.title), &changed, Promise::Cures))
+    };
+    RECOVERIES.iter().filter_map(step).collect()
 }
 
-/// Raises the timeouts if the latency alone can make them expire.
-fn fit_timeouts(scenario: &Scenario) -> Option<NextStep> {
-    let headroom = timeouts::headroom(scenario, declared::timeouts(scenario.spec.name))?;
-    raise_timeouts(scenario).filter(|_| headroom < 1000)
+fn restore_rule(scenario: &Scenario) -> Vec<NextStep> {
+    let restored = rules::removed(scenario).map(|_| rules::without(scenario, None));
+    Vec::from_iter(
+        restored.map(|it| NextStep::new(t!("The same run with the rule"), &it, Promise::Survives)),
+    )
 }
 
-fn run_longer(scenario: &Scenario) -> Option<NextStep> {
-    let length = scenario.until.since(Time::ZERO).times(EXTENSION);
-    let until = Time::ZERO + length.min(Span::MAX);
-    (until > scenario.until).then(|| NextStep {
-        title: t!("Run longer").into(),
-        step: Step::Extend(until),
-    })
+fn raise_timeouts(scenario: &Scenario) -> Vec<NextStep> {
+    let timeouts = declared::timeouts(scenario.spec.name);
+    let raised =
+        [1, 4].map(|it| scaled(scenario, timeouts, it * fitting_factor(scenario, timeouts)));
+    let both = t!("Raise the timeout and run longer");
+    let mut steps = Vec::new();
+    for (title, factor) in [(t!("Raise the timeout"), 1), (both, 4), (both, 16)] {
+        let changed = raised.iter().filter(|it| *it != scenario);
+        steps.extend(changed.map(|it| NextStep::new(title, &longer(it, factor), Promise::Cures)));
+    }
+    steps
 }
 
-/// The same attack on the smallest cluster that is within the system's bound.
-fn more_servers(scenario: &Scenario) -> Option<NextStep> {
+fn run_longer(scenario: &Scenario) -> Vec<NextStep> {
+    let step = |factor| {
+        NextStep::new(
+            t!("Run longer"),
+            &longer(scenario, factor),
+            Promise::Finishes,
+        )
+    };
+    [4, 16, 64, 256].map(step).into()
+}
+
+/// The same attack on the smallest cluster that is within the system's bound on traitors.
+fn more_servers(scenario: &Scenario) -> Vec<NextStep> {
     let bound = systems::overview(scenario.spec.name).bound;
     let traitors = byzantine_nodes(scenario).len() as u32;
-    let is_too_small = |it: &Scenario| bound(it)?.threshold.map(|max| max < traitors);
-    is_too_small(scenario).filter(|it| *it)?;
-    let sizes = scenario.servers() + 1..=scenario.cast.roles()[0].bounds.1;
+    let mut sizes = scenario.servers()..=scenario.cast.roles()[0].bounds.1;
     // The bound depends only on the numbers, so the script is adapted once.
-    let n = sizes.into_iter().find(|n| {
-        let cast = scenario.cast.with(0, *n);
-        is_too_small(&Scenario {
-            cast,
+    let enough = sizes.find(|n| {
+        let larger = Scenario {
+            cast: scenario.cast.with(0, *n),
             ..scenario.clone()
-        }) == Some(false)
-    })?;
-    let title = t!("The same attack with n = {n}", n);
-    rerun(title, scenario, &attack::with_servers(scenario, n))
+        };
+        let bound = bound(&larger).filter(|it| it.setting == "byzantine");
+        bound.is_none_or(|it| it.threshold >= Some(traitors))
+    });
+    let step = |n| {
+        NextStep::new(
+            t!("The same attack with n = {n}", n),
+            &attack::with_servers(scenario, n),
+            Promise::Survives,
+        )
+    };
+    Vec::from_iter(enough.filter(|n| *n > scenario.servers()).map(step))
 }
 
-/// The first of the system's plain attacks with which as many traitors do harm.
-fn show_attack(scenario: &Scenario) -> Option<NextStep> {
-    let count = byzantine_nodes(scenario).len();
-    let attacks = attack::leading(scenario.spec).iter().filter(|_| count > 0);
-    let mut attacks = attacks.map(|behaviour| attack::with_traitors(scenario, count, behaviour));
-    let harmful = attacks.find(|it| {
-        let trial = finished(it, MAX_TRIAL_STEPS);
-        trial.is_some_and(|world| kind_of(world.as_ref()) <= OutcomeKind::NoQuorum)
-    })?;
-    rerun(t!("Show an attack that succeeds"), scenario, &harmful)
-}
-
-fn let_traitors_act(scenario: &Scenario) -> Option<NextStep> {
+/// As many traitors with their own behaviour and its occasion, or with one of the plain attacks.
+fn attacks(scenario: &Scenario, title: &str, promise: Promise) -> Vec<NextStep> {
     let traitors = byzantine_nodes(scenario);
-    let (_, own) = traitors.first()?;
-    let mut behaviours = [own].into_iter().chain(attack::leading(scenario.spec));
-    behaviours.find_map(|behaviour| {
-        let acting = attack::with_traitors(scenario, traitors.len(), behaviour);
-        rerun(t!("Let the traitor act"), scenario, &acting)
-    })
+    let Some((_, own)) = traitors.first() else {
+        return Vec::new();
+    };
+    let own = Some(own).filter(|_| promise == Promise::Acts);
+    let behaviours = own.into_iter().chain(attack::leading(scenario.spec));
+    behaviours
+        .map(|it| {
+            NextStep::new(
+                title,
+                &attack::with_traitors(scenario, traitors.len(), it),
+                promise,
+            )
+        })
+        .collect()
+}
+
+fn show_attack(scenario: &Scenario) -> Vec<NextStep> {
+    attacks(scenario, t!("Show an attack that succeeds"), Promise::Harms)
+}
+
+fn let_traitors_act(scenario: &Scenario) -> Vec<NextStep> {
+    attacks(scenario, t!("Let the traitor act"), Promise::Acts)
 }
 
 /// One more traitor, in a system whose main settings include their number.
-fn add_traitor(scenario: &Scenario) -> Option<NextStep> {
+fn add_traitor(scenario: &Scenario) -> Vec<NextStep> {
     let traitors = byzantine_nodes(scenario);
-    let is_offered = Field::primary(scenario).contains(&Field::Byzantine);
-    if !is_offered || traitors.len() + 1 >= scenario.servers().into() {
-        return None;
-    }
     let (title, behaviour) = match traitors.first() {
-        Some((_, own)) => (t!("Add one more traitor"), own),
-        None => (t!("Add a traitor"), attack::leading(scenario.spec).first()?),
+        Some((_, own)) => (t!("Add one more traitor"), Some(own)),
+        None => (t!("Add a traitor"), attack::leading(scenario.spec).first()),
     };
-    let more = attack::with_traitors(scenario, traitors.len() + 1, behaviour);
-    rerun(title, scenario, &more)
-}
-
-fn as_step(experiment: &'static Experiment) -> NextStep {
-    NextStep {
-        title: t(experiment.title).into(),
-        step: Step::Experiment(experiment),
-    }
-}
-
-fn recover(scenario: &Scenario) -> Option<NextStep> {
-    let recovery = RECOVERIES.iter().find(|it| it.plan(scenario).is_some());
-    recovery.map(as_step)
-}
-
-fn experiment(scenario: &Scenario) -> Option<NextStep> {
-    fitting(scenario).first().copied().map(as_step)
-}
-
-fn remove_faults(scenario: &Scenario) -> Option<NextStep> {
-    let mut calm = scenario.clone();
-    calm.script.retain(|it| it.fault.family == Family::Control);
-    rerun(t!("The same run without faults"), scenario, &calm)
-}
-
-fn default_settings(scenario: &Scenario) -> Option<NextStep> {
-    let usual = Scenario {
-        settings: scenario.spec.defaults(),
-        ..scenario.clone()
-    };
-    let usual = usual.with_timeouts_following(&Scenario::of(scenario.spec));
-    rerun(t!("Use the default settings"), scenario, &usual)
+    let count = traitors.len() + 1;
+    let fits =
+        Field::primary(scenario).contains(&Field::Byzantine) && count < scenario.servers().into();
+    let more = behaviour
+        .filter(|_| fits)
+        .map(|it| attack::with_traitors(scenario, count, it));
+    Vec::from_iter(more.map(|it| NextStep::new(title, &it, Promise::Acts)))
 }

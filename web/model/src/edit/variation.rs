@@ -5,6 +5,7 @@ mod relatives;
 use super::rules;
 use super::setup::{ScriptLoss, check, script_losses, with_count};
 use quorumscope_core::analysis::comparable::family;
+use quorumscope_core::analysis::outcome::{Cause, without};
 use quorumscope_core::engine::base::problem::Problem;
 use quorumscope_core::engine::fault::{FaultInjection, sentence};
 use quorumscope_core::engine::model::knob::ParameterType;
@@ -37,11 +38,22 @@ pub enum Variation {
     Nodes(u16),
     /// Omits the script action at this index.
     Without(usize),
+    /// Omits several actions, or resets settings: `without:1,2,settings.w`.
+    WithoutCauses(Rc<[Cause]>),
     /// A setting has this value.
     Setting(Rc<str>, Json),
 }
 
 impl Variation {
+    /// The run without these causes of an outcome.
+    #[must_use]
+    pub fn without(causes: &[Cause]) -> Self {
+        match causes {
+            [Cause::Action(index)] => Self::Without(*index),
+            _ => Self::WithoutCauses(causes.into()),
+        }
+    }
+
     /// How the second run differs and, if there is one, the third.
     #[must_use]
     pub fn runs(&self) -> (Self, Option<Self>) {
@@ -69,6 +81,18 @@ impl Display for Variation {
             Self::Systems([second, third]) => write!(f, "{second},{third}"),
             Self::Nodes(count) => write!(f, "nodes:{count}"),
             Self::Without(index) => write!(f, "without:{}", index + 1),
+            Self::WithoutCauses(causes) => {
+                let item = |cause: &Cause| match cause {
+                    Cause::Action(index) => (index + 1).to_string(),
+                    Cause::Setting(path) => path.clone(),
+                    _ => String::new(),
+                };
+                write!(
+                    f,
+                    "without:{}",
+                    Vec::from_iter(causes.iter().map(item)).join(",")
+                )
+            }
             Self::Setting(name, Json::String(value)) => write!(f, "{name}:{value}"),
             Self::Setting(name, value) => write!(f, "{name}:{value}"),
         }
@@ -96,12 +120,12 @@ impl FromStr for Variation {
         Ok(match name {
             "nodes" => Self::Nodes(value.parse().map_err(|_| expected())?),
             "without" => {
-                let index = value.parse::<usize>().ok();
-                Self::Without(
-                    index
-                        .and_then(|index| index.checked_sub(1))
-                        .ok_or_else(expected)?,
-                )
+                let cause = |item: &str| match item.parse::<usize>() {
+                    Ok(number) => number.checked_sub(1).map(Cause::Action),
+                    Err(_) => Some(Cause::Setting(item.into())),
+                };
+                let causes: Option<Vec<Cause>> = value.split(',').map(cause).collect();
+                Self::without(&causes.ok_or_else(expected)?)
             }
             name => {
                 let plain = || Json::String(value.into());
@@ -145,6 +169,15 @@ pub fn apply_variation(first: &Scenario, variation: &Variation) -> Result<Varied
             let mut scenario = first.clone();
             scenario.script.remove(*index);
             without_omissions(scenario)
+        }
+        Variation::WithoutCauses(causes) => {
+            let problem = || {
+                Problem::new(
+                    "without",
+                    t!("names an action or a changed setting that this run lacks, or needs"),
+                )
+            };
+            without_omissions(without(first, causes).ok_or_else(problem)?)
         }
         Variation::Setting(name, value) => {
             let mut document = first.to_value();
@@ -279,6 +312,9 @@ pub fn title(first: &Scenario, variation: &Variation) -> String {
                 .map_or("", |action| action.fault.noun);
             t!("Without {what}", what = noun)
         }
+        Variation::WithoutCauses(causes) => {
+            t!("Without the {count:cause|causes}", count = causes.len())
+        }
         Variation::Setting(..) if *variation == rules::restored() => t!("With all rules").into(),
         Variation::Setting(name, value) => {
             let mut parameters = first.spec.knobs.iter();
@@ -389,6 +425,7 @@ mod tests {
             "raft,paxos",
             "nodes:7",
             "without:1",
+            "without:1,3,settings.w",
             "quorum:2",
             "reads:local",
             "no_op:true",

@@ -21,7 +21,7 @@ const LINE: f32 = 15.0;
 /// # Errors
 /// Says so if the figure is too high for the size.
 pub fn svg(outcome: &Outcome, membership: &Membership, size: Size) -> Result<String, String> {
-    let (title, room) = (t(outcome.kind().title()), figure::room(size));
+    let (title, room) = (t(outcome.title()), figure::room(size));
     // A reason is short, so a slide shows it as large as it fits.
     let zooms: &[f32] = match size {
         Size::Slide => &[1.6, 1.4, 1.2, 1.0],
@@ -52,7 +52,7 @@ fn draw(outcome: &Outcome, membership: &Membership, width: f32) -> (Scene, f32) 
         OutcomeKind::Tolerated | OutcomeKind::Normal => Ink::Good,
         _ => Ink::Warn,
     };
-    let title = t(outcome.kind().title());
+    let title = t(outcome.title());
     sheet.text(at(0.0, 10.0), title, (18.0, ink), Align::Start);
     sheet.embolden();
     match outcome.figure() {

@@ -31,7 +31,7 @@ const MIN_DELAY: Span = Span::from_ms(1);
 /// Above this count the stored ticks are downsampled, to bound memory.
 const MAX_KEPT: usize = 16 * MAX_TICKS;
 /// The classes of timeline markers, with their descriptions.
-pub const TICKS: [(&str, &str); 7] = [
+pub const TICKS: [(&str, &str); 8] = [
     ("answer", text!("a client accepted a response")),
     (
         "view",
@@ -39,6 +39,7 @@ pub const TICKS: [(&str, &str); 7] = [
     ),
     ("order", text!("a fault or other action began")),
     ("lifted", text!("a fault or other action ended")),
+    ("cause", text!("a fault that caused the outcome")),
     ("bad", text!("a property was violated")),
     ("note", text!("a note by the scenario's author")),
     (

@@ -41,6 +41,7 @@ impl State {
                     count = servers
                 ),
                 offer_default: false,
+                offer_reload: false,
             });
             return;
         };

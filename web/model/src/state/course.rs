@@ -260,6 +260,7 @@ impl Course<'_> {
             is_error: true,
             text,
             offer_default: false,
+            offer_reload: false,
         });
     }
 }

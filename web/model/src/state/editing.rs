@@ -177,6 +177,7 @@ impl State {
                 problem
             ),
             offer_default: false,
+            offer_reload: false,
         });
     }
 }

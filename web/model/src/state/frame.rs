@@ -104,6 +104,11 @@ impl State {
         self.track.is_stale()
             || self.track.is_sweeping()
             || self.track.is_searching()
+            || self
+                .track
+                .explanation
+                .as_ref()
+                .is_some_and(|it| !it.is_seen)
             || self.view.present.now != self.track.session.now()
             || self.view.clock.playing != self.playback.playing
             || self.view.clock.busy != self.track.session.busy()
@@ -149,7 +154,10 @@ impl State {
             false => self.is_stale() || self.comparison_lags(),
         };
         let session = &self.track.session;
-        lags || session.busy() || session.is_precomputing() || self.lesson.evaluation.is_some()
+        lags || self.track.is_explaining()
+            || session.busy()
+            || session.is_precomputing()
+            || self.lesson.evaluation.is_some()
     }
 
     /// Whether to request another animation frame.
@@ -157,6 +165,8 @@ impl State {
         let session = &self.track.session;
         let busy = self.playback.is_advancing() || session.busy() || session.is_precomputing();
         let busy = busy || self.lesson.evaluation.is_some() || self.comparison_lags();
-        busy || self.narration.announcer.is_pending() || self.is_stale()
+        busy || self.track.is_explaining()
+            || self.narration.announcer.is_pending()
+            || self.is_stale()
     }
 }

@@ -122,6 +122,7 @@ impl State {
         let mut sentences = warnings(&self.environment.address(), requested.scenario.spec);
         if !sentences.is_empty() {
             let earlier = self.notice.take();
+            let offer_reload = earlier.as_ref().is_some_and(|it| it.offer_reload);
             let (is_error, offer_default) = earlier
                 .as_ref()
                 .map_or((false, false), |it| (it.is_error, it.offer_default));
@@ -130,6 +131,7 @@ impl State {
                 is_error,
                 text: sentences.join(" "),
                 offer_default,
+                offer_reload,
             });
         }
         self.track.expected.clone_from(&requested.fingerprint);
@@ -245,6 +247,7 @@ impl State {
             is_error: false,
             text,
             offer_default: false,
+            offer_reload: false,
         });
     }
 
@@ -261,7 +264,7 @@ impl State {
             self.notice = Some(Notice {
                 is_error: false,
                 text: t!("This run no longer fits in a link, so the URL will not restore it. Save it as a file.").into(),
-                offer_default: false,
+                offer_default: false, offer_reload: false,
             });
         }
         self.track.link = link.unwrap_or_default().into();

@@ -1,13 +1,19 @@
 //! Computes the run's outcome once it has one, and lets playback rest on the gravest violation.
 
-use super::{Controller, Signal, State};
+use super::track::Explained;
+use super::{Controller, SLICE_MS, Signal, State};
 use crate::action::Navigation;
 use crate::edit::next_step::next_step;
 use crate::view::{Explanation, ReasonMode};
 use quorumscope_core::analysis::outcome;
+use quorumscope_core::analysis::outcome::slices::advance;
+use quorumscope_core::analysis::outcome::trials::Trials;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::scenario::Scenario;
 use std::rc::Rc;
+use std::task::Poll;
 
-/// An outcome replays the run at once, so a longer run gets one only on request.
+/// An outcome replays the run, so a longer run gets one only on request.
 const MAX_UNASKED_EVENTS: u64 = 1_000_000;
 
 /// Explains the outcome.
@@ -17,11 +23,40 @@ impl Controller for Explaining {
     fn on(&self, state: &mut State, signal: Signal<'_>) {
         match signal {
             Signal::RunChanged => state.track.explanation = None,
-            Signal::Advanced => state.rest_on_violation(),
-            Signal::Refreshing => state.derived.explanation = state.explain_outcome(),
+            Signal::Advanced => {
+                state.rest_on_violation();
+                state.continue_explaining();
+            }
+            Signal::Refreshing => {
+                state.derived.explanation = state.explain_outcome();
+                if let Some(known) = &mut state.track.explanation {
+                    known.is_seen = true;
+                }
+            }
             _ => {}
         }
     }
+}
+
+/// The outcome at an instant. It comes from a run of its own, so it does not depend on how the page
+/// got there.
+async fn explain(scenario: Rc<Scenario>, at: Time) -> Option<Rc<Explanation>> {
+    let world = Trials::with_budget(u64::MAX)
+        .run_until(&scenario, at, &|_| false)
+        .await?;
+    let outcome = outcome::explain(&*world).await?;
+    Some(Rc::new(Explanation {
+        outcome,
+        next: None,
+    }))
+}
+
+async fn add_next_step(
+    scenario: Rc<Scenario>,
+    outcome: outcome::Outcome,
+) -> Option<Rc<Explanation>> {
+    let next = next_step(&scenario, &outcome).await;
+    Some(Rc::new(Explanation { outcome, next }))
 }
 
 impl State {
@@ -41,7 +76,11 @@ impl State {
     fn may_rest(&self) -> bool {
         let view = &self.view;
         let is_free = !view.ui.mode.embed && !self.player.looping && view.notes.is_empty();
-        self.playback.playing && is_free && view.can_explain() && view.volunteers_reason()
+        self.playback.playing
+            && is_free
+            && view.can_explain()
+            && view.has_own_reasons()
+            && view.volunteers_reason()
     }
 
     /// Pauses when playback has just passed a violation than which the system has none graver.
@@ -80,31 +119,67 @@ impl State {
         if violation.is_none() && (!present.ended && !is_steady || is_asking) {
             return None;
         }
-        if let Some((_, known)) = track.explanation.as_ref().filter(|it| it.0 == violation) {
-            return known.clone();
-        }
-        if present.events > MAX_UNASKED_EVENTS && ui.bottom.reason != ReasonMode::Asked {
-            return None;
-        }
-        let outcome = match violation.is_some() || present.ended {
-            true => reader.with_world(outcome::of),
-            // Playback ends where only repeats are left, but the outcome is that at the time limit.
-            false => outcome::of(outcome::finished(&track.scenario, u64::MAX)?.as_ref()),
-        };
-        let explanation = outcome.map(|outcome| {
-            let next = next_step(&track.scenario, outcome.kind());
-            Rc::new(Explanation { outcome, next })
-        });
-        let has_rested = !self.playback.playing && !self.player.paused_by_user;
-        if let Some(it) = explanation
+        let is_over = present.ended || is_steady;
+        let is_asked = ui.bottom.reason == ReasonMode::Asked;
+        if track
+            .explanation
             .as_ref()
-            .filter(|_| has_rested && self.view.clock.playing)
+            .is_none_or(|it| it.violation != violation)
+        {
+            // One step of a user's program can take longer than a frame.
+            let is_costly = present.events > MAX_UNASKED_EVENTS
+                || present.spec.is_programmable() && !ui.mode.has_sliders;
+            let is_shown = is_over && ui.place.study.is_none() || ui.mode.has_sliders;
+            let is_unwanted = !is_shown && !self.view.has_own_reasons();
+            if !is_asked && (is_costly || is_unwanted) {
+                return None;
+            }
+            // Playback ends where only repeats are left, but the outcome is that at the time limit.
+            let at = if is_over { Time::NEVER } else { present.now };
+            let has_rested = !self.playback.playing && !self.player.paused_by_user;
+            self.track.explanation = Some(Explained {
+                violation,
+                work: Some(Box::pin(explain(Rc::clone(&track.scenario), at))),
+                result: None,
+                is_seen: false,
+                announces: has_rested && self.view.clock.playing,
+            });
+            self.continue_explaining();
+        }
+        let known = self.track.explanation.as_mut()?;
+        if let Some(result) = known
+            .result
+            .as_ref()
+            .filter(|_| std::mem::take(&mut known.announces))
         {
             self.narration
                 .announcer
-                .queue_user_action(it.outcome.says());
+                .queue_user_action(result.outcome.says());
         }
-        self.track.explanation = Some((violation, explanation.clone()));
-        explanation
+        known.result.clone()
+    }
+
+    /// Gives the replays their share of a frame.
+    fn continue_explaining(&mut self) {
+        let Some(mut known) = self.track.explanation.take_if(|it| it.work.is_some()) else {
+            return;
+        };
+        let stop = self.deadline(SLICE_MS);
+        while let Some(work) = &mut known.work {
+            if let Poll::Ready(result) = advance(work) {
+                // The reason does not wait for the trial runs of the next step.
+                known.work = match (&known.result, &result) {
+                    (None, Some(it)) => Some(Box::pin(add_next_step(
+                        Rc::clone(&self.track.scenario),
+                        it.outcome.clone(),
+                    ))),
+                    _ => None,
+                };
+                (known.result, known.is_seen) = (result, false);
+            } else if stop.passed() {
+                break;
+            }
+        }
+        self.track.explanation = Some(known);
     }
 }

@@ -113,6 +113,7 @@ fn cannot_open(problem: &Problem) -> Notice {
             problem
         ),
         offer_default: true,
+        offer_reload: false,
     }
 }
 
@@ -132,6 +133,7 @@ fn ignored_notice(errors: &[String], requested: &RequestedRun) -> Option<Notice>
             problems = all.join(" ")
         ),
         offer_default: false,
+        offer_reload: false,
     })
 }
 

@@ -22,6 +22,7 @@ use quorumscope_core::analysis::adversary::{AdversarySearch, SearchOutcome};
 use quorumscope_core::analysis::chart::sweep::Sweeping;
 use quorumscope_core::analysis::chart::{Pick, Plot};
 use quorumscope_core::analysis::forecast::Forecast;
+use quorumscope_core::analysis::outcome::slices::Sliced;
 use quorumscope_core::analysis::preset::Preset;
 use quorumscope_core::engine::base::time::{Span, Time};
 use quorumscope_core::engine::model::protocol::NodeId;
@@ -33,8 +34,18 @@ use std::rc::Rc;
 /// How many of the latest narration lines are candidates for the caption.
 const RECENT_LINES: usize = 8;
 
-/// An explanation, with the severity and the time of the violation that it is for, if any.
-type Explained = (Option<(u8, Time)>, Option<Rc<Explanation>>);
+/// The explanation of an outcome, which is worked out over several frames.
+pub(crate) struct Explained {
+    /// The severity and the time of the violation that it is for, if any.
+    pub(crate) violation: Option<(u8, Time)>,
+    /// The replays, until they are done.
+    pub(crate) work: Option<Sliced<'static, Option<Rc<Explanation>>>>,
+    pub(crate) result: Option<Rc<Explanation>>,
+    /// Whether a view has been built since the result last changed.
+    pub(crate) is_seen: bool,
+    /// Whether the result is still to be read out.
+    pub(crate) announces: bool,
+}
 
 /// A run on the page.
 pub struct Track {
@@ -190,6 +201,13 @@ impl Track {
     pub(crate) fn is_searching(&self) -> bool {
         self.search_outcome()
             .is_some_and(|search_outcome| !search_outcome.over)
+    }
+
+    /// Whether the replays for an explanation are unfinished.
+    pub(crate) fn is_explaining(&self) -> bool {
+        self.explanation
+            .as_ref()
+            .is_some_and(|it| it.work.is_some())
     }
 
     /// Whether the DOM is outdated.

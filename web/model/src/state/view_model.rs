@@ -8,7 +8,7 @@ use crate::run::phases::{PhaseState, Progress, phases};
 use crate::run::playback::Playback;
 use crate::run::time_scale::TimeScale;
 use crate::run::timeline::Timeline;
-use crate::view::{Clock, Ui, View};
+use crate::view::{Clock, Explanation, Ui, View};
 use quorumscope_core::engine::base::time::Time;
 use std::rc::Rc;
 
@@ -45,7 +45,7 @@ impl State {
             phases: self.phases(),
             common_horizon: track.session.common_horizon(),
             forecast: track.forecast,
-            ticks: self.ticks(&timeline),
+            ticks: self.ticks(&timeline, derived.explanation.as_deref()),
             timeline,
             diagram_scale: track.marks.scale.clone(),
             repeats: track.marks.repeats.repeated().into(),
@@ -111,7 +111,7 @@ impl State {
 
     /// The timeline's markers: none while faults are hidden, and no future ones while a lesson asks
     /// for a prediction.
-    fn ticks(&self, timeline: &Timeline) -> Rc<[Tick]> {
+    fn ticks(&self, timeline: &Timeline, explanation: Option<&Explanation>) -> Rc<[Tick]> {
         let notes = self
             .narration
             .notes
@@ -119,6 +119,12 @@ impl State {
             .iter()
             .map(|note| (note.at, "note"));
         let ticks = self.track.marks.ticks(timeline).into_iter().chain(notes);
+        let causes = explanation.map_or(&[][..], |it| it.outcome.causes()).iter();
+        let mut causes = Vec::from_iter(
+            causes.filter_map(|it| Some((it.action(&self.track.scenario)?.at, "cause"))),
+        );
+        causes.dedup();
+        let ticks = ticks.chain(causes);
         let now = self.track.session.now();
         match (self.ui.mode.hides_faults, self.ui.hides_future()) {
             (true, _) => [].into(),

@@ -3,7 +3,7 @@
 use super::View;
 use crate::edit::next_step::NextStep;
 use crate::ui::BottomPanel;
-use quorumscope_core::analysis::outcome::Outcome;
+use quorumscope_core::analysis::outcome::{Outcome, OutcomeKind};
 use quorumscope_core::engine::check::common_properties::PROGRESS;
 use quorumscope_core::engine::world::World;
 use quorumscope_core::systems::declared::explains_outcomes;
@@ -30,14 +30,16 @@ pub enum ReasonMode {
 }
 
 impl View {
-    /// Whether this run's outcome can be told: its system explains outcomes, and the page hides
-    /// nothing and shows no second run.
+    /// Whether the system has reasons with pictures of its own.
+    #[must_use]
+    pub fn has_own_reasons(&self) -> bool {
+        explains_outcomes(self.scenario.spec.name)
+    }
+
+    /// Whether this run's outcome can be told: the page hides nothing and shows no second run.
     #[must_use]
     pub fn can_explain(&self) -> bool {
-        explains_outcomes(self.scenario.spec.name)
-            && self.is_global_view()
-            && !self.ui.hides_future()
-            && self.comparison.is_none()
+        self.is_global_view() && !self.ui.hides_future() && self.comparison.is_none()
     }
 
     /// Whether the run is over, has Byzantine nodes, and none of them has deviated.
@@ -82,7 +84,13 @@ impl View {
     /// The explanation, if it is shown below the stage.
     #[must_use]
     pub fn shown_explanation(&self) -> Option<&Explanation> {
-        let is_shown = self.ui.bottom.reason == ReasonMode::Asked || self.volunteers_reason();
-        self.explanation.as_deref().filter(|_| is_shown)
+        let explanation = self.explanation.as_deref()?;
+        // Words alone displace a diagram only after a failure, and never a chart.
+        let has_failed = self.is_over() && explanation.outcome.kind() < OutcomeKind::NotAttacked;
+        let is_worth_room = self.has_own_reasons()
+            || has_failed && !matches!(self.ui.bottom.panel, BottomPanel::Chart(_));
+        let is_shown =
+            self.ui.bottom.reason == ReasonMode::Asked || self.volunteers_reason() && is_worth_room;
+        is_shown.then_some(explanation)
     }
 }

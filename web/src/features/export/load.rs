@@ -225,5 +225,6 @@ fn notify(context: &PageContext, bad: bool, text: String) {
         is_error: bad,
         text,
         offer_default: false,
+        offer_reload: false,
     }))));
 }

@@ -4,11 +4,11 @@ use crate::widgets::{PageContext, collapsible, glossed};
 use quorumscope_core::analysis::opening::Opening;
 use quorumscope_core::engine::fault::behaviours::PUPPET;
 use quorumscope_core::systems::presets;
-use quorumscope_core::{systems, t};
+use quorumscope_core::t;
 use quorumscope_model::action::{Action, Change, UiAction};
+use quorumscope_model::edit::experiments::fitting;
 use quorumscope_model::edit::setup::with_traitors;
-use quorumscope_model::narration::lessons;
-use quorumscope_model::ui::{PageRegion, Panel};
+use quorumscope_model::ui::PageRegion;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
@@ -27,37 +27,33 @@ pub(crate) fn has_suggestion(context: &PageContext) -> bool {
         && (!is_read_only(context) || context.view.preset.is_some())
 }
 
-/// The suggestion: what to watch for in this run or what it demonstrated, and a button for what to
-/// try next.
+/// The suggestion: what to watch for in this run, and its counterpart or the first experiment.
 pub(crate) fn next(context: &PageContext) -> Html {
     let view = &context.view;
     if let Some(preset) = view.preset.filter(|_| is_read_only(context)) {
         return html! { <p><b>{ t!("Watch for:") }{ " " }</b>{ glossed(t(preset.watch)) }</p> };
     }
-    let lesson = view.reader.with_world(lessons::next);
-    let other = view.preset.and_then(|preset| preset.counterpart);
-    let now = lesson.action.filter(|_| view.preset.is_none());
-    let (button, then) = match other.and_then(presets::find) {
-        Some(other) => (
+    let other = view
+        .preset
+        .and_then(|preset| presets::find(preset.counterpart?));
+    let step = match other {
+        Some(other) => Some((
             t!("Compare: {run}", run = t(other.title)),
-            Some(other.scenario()),
-        ),
-        None => (lesson.button, lesson.scenario),
-    };
-    // The run's outcome and the next question follow the "Watch for" text.
-    let text = match view.preset {
-        Some(preset) if lesson.demonstrated && other.is_none() => {
-            format!("{} {}", t(preset.watch), lesson.text)
+            Change::Watch(Rc::new(other.scenario())),
+        )),
+        None => {
+            (fitting(&view.scenario).first()).map(|it| (t(it.title).into(), Change::Experiment(it)))
         }
-        Some(preset) => t(preset.watch).into(),
-        None => lesson.text,
     };
-    // The outcome replaces the preset's description.
+    let (button, onclick) = step.map(|(title, it)| (title, change(context, it))).unzip();
+    let text = match view.preset {
+        Some(preset) => t(preset.watch),
+        None if view.scenario.script.is_empty() => t(view.scenario.spec.says),
+        None => t!("This is your own scenario."),
+    };
     let story = view
         .preset
-        .filter(|_| !lesson.demonstrated || other.is_some());
-    let story =
-        story.map(|preset| html! { <span class="story">{ glossed(t(preset.story)) }</span> });
+        .map(|preset| html! { <span class="story">{ glossed(t(preset.story)) }</span> });
     // Collapse the opening preset's description, so that the settings come first.
     let opening = Opening::of(view.scenario.spec.name).preset;
     let (story, about) = match view.preset.map(|preset| preset.name) == opening {
@@ -65,18 +61,10 @@ pub(crate) fn next(context: &PageContext) -> Html {
         false => (story, None),
     };
     let about = about.map(|story| collapsible(context, "about", t!("About this scenario"), story));
-    let is_browsing = now.is_none() && view.ui.shown_panel() == Some(Panel::Presets);
-    let leads_nowhere =
-        then.is_none() && (is_browsing || systems::presets_of(view.scenario.spec.name).is_empty());
-    let onclick = match (now, then) {
-        (Some(entry), _) => change(context, Change::Inject(entry)),
-        (None, Some(scenario)) => change(context, Change::Watch(Rc::new(scenario))),
-        (None, None) => gallery(context),
-    };
     html! {
         <>
             <p key="says" tabindex="-1">{ story }<b hidden={view.preset.is_none()}>{ t!("Watch for:") }{ " " }</b>{ glossed(text) }</p>
-            <button key="next" type="button" class="button strong" hidden={leads_nowhere} {onclick}>{ button }</button>
+            <button key="next" type="button" class="button strong" hidden={button.is_none()} {onclick}>{ button.clone() }</button>
             { play_byzantine_button(context) }
             { about }
         </>
@@ -113,14 +101,5 @@ fn change(context: &PageContext, change: Change) -> Callback<MouseEvent> {
         }
         act.emit(Action::Change(change.clone()));
         act.emit(Action::Ui(UiAction::ScrollTo(PageRegion::Stage)));
-    })
-}
-
-/// Opens the gallery, and shows it.
-fn gallery(context: &PageContext) -> Callback<MouseEvent> {
-    let act = context.act.clone();
-    Callback::from(move |_| {
-        act.emit(Action::Ui(UiAction::OpenPanel(Panel::Presets)));
-        act.emit(Action::Ui(UiAction::ScrollTo(PageRegion::Panel)));
     })
 }

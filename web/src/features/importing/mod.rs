@@ -139,6 +139,7 @@ fn notice(is_error: bool, text: String) -> Action {
         is_error,
         text,
         offer_default: false,
+        offer_reload: false,
     };
     UiAction::Notify(Some(notice)).into()
 }

@@ -108,6 +108,7 @@ const fn error(text: String) -> Notice {
         is_error: true,
         text,
         offer_default: false,
+        offer_reload: false,
     }
 }
 

@@ -275,6 +275,7 @@ impl Course<'_> {
             is_error: false,
             text,
             offer_default: false,
+            offer_reload: false,
         });
     }
 }

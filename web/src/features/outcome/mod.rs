@@ -1,4 +1,4 @@
-//! The reason for a run's outcome, below the stage: a picture, two sentences and one next step.
+//! The reason for a run's outcome, below the stage: a picture, a few sentences and one next step.
 
 mod roll;
 mod timeline;
@@ -7,12 +7,13 @@ mod votes;
 use crate::browser::icons::icon;
 use crate::features::{Feature, Slot};
 use crate::widgets::PageContext;
-use quorumscope_core::analysis::outcome::OutcomeKind;
 use quorumscope_core::analysis::outcome::figure::Figure;
+use quorumscope_core::analysis::outcome::{Outcome, OutcomeKind};
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::t;
 use quorumscope_model::action::{Action, Change, Edit, Navigation, UiAction, commands};
-use quorumscope_model::edit::next_step::{NextStep, Step};
+use quorumscope_model::edit::next_step::{NextStep, Promise};
+use quorumscope_model::edit::variation::Variation;
 use quorumscope_model::state::Controller;
 use quorumscope_model::state::outcome::Explaining;
 use quorumscope_model::ui::PageRegion;
@@ -65,13 +66,15 @@ fn panel(context: &PageContext, Explanation { outcome, next }: &Explanation) -> 
     ]);
     html! {
         <section class={classes!("explanation", tone)} data-outcome={outcome.kind().name()} tabindex="0" aria-labelledby="why-title" aria-describedby="why-says">
-            <h2 id="why-title">{ t(outcome.kind().title()) }</h2>
+            <h2 id="why-title">{ t(outcome.title()) }</h2>
             { figure }
             <div class="words">
                 <p id="why-says"><span>{ fact }{ " " }</span><span>{ cause }</span></p>
                 <div class="steps">
-                    { next.map(|next| next_button(context, next)) }
+                    if can_change && !outcome.remedy().is_empty() { { without_button(context, outcome) } }
                     if offers_audit { <button type="button" class="button" onclick={context.on(Change::Audit(true))}>{ t!("Who can prove it?") }</button> }
+                    // It arrives last, and must not move the others.
+                    { next.map(|next| next_button(context, next)).unwrap_or_default() }
                 </div>
             </div>
             <button type="button" class="button icon bare close" aria-label={t!("Close the reason")} onclick={close}>{ icon("cross") }</button>
@@ -79,17 +82,35 @@ fn panel(context: &PageContext, Explanation { outcome, next }: &Explanation) -> 
     }
 }
 
+/// Plays the run without the causes beside this one, from the instant at which the two part.
+fn without_button(context: &PageContext, outcome: &Outcome) -> Html {
+    let (causes, scenario) = (outcome.remedy(), &context.view.scenario);
+    let start = causes
+        .iter()
+        .map(|it| it.action(scenario).map(|it| it.at))
+        .min();
+    let mut actions: Vec<Action> = vec![
+        UiAction::Compare(Some(Variation::without(causes))).into(),
+        Navigation::PauseAt(start.flatten().unwrap_or_default()).into(),
+        UiAction::ScrollTo(PageRegion::Playback).into(),
+        UiAction::ScrollTo(PageRegion::Stage).into(),
+    ];
+    actions
+        .extend((!context.view.ui.preferences.reduced_motion).then(|| Navigation::Toggle.into()));
+    html! { <button type="button" class="button" title={t!("Play the run without the cause beside this one")} onclick={context.on_all(actions)}>{ t!("Without it") }</button> }
+}
+
 fn next_button(context: &PageContext, next: &NextStep) -> Html {
-    let mut actions: Vec<Action> = match next.step {
-        Step::Rerun(ref scenario) => vec![Change::Watch(Rc::clone(scenario)).into()],
-        Step::Experiment(experiment) => vec![Change::Experiment(experiment).into()],
-        Step::Extend(until) => vec![
+    let until = next.scenario.until;
+    let mut actions: Vec<Action> = match next.promise {
+        Promise::Finishes => vec![
             Action::Edit(Edit::standalone(move |it| Scenario {
                 until,
                 ..it.clone()
             })),
             Navigation::End.into(),
         ],
+        _ => vec![Change::Watch(Rc::clone(&next.scenario)).into()],
     };
     // The button goes away with the old run, so the focus must not stay on it.
     actions.push(UiAction::ScrollTo(PageRegion::Verdict).into());

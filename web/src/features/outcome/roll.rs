@@ -10,13 +10,8 @@ const MAX_NAMED: usize = 8;
 const MAX_BOXES: usize = 48;
 
 /// Each presence in the order of the row, with its class and its entry in the key.
-const PRESENCES: [(Presence, &str, &str); 5] = [
+const PRESENCES: [(Presence, &str, &str); 4] = [
     (Presence::Correct, "correct", text!("correct, answering")),
-    (
-        Presence::AnsweringTraitor,
-        "traitor answering",
-        text!("Byzantine, answering"),
-    ),
     (Presence::Traitor, "traitor", text!("Byzantine")),
     (Presence::Unreachable, "unreachable", text!("unreachable")),
     (Presence::Down, "down", text!("crashed")),

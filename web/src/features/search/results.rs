@@ -204,6 +204,7 @@ fn run(act: &Callback<Action>, name: &'static str, term: Option<&'static Term>) 
                     "The example could not be loaded. The run below is unchanged."
                 )),
                 offer_default: false,
+                offer_reload: false,
             };
             return act.emit(UiAction::Notify(Some(notice)).into());
         };

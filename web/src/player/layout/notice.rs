@@ -30,10 +30,7 @@ pub(crate) fn notices(context: &PageContext, retry: Option<Callback<MouseEvent>>
         .zip(notice.as_ref());
     let editable = rejected.is_some_and(|(file, notice)| file.notice == notice.text);
     let edit = UiAction::ShowDialog(Some(Dialog::Editor(EditorStart::Rejected)));
-    let lacks_part = notice.as_ref().is_some_and(|it| {
-        it.text
-            .contains(t!("a part of the page could not be loaded"))
-    });
+    let lacks_part = notice.as_ref().is_some_and(|it| it.offer_reload);
     let retry =
         retry.or_else(|| (lacks_part && offer).then(|| Callback::from(|_| window::reload())));
     html! {

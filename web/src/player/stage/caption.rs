@@ -89,7 +89,7 @@ fn reason(view: &View) -> Option<Html> {
         .outcome;
     let bad = (outcome.kind() == OutcomeKind::Violated).then_some("bad");
     Some(
-        html! { <p class={classes!("caption", "reason", bad)}><span class="says">{ outcome.says() }</span></p> },
+        html! { <p class={classes!("caption", "reason", bad)}><span class="says">{ outcome.brief() }</span></p> },
     )
 }
 

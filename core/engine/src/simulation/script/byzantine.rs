@@ -37,7 +37,10 @@ impl Run {
             if !(is_program
                 && matches!(to, To::One(to) if (cast.servers()..cast.total()).contains(&to.0)))
             {
-                self.state.deviations.compare(who, to, body, is_program);
+                let reaches_all = recipients.iter().all(|it| self.twin_reaches(who.1, *it));
+                self.state
+                    .deviations
+                    .compare(who, to, body, is_program, reaches_all);
             }
         }
         for to in recipients.into_iter().filter(|to| *to != who.0) {

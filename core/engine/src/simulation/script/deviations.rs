@@ -36,15 +36,19 @@ struct Statement {
     /// The recipient, if there is only one: replies to two clients do not conflict.
     to: Option<NodeId>,
     label: Label,
+    /// Whether it is kept from a recipient, and no other twin has sent the same.
+    is_withheld: bool,
 }
 
 impl Statement {
-    /// Whether two twins say different things about the same view and sequence number.
-    fn conflicts_with(&self, other: &Self) -> bool {
+    /// Whether two twins speak about the same view and sequence number.
+    fn is_parallel_to(&self, other: &Self) -> bool {
         let subject = |it: &Self| (it.kind, it.to, it.label.view, it.label.sequence);
-        self.twin != other.twin
-            && subject(self) == subject(other)
-            && self.label.digest != other.label.digest
+        self.twin != other.twin && subject(self) == subject(other)
+    }
+
+    fn conflicts_with(&self, other: &Self) -> bool {
+        self.is_parallel_to(other) && self.label.digest != other.label.digest
     }
 }
 
@@ -82,11 +86,18 @@ impl Deviations {
     ///
     /// A program's messages have no view or sequence number. Those that two twins send alike cancel
     /// out, and any others of one kind conflict, whoever receives them.
-    pub(crate) fn compare(&mut self, (node, twin): TwinId, to: &To, body: &Body, is_program: bool) {
+    pub(crate) fn compare(
+        &mut self,
+        (node, twin): TwinId,
+        to: &To,
+        body: &Body,
+        is_program: bool,
+        reaches_all: bool,
+    ) {
         let Some(index) = self.index_of(node) else {
             return;
         };
-        let statement = Statement {
+        let mut statement = Statement {
             twin,
             kind: body.kind,
             to: match to {
@@ -94,6 +105,7 @@ impl Deviations {
                 _ => None,
             },
             label: body.label,
+            is_withheld: !reaches_all && !is_program,
         };
         let sent = &mut self.0[index].sent;
         let is_alike = |it: &Statement| is_program && it.twin != twin && it.label == body.label;
@@ -103,6 +115,11 @@ impl Deviations {
         }
         if sent.iter().any(|it| it.conflicts_with(&statement)) {
             return self.record(node);
+        }
+        for other in sent.iter_mut() {
+            if other.is_parallel_to(&statement) {
+                (other.is_withheld, statement.is_withheld) = (false, false);
+            }
         }
         if sent.len() == REMEMBERED {
             sent.remove(0);
@@ -126,10 +143,11 @@ impl Run {
         }
     }
 
-    /// At the end of the run, warns about each action whose node has not deviated.
+    /// At the end of the run, warns about each action whose node has neither lied nor withheld.
     pub(crate) fn warn_of_idle_traitors(&mut self) {
         if !self.state.deviations.0.is_empty() && self.is_over() {
-            for watched in &self.state.deviations.0 {
+            let all = self.state.deviations.0.iter();
+            for watched in all.filter(|it| !it.sent.iter().any(|it| it.is_withheld)) {
                 (self.event_log.warnings).insert(watched.action, watched.warning);
             }
         }

@@ -68,7 +68,7 @@ impl Counts {
     }
 }
 
-pub(super) fn read(world: &dyn World, commander: NodeId) -> Counts {
+pub(super) async fn read(world: &dyn World, commander: NodeId) -> Counts {
     let mut votes: Vec<Votes> = vec![Vec::new(); world.nodes()];
     let mut decisions = vec![None; world.nodes()];
     let mut late = 0;
@@ -87,7 +87,8 @@ pub(super) fn read(world: &dyn World, commander: NodeId) -> Counts {
             decisions[index] = decisions[index].or(decision);
         }
         until(false)
-    });
+    })
+    .await;
     let is_oral = world.node_states::<General>().and_then(<[_]>::first);
     let is_oral = is_oral.is_some_and(|it| matches!(it.state, AlgorithmState::Oral(_)));
     let count = |(general, (mut votes, decision)): (u16, (Votes, Option<Order>))| {

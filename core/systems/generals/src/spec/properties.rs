@@ -6,7 +6,7 @@ mod validity;
 
 use super::super::Setup;
 use super::settings::{self, Algorithm};
-use quorumscope_engine::check::assumptions::FaultAssumptions;
+use quorumscope_engine::check::assumptions::{FaultAssumptions, FaultEffect};
 use quorumscope_engine::check::property::{Guarantee, Property};
 use quorumscope_engine::t;
 
@@ -31,6 +31,19 @@ fn traitors(assumptions: &FaultAssumptions) -> Result<(Setup, u32), Guarantee> {
     if assumptions.adrift > 0 {
         let why = "The algorithm assumes synchronized clocks: with clock drift or skew, a message can miss \
             its round.";
+        return Err(Guarantee::NotNow(t(why).into()));
+    }
+    let on_links = [
+        FaultEffect::Loss,
+        FaultEffect::Delay,
+        FaultEffect::Duplication,
+    ];
+    if assumptions.disturbed
+        && assumptions.may_have(FaultEffect::Restart)
+        && !on_links.iter().any(|it| assumptions.may_have(*it))
+    {
+        let why = "The algorithm assumes that a loyal general takes part in every round, but one who \
+            restarts has missed messages.";
         return Err(Guarantee::NotNow(t(why).into()));
     }
     if assumptions.disturbed {

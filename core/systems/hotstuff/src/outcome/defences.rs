@@ -62,20 +62,21 @@ struct Reader {
     forked: Option<(u32, NodeId)>,
     /// The first such block that was certified.
     orphaning: Option<(u32, NodeId)>,
-    /// The faulty leader on which a correct replica timed out last.
+    /// The first faulty leader on which a correct replica has timed out since the last QC.
     suspected: Option<NodeId>,
     /// The first view that replaced such a leader, and that leader.
     failover: Option<(u32, NodeId)>,
 }
 
-pub(super) fn explain(world: &dyn World) -> Option<Reason> {
+pub(super) async fn explain(world: &dyn World) -> Option<Reason> {
     let mut script = world.scenario().script.iter();
     script.find(|it| it.fault.family != Family::Control)?;
     let mut reader = Reader::default();
     let past = replay(world, &mut |past, events| {
         events.iter().for_each(|event| reader.read(past, event));
         until(false)
-    });
+    })
+    .await;
     if let Some(((view, _), both)) = reader.contests.first(&|it| named(&*past, it)) {
         let heading = t!("Votes in view {view}, from", view);
         return Some(contest::reason(&*past, heading, &both, &WORDING));
@@ -122,7 +123,9 @@ impl Reader {
                 let forked = self.forked.filter(|it| it.0 == label.view);
                 self.orphaning = self.orphaning.or(forked);
             }
-            EventKind::Claimed(Claim::Entered { round, leader }) if leader != self.suspected => {
+            EventKind::Claimed(Claim::Entered { round, leader })
+                if leader != self.suspected && leader.is_some_and(|it| is_working(past, it)) =>
+            {
                 let failover = self.suspected.take().map(|leader| (round, leader));
                 self.failover = self.failover.or(failover);
             }
@@ -148,9 +151,9 @@ impl Reader {
             (self.refused).extend(open.map(|it| (it.view, NodeId(it.proposer))));
         } else if rule == rules::TIME_OUT.name && is_correct() {
             let leader = replica.leader_of(label.view);
-            self.suspected = Some(leader)
-                .filter(|it| !is_working(past, *it))
-                .or(self.suspected);
+            self.suspected = self
+                .suspected
+                .or(Some(leader).filter(|it| !is_working(past, *it)));
         }
     }
 }

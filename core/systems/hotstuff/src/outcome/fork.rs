@@ -27,7 +27,11 @@ struct Commit {
 }
 
 /// Explains a violation of agreement.
-pub(super) fn explain(world: &dyn World, property: &Property, witness: &Witness) -> Option<Reason> {
+pub(super) async fn explain(
+    world: &dyn World,
+    property: &Property,
+    witness: &Witness,
+) -> Option<Reason> {
     if property.name != AGREEMENT.name {
         return None;
     }
@@ -42,7 +46,8 @@ pub(super) fn explain(world: &dyn World, property: &Property, witness: &Witness)
         }
         let mut properties = past.properties().iter();
         until(properties.any(|it| it.promise.name == property.name && !it.holds()))
-    });
+    })
+    .await;
     let second = commits.last()?;
     let first = commits.iter().rfind(|it| it.digest != second.digest)?;
     let (early, late) = match first.view <= second.view {
@@ -75,7 +80,7 @@ pub(super) fn explain(world: &dyn World, property: &Property, witness: &Witness)
         t!("{count:# vote|# votes}: executes {name}", count, name)
     });
     let fact = say(template, &fields).text;
-    Some(Reason::two_quorums(world, property, fact, table))
+    Some(Reason::two_quorums(world, fact, table))
 }
 
 fn commit(past: &dyn World, holder: NodeId, digest: u64) -> Option<Commit> {

@@ -122,7 +122,7 @@ fn three_leaders_in_a_row_certify_but_never_commit() {
     assert!((0..3).all(|node| log(&*world, node).is_empty()));
     assert!(!applications(&*world, "gap").is_empty());
     assert!(!guarantee(&*world, "progress").is_guaranteed());
-    assert_outcome(&*world, "out-of-time", "four views in a row");
+    assert_outcome(&*world, "stuck", "four views in a row");
     for settings in [json!({ "views_per_leader": 4 }), json!({ "phases": 2 })] {
         let world = recorded(&preset("never-four", &json!({ "settings": settings })));
         assert_eq!(latencies(&*world).len(), 1, "{settings}");

@@ -100,7 +100,7 @@ struct Reader {
     has_rejected_change: bool,
 }
 
-pub(super) fn explain(world: &dyn World) -> Option<Reason> {
+pub(super) async fn explain(world: &dyn World) -> Option<Reason> {
     let (scenario, now) = (world.scenario(), world.now());
     let mut traitors = scenario.byzantine_by(now);
     traitors.find(|node| scenario.behaviour_of(*node, now) != Some(SILENT.name))?;
@@ -108,7 +108,8 @@ pub(super) fn explain(world: &dyn World) -> Option<Reason> {
     let past = replay(world, &mut |past, events| {
         events.iter().for_each(|event| reader.read(past, event));
         until(false)
-    });
+    })
+    .await;
     if let Some(((_, slot), both)) = reader.contests.first(&|it| named(past.as_ref(), it)) {
         let heading = t!("Votes for sequence number {slot}, from", slot);
         return Some(contest::reason(

@@ -45,7 +45,11 @@ struct Reader {
 }
 
 /// Explains a violation of agreement, or two conflicting prepared certificates.
-pub(super) fn explain(world: &dyn World, property: &Property, witness: &Witness) -> Option<Reason> {
+pub(super) async fn explain(
+    world: &dyn World,
+    property: &Property,
+    witness: &Witness,
+) -> Option<Reason> {
     let is_executed = property.name == AGREEMENT.name;
     let holders = match witness.nodes[..] {
         [first, .., last] if is_executed || property.name == "prepared-uniqueness" => [first, last],
@@ -64,7 +68,8 @@ pub(super) fn explain(world: &dyn World, property: &Property, witness: &Witness)
         events.iter().for_each(|event| reader.read(event));
         let mut properties = past.properties().iter();
         until(properties.any(|it| it.promise.name == property.name && !it.holds()))
-    });
+    })
+    .await;
     let (all, stage) = match is_executed {
         true => (&reader.executions, None),
         false => (&reader.certificates, Some(PREPARED)),
@@ -112,7 +117,7 @@ pub(super) fn explain(world: &dyn World, property: &Property, witness: &Witness)
         },
     );
     let fact = say(template, &fields).text;
-    Some(Reason::two_quorums(world, property, fact, table))
+    Some(Reason::two_quorums(world, fact, table))
 }
 
 fn stage_of(kind: u8) -> Option<u8> {

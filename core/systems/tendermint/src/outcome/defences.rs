@@ -81,7 +81,7 @@ impl Reader {
     }
 }
 
-pub(super) fn explain(world: &dyn World) -> Option<Reason> {
+pub(super) async fn explain(world: &dyn World) -> Option<Reason> {
     let amnesic = validators(world).filter(|it| it.strategy.has_ignored_lock());
     let amnesic = Vec::from_iter(amnesic.map(|it| it.context.id()));
     if !amnesic.is_empty() {
@@ -98,7 +98,8 @@ pub(super) fn explain(world: &dyn World) -> Option<Reason> {
     let past = replay(world, &mut |past, events| {
         events.iter().for_each(|event| reader.read(past, event));
         until(false)
-    });
+    })
+    .await;
     let contest = reader.contests.first(&|it| named(past.as_ref(), it));
     if let Some(((round, slot), both)) = contest.filter(|_| has_liar) {
         let heading = t!(

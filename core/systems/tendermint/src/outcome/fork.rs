@@ -15,7 +15,11 @@ use quorumscope_engine::trace::EventKind;
 use quorumscope_engine::world::World;
 
 /// Explains a violation of agreement.
-pub(super) fn explain(world: &dyn World, property: &Property, witness: &Witness) -> Option<Reason> {
+pub(super) async fn explain(
+    world: &dyn World,
+    property: &Property,
+    witness: &Witness,
+) -> Option<Reason> {
     if property.name != AGREEMENT.name {
         return None;
     }
@@ -36,7 +40,7 @@ pub(super) fn explain(world: &dyn World, property: &Property, witness: &Witness)
                 .iter()
                 .any(|it| it.promise.name == property.name && !it.holds()),
         )
-    });
+    }).await;
     let digest = |it: &(NodeId, Decided)| it.1.proposal.body().value.digest;
     let second = decisions.last()?;
     let first = decisions.iter().rfind(|it| digest(it) != digest(second))?;
@@ -65,5 +69,5 @@ pub(super) fn explain(world: &dyn World, property: &Property, witness: &Witness)
     let table = fork::table(past.as_ref(), heading, &both, &|count, name| {
         t!("{count:# vote|# votes}: decides {name}", count, name)
     });
-    Some(Reason::two_quorums(world, property, fact.text, table))
+    Some(Reason::two_quorums(world, fact.text, table))
 }

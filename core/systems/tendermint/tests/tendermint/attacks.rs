@@ -94,7 +94,7 @@ fn each_outcome_has_its_reason() {
             "decided m1 at height 1, and validator 1 decided m2",
         ),
         (preset("fork"), "violated", "only traitors are in both"),
-        (stuck, "out-of-time", "locked on different values"),
+        (stuck, "stuck", "locked on different values"),
         (dead, "out-of-time", "whose proposer, validator 0, is down"),
         (
             attack(4, 1, "two-faced"),

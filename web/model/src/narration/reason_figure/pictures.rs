@@ -106,7 +106,6 @@ pub(super) fn votes(sheet: &mut Sheet, table: &VoteTable, membership: &Membershi
 pub(super) fn roll(sheet: &mut Sheet, roll: &Roll, membership: &Membership) {
     let presences = [
         (Presence::Correct, t!("correct, answering")),
-        (Presence::AnsweringTraitor, t!("Byzantine, answering")),
         (Presence::Traitor, t!("Byzantine")),
         (Presence::Unreachable, t!("unreachable")),
         (Presence::Down, t!("crashed")),
@@ -118,7 +117,6 @@ pub(super) fn roll(sheet: &mut Sheet, roll: &Roll, membership: &Membership) {
     for (presence, title) in presences.into_iter().filter(|it| roll.count(it.0) > 0) {
         let (fill, edge, ink) = match presence {
             Presence::Correct => (Ink::Paper, Ink::Good, Ink::Good),
-            Presence::AnsweringTraitor => (Ink::Traitor, Ink::Good, Ink::OnTraitor),
             Presence::Traitor => (Ink::Traitor, Ink::Traitor, Ink::OnTraitor),
             Presence::Unreachable => (Ink::Line, Ink::Edge, Ink::Muted),
             Presence::Down => (Ink::Paper, Ink::Edge, Ink::Muted),

@@ -137,6 +137,7 @@ impl State {
                 faults = names.join(" ")
             ),
             offer_default: false,
+            offer_reload: false,
         })
     }
 }

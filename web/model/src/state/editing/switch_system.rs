@@ -57,6 +57,7 @@ impl State {
                     names = left.join("; ")
                 ),
                 offer_default: false,
+                offer_reload: false,
             });
         }
         self.navigate(&Navigation::Restart);

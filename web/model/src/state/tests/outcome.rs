@@ -2,7 +2,6 @@
 
 use super::*;
 use crate::action::{Navigation, Pacing, UiAction};
-use crate::edit::next_step::Step;
 use crate::ui::BottomPanel;
 use quorumscope_core::analysis::outcome::OutcomeKind::{self, *};
 
@@ -21,17 +20,7 @@ impl Page {
     fn follow(&mut self) -> String {
         let next = self.state.view.explanation.as_ref().unwrap().next.clone();
         let next = next.expect("a next step");
-        match next.step {
-            Step::Rerun(scenario) => self.act(Change::Watch(scenario)),
-            Step::Experiment(experiment) => self.act(Change::Experiment(experiment)),
-            Step::Extend(until) => {
-                let longer = move |it: &Scenario| Scenario {
-                    until,
-                    ..it.clone()
-                };
-                self.act(Action::Edit(crate::action::Edit::standalone(longer)))
-            }
-        };
+        self.act(Change::Watch(next.scenario));
         next.title
     }
 }
@@ -123,4 +112,56 @@ fn each_next_step_leads_to_the_outcome_that_it_promises() {
         assert_eq!(page.follow(), title);
         assert_eq!(page.end(), Some(after), "{title}");
     }
+}
+
+#[test]
+fn a_step_that_would_mislead_is_not_offered() {
+    let stalled = json!({ "script": [{ "do": "corrupt", "node": 0, "behaviour": "two-faced" }, { "do": "crash", "node": 2 }] });
+    for (path, title) in [
+        (
+            "?n=4&f=2&behaviour=two-faced&latency=75..225",
+            "The same attack with n = 7",
+        ),
+        ("?protocol=hotstuff&n=7&f=2&latency=150..450", "Run longer"),
+        (
+            &link_to(&stalled, &LinkExtras::default()),
+            "Restart the crashed node",
+        ),
+    ] {
+        let mut page = Page::open(path);
+        let before = page.end();
+        assert_eq!(page.follow(), title);
+        assert!(page.end() > before, "{title}");
+    }
+}
+
+#[test]
+fn every_system_has_the_outcome_of_the_command_line_however_slow_the_page() {
+    use quorumscope_core::analysis::outcome;
+    for system in quorumscope_core::systems::ALL {
+        let document = json!({ "protocol": system.spec.name, "script": [{ "do": "isolate", "node": 0, "at_ms": 70 }],
+            "latency": { "model": "uniform", "min_ms": 250, "max_ms": 750 } });
+        let mut page = Page::open_in(
+            &Browser::slow(),
+            &link_to(&document, &LinkExtras::default()),
+        );
+        page.end();
+        page.finish(UiAction::ShowReason(true));
+        let world = outcome::finished(&Scenario::from_value(&document).unwrap(), u64::MAX).unwrap();
+        let shown = page.state.view.shown_explanation().map(|it| &it.outcome);
+        assert_eq!(shown, Some(&outcome::of(&*world).unwrap()), "{document}");
+    }
+}
+
+#[test]
+fn the_replays_are_spread_over_frames() {
+    let mut page = Page::open_in(&Browser::slow(), "?n=4&f=2&autoplay=0");
+    page.act(Navigation::End);
+    while page.state.track.explanation.is_none() {
+        page.frame();
+    }
+    page.frame();
+    assert!(page.shown_kind().is_none() && page.state.needs_frame());
+    page.settle();
+    assert_eq!(page.shown_kind(), Some(NoQuorum));
 }

@@ -34,6 +34,12 @@ fn given(assumptions: &FaultAssumptions) -> Guarantee {
         tolerated_by_rounds(&settings),
     );
     let why = match settings.algorithm {
+        Algorithm::Om if traitors > m && n <= 3 * traitors => Some(Guarantee::NotNow(t!(
+            "Against {traitors:# traitor|# traitors}, oral messages need {most} generals and {rounds} rounds.",
+            traitors,
+            most = 3 * traitors + 1,
+            rounds = traitors + 1
+        ))),
         Algorithm::Om => too_few_generals(n, m, traitors)
             .or_else(|| too_few_rounds(traitors, m))
             .or_else(|| private_tie_break(settings.tie, traitors)),

@@ -38,16 +38,28 @@ fn guarantee(assumptions: &FaultAssumptions) -> Guarantee {
     let reduced = Load::with_servers(args, workload, membership, servers.saturating_sub(1));
     let settings = &reduced.settings;
     let never = |why: &str| Guarantee::Never(t(why).into());
-    if servers == 1 {
-        return never("There is only one server: it is a single point of failure.");
-    }
-    if reduced.uses_balancer() && membership.count(BALANCERS) == 1 {
-        return never(
+    let mut single_points = vec![
+        (
+            SERVERS,
+            true,
+            "There is only one server: it is a single point of failure.",
+        ),
+        (
+            BALANCERS,
+            reduced.uses_balancer(),
             "All requests go through one load balancer: it is a single point of failure.",
-        );
-    }
-    if membership.count(PROVIDERS) == 1 && !settings.fallback {
-        return never("All servers depend on one provider and have no fallback.");
+        ),
+        (
+            PROVIDERS,
+            !settings.fallback,
+            "All servers depend on one provider and have no fallback.",
+        ),
+    ];
+    single_points.retain(|(role, is_needed, _)| *is_needed && membership.count(*role) == 1);
+    let has_crashed =
+        |role| assumptions.may_have_crashed(|node| membership.role_index(node) == role);
+    if let Some((.., why)) = single_points.iter().min_by_key(|it| !has_crashed(it.0)) {
+        return never(why);
     }
     if !reduced.uses_balancer() && membership.clients() < 2 {
         return never("No two clients use different servers.");
