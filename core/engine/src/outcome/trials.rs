@@ -73,6 +73,22 @@ impl Trials {
         self.run_until(scenario, Time::NEVER, &|_| false).await
     }
 
+    /// The run up to the first step after which `is_ready` holds, if there is one.
+    pub async fn run_to_first(
+        &self,
+        scenario: &Scenario,
+        is_ready: fn(&dyn World) -> bool,
+    ) -> Option<Box<dyn World>> {
+        let mut world = open(scenario);
+        while !is_ready(&*world) {
+            let before = cost(&*world);
+            world.step().then_some(())?;
+            self.spend(cost(&*world) - before)?;
+            pause().await;
+        }
+        Some(world)
+    }
+
     /// The run up to an instant, or up to the first slice after which `is_enough` holds.
     pub async fn run_until(
         &self,

@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 #[track_caller]
 fn assert_outcome(document: &Value, kind: &str, causes: &Value, part: &str) {
     let outcome = &report_on(document)["outcome"];
-    let listed = outcome["causes"].as_array().unwrap().iter();
+    let listed = outcome["causes"].as_array().expect("a list").iter();
     let listed =
         Value::from_iter(listed.map(|it| it.get("action").unwrap_or(&it["setting"]).clone()));
     assert_eq!(
@@ -17,7 +17,7 @@ fn assert_outcome(document: &Value, kind: &str, causes: &Value, part: &str) {
         "{outcome}"
     );
     assert!(
-        outcome["confirmed"] == true && outcome["says"].as_str().unwrap().contains(part),
+        outcome["confirmed"] == true && outcome["says"].as_str().expect("a text").contains(part),
         "{outcome}"
     );
 }

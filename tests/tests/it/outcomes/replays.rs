@@ -92,7 +92,9 @@ fn is_refuted(world: &dyn World, outcome: &Outcome) -> bool {
     };
     is_wrong_kind
         || !outcome.causes().is_empty()
-            && stays(run(&outcome::without(scenario, outcome.causes()).unwrap()))
+            && stays(run(
+                &outcome::without(scenario, outcome.causes()).expect("valid")
+            ))
 }
 
 /// Whether the run fails, and goes well without one action, or without all, that its causes omit.

@@ -5,13 +5,11 @@ use super::experiments::fitting;
 use super::rules;
 use super::setup::{Field, byzantine_nodes, check};
 use quorumscope_core::analysis::experiment::{Experiment, Plan, RECOVERIES};
-use quorumscope_core::analysis::outcome::slices::pause;
 use quorumscope_core::analysis::outcome::timeouts::{fitting_factor, scaled};
 use quorumscope_core::analysis::outcome::trials::{Trials, longer};
 use quorumscope_core::analysis::outcome::{Outcome, OutcomeKind, is_unfinished, kind_within};
 use quorumscope_core::engine::base::time::{Span, Time};
 use quorumscope_core::engine::scenario::{Scenario, action_from_value};
-use quorumscope_core::engine::world::open;
 use quorumscope_core::systems::{self, attack, declared};
 use quorumscope_core::t;
 use serde_json::Value;
@@ -131,13 +129,9 @@ async fn with_experiment(scenario: &Scenario, experiment: &Experiment) -> Option
         Plan::Inject(_) if RECOVERIES.iter().any(|it| it.title == experiment.title) => return None,
         Plan::Inject(action) => action,
     };
-    let mut world = open(scenario);
-    while !(experiment.ready)(&*world) {
-        if !world.step() || world.events() > MAX_WAIT {
-            return None;
-        }
-        pause().await;
-    }
+    let world = Trials::with_budget(MAX_WAIT)
+        .run_to_first(scenario, experiment.ready)
+        .await?;
     if let Some(node) = experiment.target(&*world) {
         action["node"] = node.0.into();
     }
