@@ -229,6 +229,7 @@ fn describe_setting(name: &str, arg: &Arg, scenario: &Scenario) -> String {
     };
     match name {
         _ if is_self_explanatory => value,
+        "split_clients" => t!("with conflicting real requests").into(),
         "to" => t!("to {value}", value),
         "kinds" => t!("types {value}", value),
         "per_mille" => t!("fraction {value}", value),

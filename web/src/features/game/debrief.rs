@@ -57,7 +57,24 @@ fn two_runs(context: &PageContext, file: &File, other: &Run, differing: Servers)
             nodes = names(&other.scenario.cast, differing)
         ),
     };
-    let card = |run: &Run| html! { <div class="possible-run"><strong>{ culprits(run) }</strong>{ story(context, run) }</div> };
+    // A run that differs from the logs is possible only if its witnesses have forged theirs.
+    let forgers = |run: &Run| {
+        (std::ptr::eq(run, other) && !differing.is_empty())
+            .then(|| names(&run.scenario.cast, differing))
+    };
+    let card = |run: &Run| {
+        let title =
+            forgers(run).map_or_else(|| culprits(run), |nodes| t!("{nodes} is lying.", nodes));
+        let story = match forgers(run) {
+            Some(_) => story(
+                context,
+                run,
+                t!("The run has no fault, and the log was forged afterwards."),
+            ),
+            None => story(context, run, t!("Nothing fails.")),
+        };
+        html! { <div class="possible-run"><strong>{ title }</strong>{ story }</div> }
+    };
     html! { <div class="lookalike"><p>{ comparison }</p><div class="possible-runs">{ for runs.map(card) }</div></div> }
 }
 
@@ -68,7 +85,7 @@ fn truth(context: &PageContext, file: &File, answer: Answer) -> Html {
             <h4>{ t!("The truth") }</h4>
             <strong>{ culprits(&file.run) }</strong>
             if is_lucky { <p>{ t!("You guessed right, but a guess is no proof.") }</p> }
-            if file.lookalike.is_none() { { story(context, &file.run) } }
+            if file.lookalike.is_none() { { story(context, &file.run, t!("Nothing fails.")) } }
         </div>
     }
 }
@@ -83,7 +100,7 @@ fn culprits(run: &Run) -> String {
 }
 
 /// A run's faults, and a button that plays it on the stage.
-fn story(context: &PageContext, run: &Run) -> Html {
+fn story(context: &PageContext, run: &Run, without_faults: &str) -> Html {
     let watch = context.on_all(vec![
         UiAction::ShowDialog(None).into(),
         Change::Watch(Rc::clone(&run.scenario)).into(),
@@ -91,7 +108,7 @@ fn story(context: &PageContext, run: &Run) -> Html {
     ]);
     html! {
         <>
-            <p>if run.scenario.script.is_empty() { { t!("Nothing fails.") } } else { { run.story().join(" ") } }</p>
+            <p>if run.scenario.script.is_empty() { { without_faults } } else { { run.story().join(" ") } }</p>
             <button type="button" class="button" onclick={watch}>{ icon("play") }{ t!("Watch this run") }</button>
         </>
     }

@@ -62,8 +62,14 @@ pub(crate) fn caption(context: &PageContext) -> Html {
     let subject = study
         .map(|it| &*it.runs.labels[0])
         .or(two.then(|| short_title(spec)));
-    let is_outcome = line.is_some_and(|line| line.members.is_empty());
-    let mechanism = mechanism.filter(|_| subject.is_none() && !is_outcome);
+    // Other work goes on during such a phase, so only its own messages carry its name.
+    let kind = line.and_then(|line| match line.tone {
+        Tone::Kind(kind) => context.view.present.kinds.get(usize::from(kind)),
+        _ => None,
+    });
+    let mechanism = mechanism.filter(|it| {
+        subject.is_none() && kind.is_some_and(|kind| it.phase.kinds.contains(&kind.name))
+    });
     let text = match subject.filter(|_| context.view.caption.is_some()) {
         Some(subject) => format!("{subject}: {text}"),
         None => text,

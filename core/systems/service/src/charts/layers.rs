@@ -1,5 +1,5 @@
-//! The service as layers of software: what users see, the middleware, each machine's operating
-//! system, and the switch (Tanenbaum & van Steen, *Distributed systems*, chapter 1).
+//! The service as layers: what users see, a network OS or a distributed OS, the machines,
+//! and the switch (Tanenbaum & van Steen, *Distributed systems*, chapter 1).
 
 use crate::spec::settings;
 use crate::{BALANCERS, SERVERS};
@@ -29,7 +29,7 @@ enum Part {
     Machine,
     Balancing,
     NoBalancer,
-    NoMiddleware,
+    Up,
     Os,
     Down,
     Switch,
@@ -42,11 +42,11 @@ const PARTS: &[Key] = &[
     key(text!("Single system image, out of service"), Look::Bad),
     key(text!("machine"), Look::Main),
     key(
-        text!("Load balancing, in the role of a distributed OS"),
+        text!("One OS, with load balancing as its scheduler"),
         Look::Second,
     ),
     key(text!("No load balancer is up"), Look::Bad),
-    key(text!("No middleware"), Look::Faint),
+    key(text!("running"), Look::Second),
     key(text!("own OS"), Look::Second),
     key(text!("down"), Look::Bad),
     key(text!("Switch"), Look::Second),
@@ -76,15 +76,15 @@ fn layers(world: &dyn World) -> Plot {
     let machines = Vec::from_iter(nodes(BALANCERS).chain(nodes(SERVERS)).take(MAX_MACHINES));
     let running = Vec::from_iter(machines.iter().copied().filter(is_up));
     let serves = |balancer| nodes(SERVERS).any(|server| network.connected(balancer, server));
-    let (view, middleware) = match settings(&scenario.settings, membership).by_name {
-        true => (Part::Machine, Part::NoMiddleware),
+    let (view, system) = match settings(&scenario.settings, membership).by_name {
+        true => (Part::Machine, Part::Os),
         false if nodes(BALANCERS).any(serves) => (Part::Image, Part::Balancing),
         false if nodes(BALANCERS).any(|it| is_up(&it)) => (Part::BrokenImage, Part::Balancing),
         false => (Part::BrokenImage, Part::NoBalancer),
     };
     let switch = switch(&network, &running);
     let row = |name: &str, part: Part| {
-        let is_own = matches!(part, Part::Machine | Part::Os);
+        let is_own = matches!(part, Part::Machine | Part::Os | Part::Up);
         let head = Head {
             name: name.into(),
             group: is_own.into(),
@@ -112,8 +112,8 @@ fn layers(world: &dyn World) -> Plot {
             states: PARTS,
             rows: vec![
                 row(t!("Users see"), view),
-                row(t!("Middleware"), middleware),
-                row(t!("Operating system"), Part::Os),
+                row(t!("Operating system"), system),
+                row(t!("Hardware"), Part::Up),
                 row(t!("Network"), switch),
             ],
             columns: machines.iter().map(column).collect(),
@@ -126,7 +126,9 @@ fn describe(view: Part, switch: Part, drawn: usize, all: usize) -> String {
     let says = match (view, switch) {
         (_, Part::FailedSwitch) => t!("The switch has failed: no machine reaches another."),
         (Part::Machine, _) => t!("Each machine has its own OS, and each client names its server."),
-        (Part::Image, _) => t!("Each machine has its own OS, but clients see one system."),
+        (Part::Image, _) => {
+            t!("Clients see one system: the load balancer stands for a distributed OS.")
+        }
         _ => t!("Clients see one system, but no load balancer can reach a server."),
     };
     match drawn < all {

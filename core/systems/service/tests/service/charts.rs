@@ -38,12 +38,21 @@ fn the_layers_follow_the_settings_and_the_faults() {
     let named = json!({ "cast": { "balancers": 0 }, "settings": { "policy": "by-name" }, "script": crash(0) });
     assert_eq!(
         layers(&named),
-        ["down | machine", "No middleware", "down | own OS", "Switch"]
+        [
+            "down | machine",
+            "down | own OS",
+            "down | running",
+            "Switch"
+        ]
     );
     let hidden = layers(&json!({ "script": crash(2) }));
     assert_eq!(
-        [&hidden[0], &hidden[2]],
-        ["Single system image", "own OS | down | own OS"]
+        hidden[..3],
+        [
+            "Single system image",
+            "One OS, with load balancing as its scheduler",
+            "running | down | running"
+        ]
     );
     assert_eq!(
         layers(&json!({ "script": crash(0) }))[..2],
