@@ -288,6 +288,15 @@ pub fn of(world: &dyn World) -> Option<Outcome> {
     slices::finish(explain(world))
 }
 
+/// The outcome of a scenario's run at an instant, in [`slices`].
+#[doc(hidden)]
+pub async fn explain_at(scenario: &Scenario, at: Time) -> Option<Outcome> {
+    let world = Trials::with_budget(u64::MAX)
+        .run_until(scenario, at, &|_| false)
+        .await?;
+    explain(&*world).await
+}
+
 /// [`of`], in [`slices`].
 #[doc(hidden)]
 pub async fn explain(world: &dyn World) -> Option<Outcome> {

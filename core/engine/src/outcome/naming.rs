@@ -76,7 +76,7 @@ pub(super) fn phrases(scenario: &Scenario, inputs: &[Cause]) -> Vec<String> {
         }
         let mut later = actions[index + 1..].iter();
         let restart = later.find(|it| it.fault.name == "restart" && continues(it, action));
-        let (node, mut shared) = (action.args.fixed_node("node"), action.unbound());
+        let (node, mut shared) = (action.args.node("node"), (*action).clone());
         shared.until = action.until.or(restart.map(|it| it.at));
         shared.args.0.remove("node");
         match groups.iter_mut().find(|it| it.0 == shared) {
@@ -115,7 +115,7 @@ pub(super) fn has_lost_state(action: &FaultInjection) -> bool {
 }
 
 fn action(scenario: &Scenario, action: &FaultInjection, nodes: &[NodeId]) -> String {
-    let node = |name| Vec::from_iter(action.args.fixed_node(name));
+    let node = |name| Vec::from_iter(action.args.node(name));
     let behaviour = action
         .args
         .name("behaviour")

@@ -7,7 +7,6 @@ use crate::edit::next_step::next_step;
 use crate::view::{Explanation, ReasonMode};
 use quorumscope_core::analysis::outcome;
 use quorumscope_core::analysis::outcome::slices::advance;
-use quorumscope_core::analysis::outcome::trials::Trials;
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::scenario::Scenario;
 use std::rc::Rc;
@@ -41,10 +40,7 @@ impl Controller for Explaining {
 /// The outcome at an instant. It comes from a run of its own, so it does not depend on how the page
 /// got there.
 async fn explain(scenario: Rc<Scenario>, at: Time) -> Option<Rc<Explanation>> {
-    let world = Trials::with_budget(u64::MAX)
-        .run_until(&scenario, at, &|_| false)
-        .await?;
-    let outcome = outcome::explain(&*world).await?;
+    let outcome = outcome::explain_at(&scenario, at).await?;
     Some(Rc::new(Explanation {
         outcome,
         next: None,
