@@ -6,22 +6,14 @@ use quorumscope_engine::audit::Audit;
 use quorumscope_engine::check::property::Witness;
 use quorumscope_engine::model::protocol::{NodeId, Op, value_name};
 use quorumscope_engine::model::stage::{Card, Cell, Cells, Fill, Hue, Row, Text, Tone};
+use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
+use quorumscope_engine::trace::Transit;
 use quorumscope_engine::trace::event_log::{EventLog, Executed};
 use quorumscope_engine::world::World;
 
 /// Stands for every digest that no proposal had, since a faulty server can invent any number.
 pub const INVENTED: u64 = u64::MAX;
-
-/// The colours of requests, by number. Those of m1 and m2 are the colours of two conflicting values.
-const HUES: [Hue; 6] = [
-    Hue::YELLOW,
-    Hue::BLUE,
-    Hue::ORANGE,
-    Hue::GREEN,
-    Hue::PURPLE,
-    Hue::SKY,
-];
 
 /// A request in a few characters, numbered across all clients: `m3`. A conflicting request with the
 /// same timestamp is `m3b`, a batch of three that starts with it `m3+2`, and no request `empty`.
@@ -30,21 +22,28 @@ pub fn batch_name(world: &dyn World, batch: &[Op], empty: &str) -> String {
     let Some((op, others)) = batch.split_first() else {
         return empty.into();
     };
-    let number = Operations::of(world).value(op.client, op.number);
-    let variant = if op.variant > 0 { "b" } else { "" };
+    let name = Operations::of(world).compact(&op.to_string());
     match others.len() {
-        0 => format!("m{number}{variant}"),
-        others => format!("m{number}{variant}+{others}"),
+        0 => name,
+        others => format!("{name}+{others}"),
     }
 }
 
-/// The colour of a batch on all cards: that of its first request, or grey if it is empty.
+/// The colour of a batch in all pictures: that of its first request, or grey if it is empty.
 #[must_use]
 pub fn batch_hue(world: &dyn World, batch: &[Op]) -> Hue {
-    batch.first().map_or(Hue::SLATE, |op| {
-        let number = Operations::of(world).value(op.client, op.number);
-        HUES[((number + u64::from(op.variant)) % 6) as usize]
-    })
+    (batch.first()).map_or(Hue::SLATE, |op| request_hue(Operations::of(world), *op))
+}
+
+fn request_hue(names: Operations<'_>, op: Op) -> Hue {
+    Hue::of_request(names.value(op.client, op.number) + u64::from(op.variant))
+}
+
+/// The colour of the request that a message is about, for `Extensions::value_hue`.
+#[must_use]
+pub fn message_hue(scenario: &Scenario, log: &EventLog, transit: &Transit) -> Option<Hue> {
+    let names = Operations::new(scenario, Some(log));
+    Some(request_hue(names, names.carried(transit)?))
 }
 
 /// The rank and the name of the batch with this digest, for `Values::name`. Requests rank by their
@@ -109,17 +108,13 @@ pub fn client_card(world: &dyn World, node: NodeId) -> Card {
     };
     let (waits, mut cells) = (summary.slot > 0, Vec::new());
     let number = if waits { summary.slot } else { summary.done };
-    let mut name = String::new();
     if number > 0 {
         let batch = [Op::plain(node, number as u32, false)];
-        name = Operations::of(world).name(batch[0]);
         let (text, hue) = (batch_name(world, &batch, ""), batch_hue(world, &batch));
         let fill = if waits { Fill::Tentative } else { Fill::Solid };
         cells.push(Cell::new(text, hue, fill, String::new()));
     }
     let request = Row::Cells(Cells {
-        // The request's full name, as in captions; the cell has its abbreviation.
-        note: name.into(),
         cells,
         ..Cells::default()
     });

@@ -5,6 +5,7 @@
 //! replays have a budget in events, so the result is the same on every machine.
 
 mod causes;
+mod deciding;
 mod diagnosis;
 #[doc(hidden)]
 pub mod explainer;
@@ -39,6 +40,8 @@ use crate::scenario::Scenario;
 use crate::world::{World, open};
 use crate::{t, text};
 use causes::{Causes, Inquiry};
+#[doc(hidden)]
+pub use deciding::deciding_event;
 use explainer::{Explainer, Reason};
 pub use factors::Cause;
 #[doc(hidden)]
@@ -300,10 +303,16 @@ pub async fn explain_at(scenario: &Scenario, at: Time) -> Option<Outcome> {
 /// [`of`], in [`slices`].
 #[doc(hidden)]
 pub async fn explain(world: &dyn World) -> Option<Outcome> {
-    let (scenario, explainer) = (world.scenario(), explainer(world.scenario()));
-    if let Some(violation) = gravest_violation(world) {
-        return Some(violation::explain(world, explainer, violation).await);
+    let explainer = explainer(world.scenario());
+    match gravest_violation(world) {
+        Some(violation) => Some(violation::explain(world, explainer, violation).await),
+        None => without_violation(world, explainer).await,
     }
+}
+
+/// The outcome of an ended run, apart from any violation.
+async fn without_violation(world: &dyn World, explainer: &Explainer) -> Option<Outcome> {
+    let scenario = world.scenario();
     let trials = &world.ended().then(|| Trials::of(world))?;
     let finding = diagnosis::diagnose(world, explainer, trials).await;
     let (kind, symptom) = (finding.kind(), finding.symptom());
@@ -355,12 +364,16 @@ pub fn is_unfinished(world: &dyn World) -> bool {
     work::is_unfinished(world, explainer(world.scenario()))
 }
 
-/// The most severe violation other than of `progress`; of equally severe ones, that listed first.
-fn gravest_violation(world: &dyn World) -> Option<(&'static Property, &Witness)> {
+/// The first violation of each property other than `progress`, in reverse order of the properties.
+fn violations(world: &dyn World) -> impl Iterator<Item = (&'static Property, &Witness)> {
     let all = world.properties().iter().rev();
     let others = all.filter(|it| it.promise.name != PROGRESS.name);
-    let violated = others.filter_map(|it| Some((it.promise, it.witnesses.first()?)));
-    violated.max_by_key(|(property, _)| property.gravity)
+    others.filter_map(|it| Some((it.promise, it.witnesses.first()?)))
+}
+
+/// The most severe of those; of equally severe ones, that listed first.
+fn gravest_violation(world: &dyn World) -> Option<(&'static Property, &Witness)> {
+    violations(world).max_by_key(|(property, _)| property.gravity)
 }
 
 /// The whole run of a scenario, unless it takes more than `max_steps`.

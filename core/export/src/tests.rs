@@ -64,8 +64,8 @@ fn mermaid_of_the_normal_case() {
     );
     let arrows = lines.iter().filter(|line| line.contains("->>")).count();
     assert_eq!(arrows, 1 + 3 + 9 + 12 + 4);
-    assert!(lines.contains(&"Note over r0: executed 1: request 1 of C4"));
-    assert!(lines.contains(&"Note over c4: accepted the response to request 1 of C4"));
+    assert!(lines.contains(&"Note over r0: executed 1: request m1"));
+    assert!(lines.contains(&"Note over c4: accepted the response to request m1"));
 }
 
 #[test]

@@ -1,4 +1,5 @@
-//! Display names of operations: `put x = 7`, `get x`, `request 3 of C5` or `job 1 of C5`.
+//! Display names of operations: `put x = 7`, `get x`, `request m3`, `request 3 of C5` or
+//! `job 1 of C5`.
 //!
 //! Reports, traces, witnesses and node details identify an operation as `c5#3`. [`Operations`]
 //! replaces such identifiers in any text, using the verb and the key that the run issued.
@@ -8,11 +9,12 @@ use crate::check::property::Witness;
 use crate::model::key_value::WrittenValue;
 use crate::model::membership::Membership;
 use crate::model::omission::Fact;
-use crate::model::protocol::{NodeId, Op, value_name};
+use crate::model::protocol::{About, NodeId, Op, value_name};
 use crate::model::spec::Spec;
 use crate::scenario::Scenario;
 use crate::t;
 use crate::text::template::{Arg, capital};
+use crate::trace::Transit;
 use crate::trace::event_log::EventLog;
 use crate::world::World;
 
@@ -21,12 +23,10 @@ pub use crate::model::key_value::key_name;
 /// The long or short form of an operation's name.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Form {
-    /// In a sentence: `put x = 7`, `request 3 of C5`.
+    /// In a sentence: `put x = 7`, `request m3`, `request 3 of C5`.
     Full,
-    /// In a cell or a batch: `x = 7`, `C5 req. 3`.
+    /// In a cell or a batch: `x = 7`, `m3`, `C5 req. 3`.
     Compact,
-    /// As on a stage that numbers the requests of all clients: `request m3`.
-    Numbered,
 }
 
 /// Names the operations of one run. It is cheap to create and allocates nothing itself.
@@ -58,6 +58,24 @@ impl<'a> Operations<'a> {
     #[must_use]
     pub fn name(&self, op: Op) -> String {
         self.named(op, Form::Full)
+    }
+
+    /// The first request that a message is about, if it is about one.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn carried(&self, transit: &Transit) -> Option<Op> {
+        let (label, about) = (
+            transit.label,
+            self.spec.kinds.get(usize::from(transit.kind))?.about,
+        );
+        let client = [transit.from, transit.to]
+            .into_iter()
+            .find(|it| self.membership.role(*it).asks);
+        match (about, client) {
+            (About::Request, Some(client)) => Some(Op::plain(client, label.sequence as u32, false)),
+            (About::Request | About::Number, _) => self.run?.value(label.digest)?.first().copied(),
+            _ => None,
+        }
     }
 
     /// The value that a write stores: the one that the script gave it, or else its number.
@@ -131,16 +149,6 @@ impl<'a> Operations<'a> {
         }))
     }
 
-    /// Like `witness`, but with the names that requests have on the stage.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn witness_on_stage(&self, witness: &Witness) -> String {
-        match self.spec.extensions().numbers_requests {
-            true => self.replace(&witness.says, |_| Form::Numbered),
-            false => self.witness(witness),
-        }
-    }
-
     /// Replaces key numbers in a text with their display names: `key x` for `key 0`.
     #[must_use]
     pub fn with_keys(&self, text: String) -> String {
@@ -168,9 +176,12 @@ impl<'a> Operations<'a> {
             0 => String::new(),
             other => char::from(b'a' + other.min(25)).into(),
         };
-        if form == Form::Numbered {
+        if self.spec.extensions().numbers_requests {
             let number = format!("m{}{variant}", self.value(op.client, op.number));
-            return t!("request {number}", number);
+            return match form {
+                Form::Full => t!("request {number}", number),
+                Form::Compact => number,
+            };
         }
         if let Some(issued) = self.keyed(op) {
             let (key, value) = (key_name(issued.key), self.written(op.client, op.number));
@@ -212,8 +223,7 @@ impl<'a> Operations<'a> {
             }
             let name = match batch.len() {
                 1 => self.named(op, form(op)),
-                _ if form(op) == Form::Numbered => self.batch(&batch, Form::Numbered),
-                _ => self.batch(&batch, Form::Compact),
+                _ => self.batch(&batch),
             };
             // An identifier at the start of a sentence has a capital.
             resolved.push_str(&if letter == 'C' { capital(&name) } else { name });
@@ -221,8 +231,11 @@ impl<'a> Operations<'a> {
         resolved
     }
 
-    fn batch(&self, ops: &[Op], form: Form) -> String {
-        let names: Vec<String> = ops.iter().map(|op| self.named(*op, form)).collect();
+    fn batch(&self, ops: &[Op]) -> String {
+        let names: Vec<String> = ops
+            .iter()
+            .map(|op| self.named(*op, Form::Compact))
+            .collect();
         format!("[{}]", names.join(", "))
     }
 

@@ -173,6 +173,18 @@ impl<'a> Audit<'a> {
         })
     }
 
+    /// Whether these statements are one proof, no more and no less, given these transcripts.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_proof(&self, picked: &[Statement], pool: Servers) -> bool {
+        let is_shown = |case: &Case| {
+            let entries = self.transcripts.entries_of(case);
+            let held = entries.filter(|it| picked.contains(&it.statement));
+            picked.len() == case.needs() && held.count() == case.needs() && self.stands(case, pool)
+        };
+        self.is_signed() && !self.signers(is_shown).is_empty()
+    }
+
     /// The first proof for each culprit and offence in these transcripts, by culprit.
     #[must_use]
     pub fn proofs(&self, pool: Servers) -> Vec<Proof> {

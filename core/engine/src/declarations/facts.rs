@@ -48,6 +48,14 @@ impl Fact {
         Facts { all, is_pair }
     }
 
+    /// This fact, and the one that repeats it.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn and(self, again: Self) -> Facts {
+        let (all, is_pair) = (vec![self, again], false);
+        Facts { all, is_pair }
+    }
+
     /// This fact as a violation by itself.
     #[must_use]
     pub fn alone(self) -> Facts {
@@ -140,10 +148,7 @@ impl<'a> Violation<'a> {
     /// The short name of an operation: `x = 7`, `m3` or `C5 req. 3`, as on the stage.
     #[must_use]
     pub fn op_name(&self, op: Op) -> String {
-        match self.world.scenario().spec.extensions().numbers_requests {
-            true => format!("m{}", self.operations().value(op.client, op.number)),
-            false => self.operations().compact(&op.to_string()),
-        }
+        self.operations().compact(&op.to_string())
     }
 
     /// The short name of a node.

@@ -15,8 +15,8 @@ pub struct LogFormat {
     pub heading: fn(&Audit<'_>, &Statement) -> String,
     /// What a statement says, as the stage names it, and its rank among conflicting values.
     pub value: fn(&dyn World, &Audit<'_>, &Statement) -> (u64, Text),
-    /// The kind of statement of which a quorum decides a sequence number.
-    pub deciding_kind: Option<u8>,
+    /// The position in the log that a quorum of such statements settles, if it settles one.
+    pub settles: fn(&Statement) -> Option<u64>,
 }
 
 impl LogFormat {
@@ -25,6 +25,6 @@ impl LogFormat {
         topic: |it| [it.view.into(), it.sequence, it.kind.into()],
         heading: |audit, it| crate::t(audit.kind(it).title).into(),
         value: |_, audit, it| (it.value, audit.value_name(it).unwrap_or_default().into()),
-        deciding_kind: None,
+        settles: |_| None,
     };
 }

@@ -17,10 +17,15 @@ use crate::model::spec::Spec;
 use crate::model::stage::{Card, Hue, Values};
 use crate::network::NodeAction;
 use crate::scenario::Scenario;
+use crate::trace::Transit;
+use crate::trace::event_log::EventLog;
 use crate::world::World;
 
 /// Computes names by node number from valid settings, the number of nodes and the seed.
 type NodeNames = fn(&Args, u16, u64) -> Vec<String>;
+
+/// The colour of the value that a message carries, if it carries one.
+type ValueHue = fn(&Scenario, &EventLog, &Transit) -> Option<Hue>;
 
 /// Checks the arguments of an action, which come first, against the settings.
 type ArgumentCheck = fn(&Args, &Args) -> Result<(), ValidationError>;
@@ -76,6 +81,9 @@ pub struct Extensions {
     /// The colours of its first kinds of message, where those should differ from the usual order.
     #[doc(hidden)]
     pub hues: &'static [Hue],
+    /// Set if colours stand for values. Kinds of message then have no colour of their own.
+    #[doc(hidden)]
+    pub value_hue: Option<ValueHue>,
     /// Its own picture for the stage.
     pub illustration: Option<Illustrate>,
     /// A panel beside the ordinary stage, if it has no illustration.
@@ -91,7 +99,7 @@ pub struct Extensions {
     pub applied_no_op: Option<&'static str>,
     /// Whether sentences call its requests jobs.
     pub jobs: bool,
-    /// Whether its stage numbers the requests across all clients, as `m3`.
+    /// Whether its requests are numbered across all clients, as `m3`.
     pub numbers_requests: bool,
     /// Whether a search also draws its faults view by view. Node 0 must lead the first view, and a
     /// server must report each later one with `Claim::Entered`.
@@ -133,6 +141,7 @@ impl Extensions {
         stays: None,
         values: None,
         hues: &[],
+        value_hue: None,
         illustration: None,
         node_panel: None,
         summary_rows: |_| 2,
@@ -178,6 +187,14 @@ impl Extensions {
     #[must_use]
     pub const fn hues(mut self, hues: &'static [Hue]) -> Self {
         self.hues = hues;
+        self
+    }
+
+    /// Colours messages by the values that they carry, and not by their kinds.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn value_hue(mut self, hue: ValueHue) -> Self {
+        self.value_hue = Some(hue);
         self
     }
 
@@ -265,6 +282,17 @@ impl Spec {
     #[must_use]
     pub const fn extensions(&self) -> &'static Extensions {
         self.start.extensions
+    }
+
+    /// The colour of a kind of message: grey where colours stand for values.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn kind_hue(&self, kind: u8) -> Hue {
+        let Extensions {
+            hues, value_hue, ..
+        } = self.extensions();
+        let own = hues.get(usize::from(kind)).copied();
+        value_hue.map_or(own.unwrap_or(Hue(kind)), |_| Hue::SLATE)
     }
 
     /// Whether an action is one of this system's own.

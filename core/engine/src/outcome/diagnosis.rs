@@ -3,7 +3,7 @@
 use super::OutcomeKind;
 use super::causes::Symptom;
 use super::explainer::Explainer;
-use super::factors::Cause;
+use super::factors::{Cause, without};
 use super::figure::Roll;
 use super::leaders::{self, Failover, Leaders};
 use super::naming::not_guaranteed;
@@ -182,7 +182,25 @@ async fn finished(
         return Finding::TooLate(faults);
     }
     let survived = Survived { faults, failover };
-    match why_unguaranteed(world, explainer, first.is_some()) {
+    // A fault of the network that met no message voids no guarantee.
+    let is_network = |it: &Cause| {
+        it.action(scenario)
+            .is_some_and(|it| it.fault.family != Family::Byzantine)
+    };
+    let bystanders = Vec::from_iter(
+        idle.iter()
+            .map(|it| Cause::Action(*it as usize))
+            .filter(is_network),
+    );
+    let reduced = match without(scenario, &bystanders).filter(|_| !bystanders.is_empty()) {
+        Some(reduced) => Trials::of(world).run(&reduced).await,
+        None => None,
+    };
+    match why_unguaranteed(
+        reduced.as_deref().unwrap_or(world),
+        explainer,
+        first.is_some(),
+    ) {
         Some(why) => Finding::Unguaranteed(survived, why),
         None if first.is_none() => Finding::Normal,
         None => Finding::Tolerated(survived),

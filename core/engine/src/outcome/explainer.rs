@@ -5,6 +5,7 @@ use super::naming::not_guaranteed;
 use super::slices::Sliced;
 use super::timeouts::Timeout;
 use super::work;
+use crate::base::time::Time;
 use crate::check::assumptions::FaultAssumptions;
 use crate::check::property::{Property, Witness};
 use crate::declarations::overview::Bound;
@@ -125,6 +126,8 @@ pub struct Reason {
     pub figure: Option<Figure>,
     /// The voters for each of two conflicting values.
     pub quorums: Option<[Vec<NodeId>; 2]>,
+    /// When the run took the turn that it tells: a needless timeout, a new leader, the end of an outage.
+    pub at: Option<Time>,
 }
 
 impl Reason {
@@ -137,6 +140,7 @@ impl Reason {
             details: String::new(),
             figure: None,
             quorums: None,
+            at: None,
         }
     }
 

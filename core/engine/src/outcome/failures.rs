@@ -68,7 +68,15 @@ pub(super) fn no_quorum(
             "{count} of {n} {many} {count:is|are} correct and reachable, and a quorum is {quorum}."
         }
     };
-    let fact = say(fact, &with_roll(fields(world), &roll)).text;
+    let mut fact = say(fact, &with_roll(fields(world), &roll)).text;
+    // Others may have had a quorum.
+    if explainer.collects_votes {
+        let waiting = fields(world).nodes("who", &(explainer.waiting)(world));
+        fact = joined(&[
+            &say("{Who} {who:waits|wait} for votes.", &waiting).text,
+            &fact,
+        ]);
+    }
     Reason {
         details: more_time(world, sequel),
         ..Reason::new(fact, (explainer.achieved)(world)).showing(Figure::Roll(roll))
@@ -84,6 +92,7 @@ pub(super) fn recovered(world: &dyn World, explainer: &Explainer, outage: Outage
     let cause = t!("Safety held, and progress waited for the recovery.");
     Reason {
         details: (explainer.achieved)(world),
+        at: Some(outage.to),
         ..Reason::new(say(fact, &fields).text, cause.into()).showing(Figure::Roll(outage.roll))
     }
 }
@@ -131,7 +140,10 @@ pub(super) fn timeout_too_short(
             "timeout",
             duration(suspicion.timer.1.since(suspicion.timer.0)),
         );
-    let fact = "A correct, reachable {leader} was replaced {count:once|# times}.";
+    let fact = match explainer.collects_votes {
+        true => "A correct, reachable {leader} had to start again {count:once|# times}.",
+        false => "A correct, reachable {leader} was replaced {count:once|# times}.",
+    };
     let has_lost = FaultAssumptions::of(world).may_have(FaultEffect::Loss);
     let cause = match suspicion.node == suspicion.leader {
         true => "{Who} gave up its own {term} after {timeout}, before enough replies had arrived.",
@@ -143,6 +155,7 @@ pub(super) fn timeout_too_short(
     let reason = Reason::new(say(fact, &fields).text, say(cause, &fields).text);
     Reason {
         details: joined(&[&achieved, &awaited]),
+        at: Some(suspicion.timer.1),
         ..reason.showing(Figure::Timeline(late_messages(world, suspicion)))
     }
 }

@@ -31,7 +31,7 @@ pub(super) async fn first(world: &dyn World, faults: &[Cause], trials: &Trials) 
         found = events.iter().find_map(|event| match event.what {
             EventKind::Because(rule, label) if rule.news && !usual.contains(&rule.name) => {
                 Some(t!(
-                    "First reaction, at {time}: {some}",
+                    "Reaction at {time}: {some}",
                     time = since_start(event.at),
                     some = applied(past, event.node, rule, label)
                 ))

@@ -122,15 +122,21 @@ fn held(
         (None, failover) => failover.as_ref().map(|_| achieved.clone()),
     };
     let general = by_quorum(world, explainer, failover.unwrap_or(achieved));
-    // A table of votes marks the traitors.
-    let has_table = own
+    // A traitor whom the fact names needs no second mention.
+    let cast = &world.scenario().cast;
+    let fact = own
         .as_ref()
-        .is_some_and(|it| matches!(&it.figure, Some(Figure::Votes(it)) if !it.marked.is_empty()));
+        .map(|it| it.fact.to_lowercase())
+        .unwrap_or_default();
     let is_marked = |it: &Cause| {
-        has_table
-            && it
-                .action(world.scenario())
-                .is_some_and(|it| it.fault.family == Family::Byzantine)
+        let action = it
+            .action(world.scenario())
+            .filter(|it| it.fault.family == Family::Byzantine);
+        let traitor = action.and_then(|it| it.args.node("node"));
+        let has_table = own
+            .as_ref()
+            .is_some_and(|it| matches!(it.figure, Some(Figure::Votes(_))));
+        has_table && traitor.is_some_and(|it| fact.contains(&cast.name(it).to_lowercase()))
     };
     let faults = match survived.faults.iter().all(is_marked) {
         true => Vec::new(),
@@ -143,14 +149,44 @@ fn held(
             some = list(&faults)
         )
     });
-    let details = joined(&[&result.unwrap_or_default(), &faults.unwrap_or_default()]);
+    let details = joined(&[
+        &result.unwrap_or_default(),
+        &faults.unwrap_or_default(),
+        &idle_traitors(world, survived),
+    ]);
     match own {
         Some(own) => Reason {
             details,
             figure: own.figure.or(general.figure),
             ..own
         },
-        None => Reason { details, ..general },
+        None => Reason {
+            details,
+            at: survived.failover.map(|it| it.at),
+            ..general
+        },
+    }
+}
+
+/// Names the traitors that count towards the bound although they did nothing, beside faults that acted.
+fn idle_traitors(world: &dyn World, survived: &Survived) -> String {
+    let scenario = world.scenario();
+    let acting = survived.faults.iter().filter_map(|it| it.action(scenario));
+    let acting = Vec::from_iter(acting.filter_map(|it| it.args.node("node")));
+    let idle = Vec::from_iter(
+        scenario
+            .byzantine_by(world.now())
+            .filter(|it| !acting.contains(it)),
+    );
+    match idle.is_empty() || survived.faults.is_empty() {
+        true => String::new(),
+        false => {
+            say(
+                "{Who} {who:is|are} Byzantine, but never deviated.",
+                &fields(world).nodes("who", &idle),
+            )
+            .text
+        }
     }
 }
 
@@ -171,7 +207,7 @@ fn by_quorum(world: &dyn World, explainer: &Explainer, fact: String) -> Reason {
     };
     let cause = match roll.answering() {
         count if count == roll.members.len() => {
-            "A decision needs a quorum of {quorum} out of {n}, and at the end all {many} answer."
+            "A decision needs a quorum of {quorum} out of {n}, and at the end all {many} are reachable."
         }
         count if count >= roll.needed => {
             "A decision needs a quorum of only {quorum} out of {n}, and {count} correct {many} \

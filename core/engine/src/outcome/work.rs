@@ -137,13 +137,14 @@ pub(super) fn failures(world: &dyn World) -> impl Iterator<Item = Time> {
     all.filter(move |at| counts && *at <= world.now())
 }
 
-/// How many requests got a response, as a sentence; `None` if there are no requests.
+/// How many requests got a response, as a sentence; `None` if there are no requests. A program's
+/// clients also send probes, so its headline has the count.
 pub(super) fn answered(world: &dyn World) -> Option<String> {
     let (count, asked) = (
         responses(world).count(),
         issued_requests(world).count() + unissued(world),
     );
-    (asked > 0).then(|| {
+    (asked > 0 && !world.scenario().spec.is_programmable()).then(|| {
         t!(
             "{count} of {asked:# request|# requests} got a response.",
             count,

@@ -31,10 +31,11 @@ pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
         ("integrity", _) => {
             let id = Id::in_label(violation.cause_label()?.1);
             let mut earlier = violation.reached(DELIVERED).filter(|it| it.0.node == node);
-            delivered(node).but(match earlier.any(|it| Id::in_label(it.1) == id) {
-                true => fact(node, t!("delivered it again")).or(t!("again")),
-                false => fact(id.origin(), t!("never broadcast it")).or(t!("not sent")),
-            })
+            match earlier.any(|it| Id::in_label(it.1) == id) {
+                true => delivered(node).and(fact(node, t!("delivered it again")).or(t!("again"))),
+                false => delivered(node)
+                    .but(fact(id.origin(), t!("never broadcast it")).or(t!("not sent"))),
+            }
         }
         ("validity", _) => (fact(other, t!("broadcast {some}", some)).or(&some)).but(never),
         _ => delivered(other).but(never),

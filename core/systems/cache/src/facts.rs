@@ -17,7 +17,7 @@ pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
                 key_name(violation.witness.sequence as u32),
             );
             let again = fact(node, t!("fetched it again")).or(t!("again"));
-            Some(fact(node, t!("was fetching {key}", key)).but(again))
+            Some(fact(node, t!("was fetching {key}", key)).and(again))
         }
         _ => common::facts(violation),
     }

@@ -90,6 +90,7 @@ impl Protocol for Node {
     const CONCLUSION: fn(&Observer<'_, Self>) -> Option<String> = stage::conclusion::conclusion;
     const EXTENSIONS: &'static Extensions = &Extensions::NONE
         .forced_timeouts(true)
+        .hues(stage::HUES)
         .default_timeout(settings::default_timeout)
         .mark(|stage, _| Some(t(Phase::of_stage(stage).name()).into()));
 

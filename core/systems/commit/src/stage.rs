@@ -198,6 +198,24 @@ fn log(node: &Node) -> Row {
     })
 }
 
+/// Each kind of message has the colour of the log record that it stands for, or else none.
+pub(crate) const HUES: &[Hue] = {
+    let (none, prepared, abort) = (Hue::SLATE, Hue::SKY, Hue::RED);
+    &[
+        none,
+        prepared,
+        abort,
+        Hue::GREEN,
+        abort,
+        none,
+        none,
+        Hue::YELLOW,
+        none,
+        none,
+        none,
+    ]
+};
+
 /// A row showing how many of the required replies a coordinator or its backup has received.
 fn tally(node: &Node) -> Row {
     let counted = node.tally.as_ref().map(|it| {
@@ -211,7 +229,7 @@ fn tally(node: &Node) -> Row {
         (
             held,
             needed,
-            Hue(kind as u8),
+            HUES[kind],
             Text::from(text).or(format!("{held}/{needed}")),
         )
     });

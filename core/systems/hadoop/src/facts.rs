@@ -19,7 +19,7 @@ pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
             let (first, _) = earlier.find(|it| task_in(&it.1) == task_in(&label))?;
             let text = t!("committed reduce task {round}", round = task_in(&label).1);
             let again = fact(node, t!("committed it again")).or(t!("again"));
-            Some(fact(first.node, text).or(t!("committed")).but(again))
+            Some(fact(first.node, text).or(t!("committed")).and(again))
         }
         "one-master" => {
             let block = t!("block {slot}", slot);

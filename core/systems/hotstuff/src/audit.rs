@@ -12,11 +12,11 @@ use quorumscope_engine::audit::{Accountability, Offence, Pattern, Statement, Sta
 use quorumscope_engine::text;
 
 const PROPOSAL: u8 = 0;
-const VOTE: u8 = 1;
+pub(crate) const VOTE: u8 = 1;
 const PREPARE: u8 = 2;
 const PREPARE_VOTE: u8 = 3;
 const PRE_COMMIT_VOTE: u8 = 4;
-const COMMIT_VOTE: u8 = 5;
+pub(crate) const COMMIT_VOTE: u8 = 5;
 /// Only a vote for a block that follows a gap can break a lock. Such a vote is also filed under one
 /// of these two kinds, so that the auditor need not compare all pairs of votes.
 pub(crate) const GAP_VOTE: u8 = 6;

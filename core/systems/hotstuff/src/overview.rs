@@ -11,13 +11,13 @@ use quorumscope_engine::text;
 pub(crate) const OVERVIEW: Overview = Overview {
     topic: Topic::Consensus,
     // In chained HotStuff, the phases of a block begin with the proposals of successive blocks.
-    // Replies are no phase of their own, because the leader sends its reply as it decides.
     phases: &[
         Phase::new(text!("Request"), &["request"]),
         Phase::new(text!("phase" | "Prepare"), &["prepare", "proposal"]),
         Phase::new(text!("Pre-commit"), &["pre-commit", "proposal"]),
         Phase::new(text!("phase" | "Commit"), &["commit", "proposal"]),
         Phase::new(text!("phase" | "Decide"), &["decide", "proposal"]),
+        Phase::new(text!("Reply"), &["reply"]),
         Phase::new(text!("View change"), &["timeout"]).occurs(Occurs::LeaderChange),
     ],
     bound: |scenario| Some(Bound::byzantine(scenario, 3, 1)),
@@ -30,7 +30,7 @@ pub(crate) const OVERVIEW: Overview = Overview {
 pub(crate) const EXPERIMENTS: &[Experiment] = &[
     crash_leader(text!("Crash the leader")),
     Experiment::edit(text!("Let the leader lie"), |it| lying_leader(&ATTACKS, it))
-        .promises("count(sent(kind = proposal, from = 0, sequence = 1)) > 1 and holds(agreement)"),
+        .promises("count(sent(kind = proposal, from = 0, sequence = 1)) + count(sent(kind = prepare, from = 0, sequence = 1)) > 1 and holds(agreement)"),
     Experiment::edit(text!("Add too many traitors"), |it| {
         too_many_traitors(&ATTACKS, it)
     })

@@ -4,8 +4,9 @@ use quorumscope_engine::declarations::preset::{Chapter, DropReason, Expect, Pres
 
 /// All presets, in the order in which the preset gallery lists them.
 pub(super) const ALL: &[&Preset] = &[
-    &CHAINED,
+    &NORMAL,
     &BASIC,
+    &CHAINED,
     &PIPELINE,
     &DEAD_LEADER,
     &NEVER_FOUR,
@@ -16,6 +17,23 @@ pub(super) const ALL: &[&Preset] = &[
     &BROKEN_LOCKS,
     &FORK,
 ];
+
+const NORMAL: Preset = Preset {
+    name: "hotstuff-normal",
+    title: "Basic HotStuff",
+    chapter: Chapter::Normal,
+    story: "A leader proposes a block. Votes go to it alone, and it sends them on as a quorum \
+        certificate (QC). After three such rounds, the block is decided.",
+    watch: "The replicas never talk to each other: every round is a star around the leader.",
+    document: r#"{ "protocol": "hotstuff", "settings": { "variant": "basic" } }"#,
+    counterpart: None,
+    expects: Expect {
+        breaks: &[],
+        answered: (5, 5),
+        view: (6, 6),
+        drops: &[],
+    },
+};
 
 const CHAINED: Preset = Preset {
     name: "hotstuff-chained",

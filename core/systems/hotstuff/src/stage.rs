@@ -1,6 +1,7 @@
 //! The visualization of HotStuff: a ring of replicas with their views, high QCs and locks.
 
 mod cards;
+mod fork;
 mod headline;
 mod illustration;
 mod logs;
@@ -19,6 +20,7 @@ use quorumscope_engine::declarations::opening::Opening;
 use quorumscope_engine::model::protocol::{NodeId, Op};
 use quorumscope_engine::model::stage::{Hue, MessageLabel, Observer, Staging, Text};
 use quorumscope_engine::shared::stage::ring;
+use quorumscope_engine::t;
 use quorumscope_engine::trace::Transit;
 use quorumscope_engine::world::World;
 use serde_json::Value;
@@ -33,7 +35,7 @@ pub(crate) const STAGING: Staging<Node> = Staging {
 };
 
 pub(crate) const OPENING: Opening = Opening {
-    preset: Some("hotstuff-chained"),
+    preset: Some("hotstuff-normal"),
     still_ms: 150,
     settings: &[
         "replicas",
@@ -61,8 +63,23 @@ fn block_name(world: &dyn World, block: &Block) -> String {
     batch_name(world, &block.batch, &format!("v{}", block.view))
 }
 
+/// The block's latest ancestor that holds requests, if one is near.
+fn last_with_requests(block: &Block) -> Option<&Block> {
+    const DEPTH: usize = 8;
+    let ancestors = std::iter::successors(Some(block), |it| it.parent().map(|it| &**it));
+    ancestors.take(DEPTH).find(|it| !it.batch.is_empty())
+}
+
+/// A name that tells the empty blocks of two branches apart: `m3`, `no-op after m3`.
+fn distinct_name(world: &dyn World, block: &Block) -> String {
+    match last_with_requests(block).filter(|_| block.batch.is_empty()) {
+        Some(it) => t!("no-op after {request}", request = contents(world, it)),
+        None => contents(world, block),
+    }
+}
+
 /// The message's type, what it is about, and the QC that it carries: `PROPOSAL m3 + QC m2`.
-/// It has the colour of its block; a message about a view has one that no block has.
+/// It has the colour of its block; a message about a view is grey.
 fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel {
     let world = run.world;
     let named = |batch: &[Op]| (batch_name(world, batch, EMPTY), batch_hue(world, batch));
@@ -71,13 +88,16 @@ fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel {
         Msg::Vote(_, block, digest) if *digest != block.digest => ("?".into(), Hue::SLATE),
         Msg::Propose(_, block) | Msg::Vote(_, block, _) => named(&block.batch),
         Msg::Advance(_, qc) | Msg::Decide(qc) => named(&qc.block.batch),
-        _ => (format!("v{}", transit.label.view), Hue::RED),
+        _ => (format!("v{}", transit.label.view), Hue::SLATE),
     };
     let kind = world.default_label(transit).text.full;
     let carried = msg.qc().filter(|qc| qc.view() > 0);
     let full = match (msg, carried.map(|qc| block_name(world, &qc.block))) {
         (Msg::Advance(..) | Msg::Decide(_), Some(certified)) => format!("{kind} QC {certified}"),
         (_, Some(certified)) => format!("{kind} {about} + QC {certified}"),
+        (Msg::Vote(_, block, digest), None) if *digest == block.digest => {
+            format!("{kind} {}", distinct_name(world, block))
+        }
         (_, None) => format!("{kind} {about}"),
     };
     MessageLabel {

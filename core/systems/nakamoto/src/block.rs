@@ -25,7 +25,7 @@ impl BlockId {
     }
 
     /// The inverse of [`Self::label`].
-    const fn in_label(label: Label) -> Self {
+    pub(crate) const fn in_label(label: Label) -> Self {
         Self {
             height: label.sequence as u32,
             miner: NodeId(label.digest as u16),

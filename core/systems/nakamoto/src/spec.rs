@@ -58,6 +58,11 @@ pub const SPEC: &Spec = &Spec {
 };
 
 pub(super) const EXTENSIONS: &Extensions = &Extensions::NONE
+    .value_hue(|_, _, it| {
+        Some(crate::stage::block_hue(crate::block::BlockId::in_label(
+            it.label,
+        )))
+    })
     .actions(&[&MINE])
     .node_settings(settings::with_attackers_miner)
     .illustration(Some(illustrate))

@@ -60,7 +60,7 @@ const fn miner_hue(miner: NodeId) -> Hue {
     ][miner.index() % 6]
 }
 
-const fn block_hue(id: BlockId) -> Hue {
+pub(crate) const fn block_hue(id: BlockId) -> Hue {
     match id.height {
         0 => Hue::SLATE,
         _ => miner_hue(id.miner),
@@ -144,10 +144,7 @@ fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel {
     let (kind, id) = (run.world.default_label(transit).text.full, msg.id());
     let text = Text::from(format!("{kind} {id}"));
     match msg {
-        Msg::Block(_) => MessageLabel {
-            hue: Some(block_hue(id)),
-            ..MessageLabel::new(text.or(id.to_string()))
-        },
+        Msg::Block(_) => MessageLabel::new(text.or(id.to_string())),
         Msg::GetBlock(_) => MessageLabel::new(text.or(format!("{id}?"))),
     }
 }

@@ -106,7 +106,9 @@ fn awaited(world: &dyn World) -> Option<String> {
     let template = "The proposers keep preempting each other: {count} ballots have begun, and each new one \
         makes the acceptors refuse the last.";
     // If the timeout is shorter than a ballot, a single proposer fails too.
-    let has_time = headroom(scenario, TIMEOUTS).is_none_or(|it| it >= 1000);
+    let is_delayed =
+        (scenario.script.iter()).any(|it| it.fault.name == "slow" && it.until.is_none());
+    let has_time = !is_delayed && headroom(scenario, TIMEOUTS).is_none_or(|it| it >= 1000);
     let is_duel = has_time && proposers.len() > 1 && ballots > proposers.len() as u64;
     is_duel.then(|| say(template, &fields(world).number("count", ballots)).text)
 }

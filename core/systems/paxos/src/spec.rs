@@ -51,6 +51,9 @@ pub(super) const EXTENSIONS: &Extensions = &Extensions::NONE
     .actions(&[&action::PROPOSE])
     .check_action(action::check)
     .forced_timeouts(true)
+    .value_hue(|_, _, it| {
+        (it.label.sequence > 0).then(|| crate::Proposal::of(it.label).value.hue())
+    })
     .assumptions(properties::note_reach)
     .default_timeout(settings::default_timeout)
     .value_name(|digest| Some(Value::in_digest(digest).name().into()))

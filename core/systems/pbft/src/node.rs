@@ -65,6 +65,7 @@ impl Protocol for Pbft {
     const SPEC: &'static Spec = SPEC;
     const EXTENSIONS: &'static Extensions = &Extensions::NONE
         .numbers_requests(true)
+        .value_hue(quorumscope_bft::stage::message_hue)
         .phrases(crate::spec::PHRASES)
         .values(&stage::VALUES);
     const STAGING: Staging<Self> = stage::STAGING;

@@ -38,7 +38,7 @@ fn suspects(replica: &Replica) -> Option<NodeId> {
 fn progress(replica: &Replica, slot: Option<&Slot>) -> (&'static str, Votes) {
     let quorums = replica.context.quorums;
     let votes = |kind, held, needed| Votes { kind, held, needed };
-    let idle = (text!("idle"), votes("prepare", 0, quorums.prepares()));
+    let idle = (text!("idle"), votes("prepare", 0, quorums.quorum));
     if !replica.active {
         let same = |view| view == replica.view;
         let held = replica
@@ -57,7 +57,8 @@ fn progress(replica: &Replica, slot: Option<&Slot>) -> (&'static str, Votes) {
         return idle;
     };
     let digest = slot.digest().unwrap_or_default();
-    let prepares = votes("prepare", slot.prepares.count(digest), quorums.prepares());
+    // The PRE-PREPARE is the primary's own vote.
+    let prepares = votes("prepare", slot.prepares.count(digest) + 1, quorums.quorum);
     let commits = votes("commit", slot.commits.count(digest), quorums.quorum);
     match slot.stage {
         Stage::Empty => idle,

@@ -14,7 +14,7 @@ use super::Pbft;
 use super::message::{Msg, NULL};
 use quorumscope_engine::declarations::opening::Opening;
 use quorumscope_engine::model::protocol::Op;
-use quorumscope_engine::model::stage::{Hue, MessageLabel, Observer, Staging, Text};
+use quorumscope_engine::model::stage::{MessageLabel, Observer, Staging, Text};
 use quorumscope_engine::shared::stage::ring;
 use quorumscope_engine::trace::Transit;
 use quorumscope_engine::world::World;
@@ -63,12 +63,11 @@ fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel {
             label.sequence.to_string()
         }
     };
-    let about_null = about == request_name(run, &[]);
     let kind = run.world.default_label(transit).text.full;
     MessageLabel {
         text: Text::from(format!("{kind} {about}")).or(about),
         faint: matches!(msg, Msg::Status(_)),
-        hue: about_null.then_some(Hue::SLATE),
+        hue: None,
     }
 }
 

@@ -61,7 +61,10 @@ fn awaited(world: &dyn World) -> Option<String> {
         return is_traitor.then(|| say(template, &fields(world).node("who", leader)).text);
     }
     let timeout = scenario.settings.span("election_min_ms")?;
-    let round_trip = scenario.latency.upper_bound().map(|it| it.times(2));
+    // A traitor can prevent elections at any latency.
+    let is_attacked = scenario.byzantine_by(world.now()).next().is_some();
+    let round_trip =
+        (scenario.latency.upper_bound().filter(|_| !is_attacked)).map(|it| it.times(2));
     let fields = (fields(world).number("round", term))
         .text("timeout", duration(timeout))
         .maybe("trip", round_trip.filter(|it| *it > timeout).map(duration));

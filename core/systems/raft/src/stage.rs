@@ -11,7 +11,7 @@ use super::server::Server;
 use quorumscope_engine::declarations::opening::{Opening, Panel};
 use quorumscope_engine::model::extensions::Extensions;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{Observer, Staging};
+use quorumscope_engine::model::stage::{Hue, Observer, Staging};
 use quorumscope_engine::shared::stage::ring;
 use quorumscope_engine::text;
 
@@ -29,6 +29,7 @@ pub(super) const STAGING: Staging<Raft> = Staging {
 pub(super) const EXTENSIONS: &Extensions = &Extensions::NONE
     .members_setting(Some("voters"))
     .labels_positions(true)
+    .value_hue(|_, _, it| (it.label.view > 0).then(|| Hue::nth(it.label.view.into())))
     .phrases(crate::spec::PHRASES)
     .summary_rows(|card| card.rows.len())
     .elected(Some(text!("{Who} becomes leader of term {round}.")))

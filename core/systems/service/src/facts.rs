@@ -11,7 +11,7 @@ pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
         "once" => {
             let (node, op) = (violation.node(0)?, violation.op_name(violation.op(0)?));
             let again = fact(node, t!("completed it again")).or(t!("again"));
-            Some(fact(node, t!("completed {op}", op)).or(op).but(again))
+            Some(fact(node, t!("completed {op}", op)).or(op).and(again))
         }
         "done-once" => processed_twice(violation),
         "recovery" => {
@@ -39,5 +39,5 @@ fn processed_twice(violation: &Violation<'_>) -> Option<Facts> {
     let first = *(servers.iter().find(|it| **it == node)).or(servers.last())?;
     let op = violation.op_name(wanted);
     let again = fact(node, t!("processed it again")).or(t!("again"));
-    Some(fact(first, t!("processed {op}", op)).or(op).but(again))
+    Some(fact(first, t!("processed {op}", op)).or(op).and(again))
 }

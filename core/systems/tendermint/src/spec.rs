@@ -64,6 +64,7 @@ pub const SPEC: &Spec = &Spec {
 
 pub(crate) const EXTENSIONS: &Extensions = &Extensions::NONE
     .numbers_requests(true)
+    .value_hue(quorumscope_bft::stage::message_hue)
     .view_schedules(true)
     .value_name(|digest| (digest == NIL).then(|| "nil".into()))
     .node_panel(NodePanel::Votes(stage::vote_table))

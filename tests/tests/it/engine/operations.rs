@@ -18,7 +18,7 @@ fn variants_and_batches_stay_distinguishable() {
     let names = Operations::new(&scenario, None);
     assert_eq!(
         names.resolve("C4#1 or c4#1b, then c4#2,c4#3; not abc4#1, c999#1 or #3"),
-        "Request 1 of C4 or request 1b of C4, then [C4 req. 2, C4 req. 3]; not abc4#1, c999#1 or #3"
+        "Request m1 or request m1b, then [m2, m3]; not abc4#1, c999#1 or #3"
     );
 }
 

@@ -157,3 +157,11 @@ fn beyond_the_budget_no_cause_is_named() {
     );
     assert!(!outcome.says().contains("did not finish"), "{outcome:?}");
 }
+
+#[test]
+fn a_link_failure_that_met_no_message_voids_no_guarantee() {
+    let document = json!({ "protocol": "generals", "nodes": 4, "script": [
+        { "do": "corrupt", "node": 0, "behaviour": "split" },
+        { "do": "cut", "from": 3, "to": 0, "at_ms": 70 }] });
+    assert_outcome(&document, "tolerated", &json!([]), "general 0 as a traitor");
+}

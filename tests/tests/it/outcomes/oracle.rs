@@ -373,7 +373,9 @@ impl<'a> Trace<'a> {
         };
         let starts = |words| after.starts_with(words);
         let count = match () {
-            () if before.ends_with("replaced") => return Some(self.replacements()),
+            () if before.ends_with("replaced") || before.ends_with("start again") => {
+                return Some(self.replacements());
+            }
             () if before.ends_with("withheld") => withheld,
             () if before.ends_with("a new view") => {
                 let asked = self

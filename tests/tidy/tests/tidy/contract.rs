@@ -11,7 +11,6 @@ const SPECIAL_CASES: &[&str] = &[
     "check_argument",
     "cuts",
     "stays",
-    "hues",
     "elected",
     "applied_no_op",
     "jobs",

@@ -32,7 +32,7 @@ fn invented(violation: &Violation<'_>) -> Option<Facts> {
 fn executed_twice(violation: &Violation<'_>) -> Option<Facts> {
     let (node, op) = (violation.node(0)?, violation.op_name(violation.op(0)?));
     let again = fact(node, t!("executed it again")).or(t!("again"));
-    Some(fact(node, t!("executed {op}", op)).or(op).but(again))
+    Some(fact(node, t!("executed {op}", op)).or(op).and(again))
 }
 
 fn out_of_order(violation: &Violation<'_>) -> Option<Facts> {

@@ -20,6 +20,8 @@ pub struct Chain {
     pub view: u64,
     /// The newest blocks, by ascending view. The page shows the views that fit.
     pub blocks: Vec<ChainBlock>,
+    /// After a fork, the picture of both committed branches, which only the observer has.
+    pub fork: Option<Box<Self>>,
     /// The words in a past view without a block.
     pub gap: Text,
     /// What is written above the blocks.

@@ -226,6 +226,20 @@ impl Hue {
     /// Yellow.
     pub const YELLOW: Self = Self(7);
 
+    /// The colour of the request `m{number}`. Those of m1 and m2 are the colours of two conflicting values.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn of_request(number: u64) -> Self {
+        [
+            Self::YELLOW,
+            Self::BLUE,
+            Self::ORANGE,
+            Self::GREEN,
+            Self::PURPLE,
+            Self::SKY,
+        ][(number % 6) as usize]
+    }
+
     /// A colour that tells a term, a block or a version from its neighbours; never red or grey.
     #[must_use]
     pub const fn nth(number: u64) -> Self {

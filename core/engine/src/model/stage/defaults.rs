@@ -1,6 +1,6 @@
 //! The default visualization of a system, derived from node summaries.
 
-use super::{Arrangement, Card, Figure, Headline, Hue, MessageLabel, Row, Text, Tone, Visuals};
+use super::{Arrangement, Card, Figure, Headline, MessageLabel, Row, Text, Tone, Visuals};
 use crate::model::protocol::NodeId;
 use crate::t;
 use crate::trace::Transit;
@@ -102,7 +102,7 @@ impl dyn World {
             Some((held, needed, kind, text.or(format!("{held}/{needed}"))))
         });
         let (held, of, kind, text) = counted.unwrap_or_default();
-        let hue = Hue(kind as u8);
+        let hue = self.scenario().spec.kind_hue(kind as u8);
         Row::Arc {
             held,
             of,

@@ -1,16 +1,16 @@
 //! The block tree of one replica: its QCs, its lock, and the rule that commits.
 
 use super::contents;
+use crate::Node;
 use crate::block::{Block, Phase, Qc};
 use crate::replica::Replica;
 use crate::replica::history::is_in;
-use crate::{Node, kinds};
 use quorumscope_bft::stage::batch_hue;
 use quorumscope_engine::model::illustration::{
     Annotation, BlockState, Certificate, Chain, ChainBlock, NamedValue,
 };
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{Hue, Text, Tone};
+use quorumscope_engine::model::stage::{Text, Tone};
 use quorumscope_engine::t;
 use quorumscope_engine::world::World;
 
@@ -39,6 +39,7 @@ pub(crate) fn chain(world: &dyn World, candidates: &[NodeId]) -> Option<Chain> {
     chain.annotation = tree.refusal().or_else(|| tree.bracket());
     chain.note = tree.note(&chain.blocks);
     chain.description = describe(&chain, &cast.name(id));
+    chain.fork = super::fork::among(world, candidates);
     Some(chain)
 }
 
@@ -162,8 +163,10 @@ impl Tree<'_> {
                 Phase::Commit => "commit".into(),
                 Phase::Generic => Text::default(),
             };
-            (shown.hue, shown.is_known) =
-                (Hue(kinds::vote(*phase) as u8), Some(*phase) <= certified);
+            (shown.hue, shown.is_known) = (
+                batch_hue(self.world, &block.batch),
+                Some(*phase) <= certified,
+            );
             let tally = tally.filter(|_| !shown.is_known);
             shown.progress = tally.map(|it| (collector, it.voters.count().min(needed), needed));
             shown

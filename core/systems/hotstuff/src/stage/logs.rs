@@ -1,7 +1,7 @@
 //! The replicas' transcripts as tables.
 
-use super::EMPTY;
-use crate::audit::{GAP_VOTE, block_of};
+use super::{EMPTY, distinct_name, last_with_requests};
+use crate::audit::{COMMIT_VOTE, GAP_VOTE, VOTE, block_of};
 use quorumscope_bft::stage::ranked;
 use quorumscope_engine::audit::{Audit, Statement};
 use quorumscope_engine::declarations::log_format::LogFormat;
@@ -13,8 +13,20 @@ use quorumscope_engine::world::World;
 pub(crate) const LOG_FORMAT: LogFormat = LogFormat {
     heading,
     value,
+    settles,
     ..LogFormat::PLAIN
 };
+
+/// The height of a block that commit votes decide. In the pipeline, blocks of different views may be
+/// certified at one height without harm, so the votes of one view are compared.
+fn settles(statement: &Statement) -> Option<u64> {
+    let block = block_of(statement)?;
+    match statement.kind {
+        COMMIT_VOTE => Some(block.height),
+        VOTE => Some(block.view.into()),
+        _ => None,
+    }
+}
 
 fn heading(audit: &Audit<'_>, statement: &Statement) -> String {
     let (kind, view) = (audit.kind(statement).title, statement.view);
@@ -25,7 +37,22 @@ fn heading(audit: &Audit<'_>, statement: &Statement) -> String {
 }
 
 fn value(world: &dyn World, audit: &Audit<'_>, statement: &Statement) -> (u64, Text) {
-    let digest = block_of(statement).map_or(statement.value, |it| it.digest);
-    let (rank, name) = ranked(world, audit, digest, EMPTY);
-    (rank, name.into())
+    let block = block_of(statement);
+    let Some(block) = block.filter(|it| it.batch.is_empty()) else {
+        let (rank, name) = ranked(
+            world,
+            audit,
+            block.map_or(statement.value, |it| it.digest),
+            EMPTY,
+        );
+        return (rank, name.into());
+    };
+    // An empty block has the rank of its branch.
+    let (rank, _) = ranked(
+        world,
+        audit,
+        last_with_requests(block).map_or(block.digest, |it| it.digest),
+        EMPTY,
+    );
+    (rank, distinct_name(world, block).into())
 }

@@ -99,16 +99,21 @@ fn short(value: Value) -> String {
     }
 }
 
-/// A value has the same colour on every card.
+impl Value {
+    /// Its colour, on every card and message.
+    pub(crate) fn hue(self) -> Hue {
+        if self == Self::NO_OP {
+            Hue::SLATE
+        } else {
+            Hue::nth(self.0)
+        }
+    }
+}
+
 fn cell(value: Value, slot: u32, text: Text, description: String) -> Cell {
-    let hue = if value == Value::NO_OP {
-        Hue::SLATE
-    } else {
-        Hue::nth(value.0)
-    };
     Cell {
         key: Some(slot.into()),
-        ..Cell::new(text, hue, Fill::Solid, description)
+        ..Cell::new(text, value.hue(), Fill::Solid, description)
     }
 }
 
@@ -185,7 +190,7 @@ fn fill_proposer(run: &Run<'_>, proposer: &Proposer, card: &mut Card) {
         (
             held,
             needed,
-            Hue(kind as u8),
+            Hue::SLATE,
             Text::from(text).or(format!("{held}/{needed}")),
         )
     });

@@ -28,15 +28,15 @@ fn seen(replica: &Replica) -> (&'static str, u64, u32, u32) {
 fn the_summary_counts_votes_for_the_next_phase() {
     let mut backup = replica(1);
     let label = label(0, 1, &batch(1));
-    assert_eq!(seen(&backup), ("idle", 0, 0, 2));
+    assert_eq!(seen(&backup), ("idle", 0, 0, 3));
     receive(&mut backup, 3, &Msg::Commit(label));
-    assert_eq!(seen(&backup), ("idle", 1, 0, 2));
+    assert_eq!(seen(&backup), ("idle", 1, 0, 3));
     propose(&mut backup, 1, &batch(1));
-    assert_eq!(seen(&backup), ("pre-prepared", 1, 1, 2));
+    assert_eq!(seen(&backup), ("pre-prepared", 1, 2, 3));
     receive(&mut backup, 2, &Msg::Prepare(label));
     assert_eq!(seen(&backup), ("prepared", 1, 2, 3));
     receive(&mut backup, 2, &Msg::Commit(label));
-    assert_eq!(seen(&backup), ("idle", 0, 0, 2), "executed: it waits for 2");
+    assert_eq!(seen(&backup), ("idle", 0, 0, 3), "executed: it waits for 2");
     assert_eq!(summary(&backup).done, 1);
 }
 

@@ -89,7 +89,7 @@ fn log(run: &Run<'_>, replica: &Replica) -> Row {
     if low > 0 && hidden == low {
         let description = t!("stable checkpoint at {sequence}", sequence = low);
         cells.push(Cell {
-            key: Some(0),
+            key: Some(low),
             ..Cell::new(format!("≤{low}"), Hue::SLATE, Fill::Solid, description)
         });
     }

@@ -13,7 +13,7 @@ use quorumscope_engine::world::World;
 pub(crate) const LOG_FORMAT: LogFormat = LogFormat {
     heading,
     value,
-    deciding_kind: Some(COMMIT),
+    settles: |it| (it.kind == COMMIT).then_some(it.sequence),
     ..LogFormat::PLAIN
 };
 

@@ -114,7 +114,7 @@ fn the_opening_is_the_default_run_and_its_still_frame_has_votes_in_flight() {
     assert!(labels(world.as_ref()).contains(&"PREPARE m1".into()));
     let world = at("normal-case", 300);
     let client = world.visuals().card(NodeId(4)).spoken();
-    assert_eq!(client, "Client 4. 1 of 1 answered. m1; request 1 of C4");
+    assert_eq!(client, "Client 4. 1 of 1 answered. m1");
 }
 
 #[test]

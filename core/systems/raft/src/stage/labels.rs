@@ -46,10 +46,7 @@ fn vote_label(vote: RequestVoteReply) -> MessageLabel {
         (true, true) => t!("would vote"),
         (false, _) => return rejection(Text::from(t!("vote denied")).or(t!("no"))),
     };
-    MessageLabel {
-        hue: Some(Hue::GREEN),
-        ..MessageLabel::new(Text::from(granted).or(t!("yes")))
-    }
+    MessageLabel::new(Text::from(granted).or(t!("yes")))
 }
 
 fn append_label(append: &AppendEntries) -> MessageLabel {

@@ -21,5 +21,5 @@ pub(crate) const LOG_FORMAT: LogFormat = LogFormat {
         };
         (rank, name.into())
     },
-    deciding_kind: Some(PRECOMMIT),
+    settles: |it| (it.kind == PRECOMMIT).then_some(it.sequence),
 };

@@ -47,7 +47,7 @@ fn quorum_behind(world: &dyn World, node: NodeId, executed: &Executed) -> Option
     (decided.proposal.body().value.digest == executed.digest).then(|| Row::Arc {
         held,
         of: needed,
-        hue: Hue(kind),
+        hue: Hue::SLATE,
         text: text.or(format!("{held}/{needed}")),
     })
 }

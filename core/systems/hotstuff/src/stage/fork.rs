@@ -1,0 +1,80 @@
+//! The picture of a fork: what two replicas have committed after their last common block.
+
+use super::contents;
+use crate::Node;
+use crate::block::Block;
+use crate::replica::history::is_in;
+use quorumscope_bft::stage::batch_hue;
+use quorumscope_engine::check::common_properties::AGREEMENT;
+use quorumscope_engine::model::illustration::{BlockState, Chain, ChainBlock, NamedValue};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::{Text, Tone};
+use quorumscope_engine::t;
+use quorumscope_engine::world::World;
+
+/// The most blocks of each branch.
+const LENGTH: usize = 2;
+
+/// Both branches from their common parent, if two of these replicas have violated agreement.
+pub(super) fn among(world: &dyn World, candidates: &[NodeId]) -> Option<Box<Chain>> {
+    let agreement = (world.properties().iter()).find(|it| it.promise.name == AGREEMENT.name)?;
+    let (witness, nodes) = (agreement.witnesses.first()?, world.node_states::<Node>()?);
+    let replica = |index: usize| {
+        let node = witness
+            .nodes
+            .get(index)
+            .filter(|it| candidates.contains(it))?;
+        nodes[node.index()].replica()
+    };
+    let (both, cast) = ([replica(1)?, replica(0)?], &world.scenario().cast);
+    // The branches may have parted earlier, with empty blocks.
+    let differs = |index: &usize| {
+        both[1]
+            .log
+            .get(*index)
+            .is_some_and(|it| !is_in(&both[0].log, it))
+    };
+    let first = (0..witness.sequence as usize)
+        .rev()
+        .take_while(differs)
+        .last()?;
+    let shown = |block: &Block, caption: String| {
+        let mut shown = ChainBlock::default();
+        let name = if block.view == 0 {
+            t!("genesis").into()
+        } else {
+            contents(world, block)
+        };
+        shown.value = NamedValue::new(name, batch_hue(world, &block.batch));
+        (shown.view, shown.parent_view) =
+            (block.view.into(), block.parent().map(|it| it.view.into()));
+        (shown.state, shown.caption) = (BlockState::Committed, caption.into());
+        shown
+    };
+    let mut blocks = vec![shown(both[0].log.get(first)?.parent()?, String::new())];
+    for (replica, is_aside) in both.into_iter().zip([false, true]) {
+        for block in replica.log.since(first).take(LENGTH) {
+            let mut block = shown(block, t!("at {node}", node = cast.short(replica.id())));
+            block.is_aside = is_aside;
+            blocks.insert(blocks.partition_point(|it| it.view <= block.view), block);
+        }
+    }
+    for index in 1..blocks.len() {
+        let is_aside = blocks[index].is_aside;
+        let earlier = blocks[..index]
+            .iter()
+            .rposition(|it| it.is_aside == is_aside);
+        blocks[index].parent = earlier.or(Some(0));
+    }
+    let (mut chain, [node, other]) = (Chain::default(), both.map(|it| cast.short(it.id())));
+    chain.title = Text::from(t!(
+        "Fork: {node} committed the upper branch, and {other} the lower one",
+        node,
+        other
+    ))
+    .or(t!("Fork"))
+    .toned(Tone::Bad);
+    (chain.node, chain.view) = (both[0].id(), blocks.last()?.view);
+    (chain.blocks, chain.gap) = (blocks, t!("no block").into());
+    Some(Box::new(chain))
+}
