@@ -10,15 +10,24 @@ const PHONE = { width: 390, height: 844, touch: true };
 const TWINS = [12, 47];
 
 const button = (within, name) => within.getByRole('button', { name, exact: true });
-const shown = (page, number) => page.locator(`.case[data-case="${number}"] table.logs`).waitFor();
+const shown = (page, number) => page.locator(`.case[data-case="${number}"] .hearing .nodes`).waitFor();
 const marks = (page) => page.locator('[data-marked]').evaluateAll((all) => all.map((it) => it.ariaLabel).join('; '));
 
-/** The senders under whom the table has two values for one topic, if it says that they are signed. */
+/** Questions every witness. */
+async function questionAll(page) {
+  for (const witness of await page.locator('.hearing .nodes button:enabled').all()) await witness.press('Enter');
+}
+
+/** For each sender under whom the table has two values for one topic, the indices of their buttons. */
 const contradictions = (page) => page.locator('.game table.logs').evaluate((table) => {
-  const [corner, ...senders] = [...table.tHead.rows[0].cells].map((cell) => cell.textContent);
-  const values = (topic, column) => new Set([...topic.querySelectorAll(`td:nth-child(${column + 2}) .said-value`)].map((it) => it.textContent));
+  const [, ...senders] = [...table.tHead.rows[0].cells].map((cell) => cell.textContent);
+  const all = [...table.querySelectorAll('.said')];
   const topics = [...table.tBodies].filter((topic) => !topic.textContent.includes('relayed'));
-  return senders.filter((_, column) => corner === 'signed by' && topics.some((topic) => values(topic, column).size > 1));
+  return senders.flatMap((sender, column) => topics.map((topic) => {
+    const said = [...topic.querySelectorAll(`td:nth-child(${column + 2}) .said:not(.unsigned)`)];
+    const other = said.find((it) => it.textContent !== said[0].textContent);
+    return other && { sender, pair: [all.indexOf(said[0]), all.indexOf(other)] };
+  }).find(Boolean) ?? []);
 });
 
 for (const system of ['pbft', 'generals']) {
@@ -34,10 +43,13 @@ for (const system of ['pbft', 'generals']) {
     for (const number of [1, 2, 3]) {
       await shown(page, number);
       assert.ok(await page.locator('.case').evaluate((it) => it.scrollWidth <= it.clientWidth));
-      const accused = await contradictions(page);
+      assert.equal(await page.locator('.game table.logs').count(), 0);
+      await questionAll(page);
+      const proofs = await contradictions(page);
+      const accused = proofs.map((it) => it.sender);
       const isNew = !answers.has(accused.length);
       if (number === 1) await accessible(page);
-      for (const node of accused) await tap(node);
+      for (const index of proofs.flatMap((it) => it.pair)) await game.locator('.said').nth(index).tap();
       await tap(accused.length ? `Accuse ${accused.join(', ')}` : 'Cannot tell');
       assert.match(await page.locator('.ruling').innerText(), /^Solved/);
       assert.equal(await page.locator('.proof > .messages:visible .message').count(), 2 * accused.length);
@@ -55,22 +67,22 @@ for (const system of ['pbft', 'generals']) {
   });
 }
 
-test('nothing on the page tells a traitor from a correct node with the same logs, and a lucky guess is wrong', async () => {
+test('nothing on the page tells a traitor from a correct node with the same logs', async () => {
   const [before, truths] = [[], []];
   for (const number of TWINS) {
     const page = await openPage({ path: `?case=${number}&autoplay=0` });
     await shown(page, number);
     assert.equal((await scenarioOf(page)).script?.length ?? 0, 0);
     await page.locator('main[data-end-hash]').waitFor({ state: 'attached' });
+    await questionAll(page);
     await painted(page, 2);
     const html = await page.locator('.page').innerHTML();
     const stage = await page.locator('.stage canvas').evaluate((it) => it.toDataURL());
     before.push([await page.title(), html.replace(new RegExp(`(case="?|Case )${number}\\b`, 'g'), '$1'), stage]);
     const silent = await page.locator('.game table.logs').evaluate((table) => [...table.tHead.rows[0].cells]
       .find((_, column) => column > 0 && !table.querySelector(`td:nth-child(${column + 1}) .said-value`)).textContent);
-    await button(page.locator('.game'), silent).click();
-    await button(page, `Accuse ${silent}`).click();
-    assert.match(await page.locator('.ruling').innerText(), /^Not solved. The logs hold no proof/);
+    await button(page, 'Cannot tell').click();
+    assert.match(await page.locator('.ruling').innerText(), /^Solved. The logs convict nobody/);
     assert.match(await page.locator('.lookalike').innerText(), /exactly the same logs/);
     await button(page, 'Show the truth').click();
     truths.push((await page.locator('.truth').innerText()).replace(silent, 'it').replace(/\s+/g, ' '));
@@ -78,9 +90,19 @@ test('nothing on the page tells a traitor from a correct node with the same logs
   }
   assert.deepEqual(before[0], before[1]);
   assert.deepEqual(truths.sort(), [
-    'The truth The traitor is it. You guessed right, but a guess is no proof.',
+    'The truth The traitor is it.',
     'The truth There is no traitor.',
   ]);
+});
+
+test('the right node with the wrong messages is no proof', async () => {
+  const page = await openPage({ path: '?case=1&autoplay=0' });
+  await shown(page, 1);
+  await questionAll(page);
+  const [{ sender, pair }] = await contradictions(page);
+  await page.locator('.game .said').nth(pair[0]).click();
+  await button(page, `Accuse ${sender}`).click();
+  assert.match(await page.locator('.ruling').innerText(), /^Not solved. .*not by the messages that you picked/);
 });
 
 test('the experiments and Search lead to the game, which a keyboard plays and which puts its run on the stage', async () => {

@@ -91,3 +91,27 @@ test('a small screen shows the whole reason', async () => {
   assert.ok(box.y + box.height <= 768.5, JSON.stringify(box));
   assert.deepEqual(await overflow(page), [0, 0]);
 });
+
+test('an experiment rests on its deciding event, whose terms and symbols explain themselves', async () => {
+  const page = await openPage({ path: '?autoplay=0' });
+  await page.getByRole('button', { name: 'Let the primary lie' }).click();
+  const reason = page.locator('.explanation[data-outcome="tolerated"]');
+  await reason.waitFor();
+  assert.equal(await page.locator('.main').getAttribute('data-ended'), 'false');
+  assert.deepEqual(await reason.locator('.request').allInnerTexts(), ['m1', 'm2']);
+
+  const terms = reason.locator('.term');
+  await terms.first().focus();
+  await page.keyboard.press('ArrowRight');
+  assert.ok(await terms.nth(1).evaluate((it) => it === document.activeElement));
+  await page.keyboard.press('Shift+Tab');
+  assert.equal(await reason.locator('.term:focus').count(), 0);
+
+  const card = await page.locator('.actor[data-node="0"]').boundingBox();
+  await page.mouse.move(card.x + 16, card.y + 15);
+  await page.getByRole('tooltip').getByText('Crown').waitFor();
+  await page.mouse.move(card.x + card.width - 30, card.y + 15);
+  await page.getByRole('tooltip').getByText('Byzantine failure').waitFor();
+  await page.getByRole('button', { name: /all message types and symbols/i }).click();
+  await page.locator('.phases .all').getByText('Only you, the observer').waitFor();
+});

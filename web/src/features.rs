@@ -81,7 +81,7 @@ loader::table! {
     host:           OnDemand, MAIN,     [If(State::is_framed)];
     sweep:          OnDemand, GLOSSARY, [Dialog(Dialog::Sweep)];
     overview:       Ahead,    MAIN,     [If(State::shows_main_settings)];
-    guide:          Ahead,    GLOSSARY, [Panel(Panel::Overview), If(State::shows_suggestion)];
+    guide:          Ahead,    GLOSSARY, [Panel(Panel::Overview), If(State::shows_suggestion), If(|it| it.view.ui.selection.sign.is_some())];
     traitor:        Ahead,    MAIN,     [If(|it| !it.view.pending_choices().is_empty())];
     broken_rule:    Ahead,    MAIN,     [If(|it| removed(&it.view.scenario.settings).is_some())];
     warnings:       Ahead,    MAIN,     [If(|it| it.view.may_warn_of_inputs())];

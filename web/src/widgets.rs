@@ -1,12 +1,13 @@
 //! Shared widgets: validated fields, icon buttons, collapsible sections, tabs and dialog helpers.
 
+pub(crate) mod annotated;
 pub(crate) mod audit;
 mod context;
 pub(crate) mod counterexample;
 pub(crate) mod dialog;
 pub(crate) mod dropdown;
 pub(crate) mod fields;
-mod glossed;
+pub(crate) mod glossed;
 pub(crate) mod lesson;
 pub(crate) mod qr;
 pub(crate) mod rules;

@@ -213,6 +213,8 @@ pub enum UiAction {
     Viewpoint(Option<NodeId>),
     /// Chooses the servers whose logs the audit pools, one bit each.
     Witnesses(u64),
+    /// Chooses the servers that a lesson's accusation names, one bit each.
+    Accuse(Option<u64>),
     /// Chooses the game's case by its number.
     Case(u32),
     /// Makes the diagram's window follow the current instant.

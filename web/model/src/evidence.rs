@@ -141,10 +141,8 @@ impl Evidence {
             tables: reader.tables(witnesses, &cited),
             suspicions: servers.filter_map(suspected).collect(),
             findings: offences.iter().map(|it| finding(&reader, it)).collect(),
-            fork: log_format(scenario.spec.name)
-                .deciding_kind
-                .filter(|_| audit.is_signed())
-                .and_then(|kind| fork::find(&reader, &receipts, kind)),
+            fork: fork::find(&reader, &receipts, log_format(scenario.spec.name).settles)
+                .filter(|_| audit.is_signed()),
         })
     }
 }

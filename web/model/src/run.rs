@@ -5,6 +5,7 @@
 pub mod board;
 
 pub mod challenge;
+pub mod colours;
 pub mod conflict;
 pub mod delay;
 pub mod exercise;

@@ -28,6 +28,8 @@ pub mod stage;
 
 pub mod shapes;
 
+pub mod signs;
+
 pub mod spacetime;
 
 pub mod svg;
@@ -213,6 +215,8 @@ pub struct Scene {
     pub marks: Vec<Mark>,
     /// The regions that respond to the pointer.
     pub hit_regions: Vec<HitRegion>,
+    /// The symbols that explain themselves.
+    symbols: Vec<(Point, signs::Symbol)>,
 }
 
 impl Scene {
@@ -268,6 +272,7 @@ impl Scene {
     fn append(&mut self, other: &mut Self) {
         self.marks.append(&mut other.marks);
         self.hit_regions.append(&mut other.hit_regions);
+        self.symbols.append(&mut other.symbols);
     }
 
     fn path(&mut self, segs: Vec<Seg>, fill: Option<Ink>, stroke: Option<(Ink, f32)>) -> &mut Mark {

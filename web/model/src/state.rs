@@ -30,6 +30,7 @@ pub mod outcome;
 mod panels;
 mod pictures;
 mod pointer;
+mod rest;
 pub mod selection;
 pub mod startup;
 #[cfg(test)]

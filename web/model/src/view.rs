@@ -138,6 +138,8 @@ pub struct View {
     pub note: Option<Time>,
     /// Whether the caption describes the user's last edit.
     pub caption_is_edit: bool,
+    /// Whether playback rests on the deciding event.
+    pub is_resting: bool,
     /// Why the last injected fault is harmless, if it is.
     pub harmless: Option<Harmless>,
     /// The first violation of each property; empty in a node's local view.

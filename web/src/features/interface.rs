@@ -2,6 +2,7 @@
 
 use crate::browser::theme::Theme;
 use crate::widgets::PageContext;
+use quorumscope_core::engine::audit::Statement;
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_model::edit::setup::Field;
@@ -9,7 +10,7 @@ use quorumscope_model::state::{Controller, State};
 use quorumscope_model::study::Study;
 use quorumscope_model::ui::{Panel, SweepRequest};
 use std::rc::Rc;
-use yew::Html;
+use yew::{Callback, Html};
 
 /// A part of the page that loads when it is first shown, and then stays.
 pub(crate) trait Feature: Sync {
@@ -80,7 +81,9 @@ pub(crate) enum Slot {
 #[derive(Clone, Copy)]
 pub(crate) enum Inset<'a> {
     /// A text with links to its glossary terms.
-    Glossed(&'static str),
+    Glossed(&'a str),
+    /// The symbols and terms on the stage, as items of a list.
+    Signs(&'a PageContext),
     /// A formula in LaTeX, and whether it stands on a line of its own.
     Formula(&'a str, bool),
     /// The chart of a parameter sweep.
@@ -92,6 +95,8 @@ pub(crate) enum Inset<'a> {
     /// What some nodes received in a finished run: its scenario, those witnesses, and whether the
     /// proofs are shown.
     Evidence(&'a Rc<Scenario>, &'a [NodeId], bool),
+    /// The same logs before an answer, to be questioned. It reports the messages that are picked.
+    Hearing(&'a Rc<Scenario>, &'a [NodeId], &'a Callback<Vec<Statement>>),
 }
 
 /// What can be made of lessons for a class.

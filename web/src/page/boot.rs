@@ -183,6 +183,7 @@ impl EarlyRun {
             self.present = (session.version(), present);
         }
         let ring_view = StageView {
+            fact_micros: f64::INFINITY,
             now: session.now(),
             reduced_motion: *reduced_motion,
             flash_micros: flash,

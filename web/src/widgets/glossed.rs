@@ -4,6 +4,7 @@
 use gloo_events::EventListener;
 use quorumscope_core::course::glossary::{Mentions, Term};
 use quorumscope_core::t;
+use std::ops::Range;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
@@ -21,6 +22,11 @@ pub(crate) fn glossed(text: impl Into<AttrValue>) -> Html {
     html! { <Glossed text={text.into()} /> }
 }
 
+/// The terms in a translated text, with their places.
+pub(crate) fn terms_in(text: &str) -> Vec<(Range<usize>, &'static Term)> {
+    MENTIONS.with(|index| index.find(text))
+}
+
 /// Renders `text` as a link to the glossary entry `term`.
 pub(crate) fn mention(term: &'static Term, text: String) -> Html {
     html! { <Mention {term} {text} /> }
@@ -35,7 +41,7 @@ struct GlossedProps {
 #[component]
 fn Glossed(GlossedProps { text }: &GlossedProps) -> Html {
     let (mut parts, mut from) = (Vec::new(), 0);
-    for (range, term) in MENTIONS.with(|index| index.find(text)) {
+    for (range, term) in terms_in(text) {
         parts.push(text[from..range.start].into());
         parts.push(html! { <Mention {term} text={text[range.clone()].to_owned()} /> });
         from = range.end;
@@ -73,12 +79,38 @@ fn Mention(MentionProps { term, text }: &MentionProps) -> Html {
     html! {
         <span onmouseenter={show.reform(drop)} onmouseleave={hide.reform(drop)}>
             <a ref={link} class="term" href={format!("?term={}", term.id)} data-term={term.id} aria-description={t(term.definition)}
-                onfocus={show.reform(drop)} onblur={hide.reform(drop)}>{ text }</a>
+                onfocus={show.reform(drop)} onblur={hide.reform(drop)} onkeydown={|event| move_focus(&event).unwrap_or_default()}>{ text }</a>
             if let Some(style) = (*shown).clone() {
                 <span ref={tip} class="gloss" role="tooltip" popover="manual" {style}><b>{ t(term.name) }</b>{ t(term.definition) }</span>
             }
         </span>
     }
+}
+
+/// Makes one tab stop of the terms that follow each other in a paragraph. Arrow keys move among them.
+fn move_focus(event: &KeyboardEvent) -> Option<()> {
+    let link = event.target_dyn_into::<HtmlElement>()?;
+    let all = link
+        .closest("p, li, dd, .hint")
+        .ok()??
+        .query_selector_all("a, button")
+        .ok()?;
+    let all = Vec::from_iter(
+        (0..all.length()).filter_map(|it| all.get(it)?.dyn_into::<HtmlElement>().ok()),
+    );
+    let is_term = |it: &HtmlElement| it.has_attribute("data-term");
+    let terms = all.split(|it| !is_term(it)).find(|it| it.contains(&link))?;
+    let index = terms.iter().position(|it| *it == link)?;
+    let next = match (event.key().as_str(), event.shift_key()) {
+        // The browser then moves on from the outermost term.
+        ("Tab", true) => return terms.first()?.focus().ok(),
+        ("Tab", false) => return terms.last()?.focus().ok(),
+        ("ArrowRight", _) => index + 1,
+        ("ArrowLeft", _) => index + terms.len() - 1,
+        _ => return None,
+    };
+    event.prevent_default();
+    terms[next % terms.len()].focus().ok()
 }
 
 /// Puts the tooltip above all else, until Escape is pressed or its term is clicked.

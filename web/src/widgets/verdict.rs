@@ -33,9 +33,12 @@ pub(crate) fn verdict(context: &PageContext, present: &Present) -> Html {
     let Some((index, property, witness)) = violated.max_by_key(|(_, it, _)| it.gravity) else {
         let (class, sign, text) = without_violation(view, present);
         // A run in which nothing has gone wrong yet raises no question.
-        let is_eventful = view.is_over() || !view.scenario.script.is_empty() || class == "stalled";
+        let is_eventful = view.is_over()
+            || view.is_resting
+            || !view.scenario.script.is_empty()
+            || class == "stalled";
         if explains && is_eventful {
-            let to_end = (!view.is_over()).then(|| Navigation::End.into());
+            let to_end = (!view.is_over() && !view.is_resting).then(|| Navigation::End.into());
             let onclick = with_reason(Vec::from_iter(to_end));
             return html! { <button type="button" class={classes!("verdict", class)} data-why={why} {onclick}>{ icon(sign) }<span>{ text }</span></button> };
         }

@@ -1,7 +1,7 @@
 //! A case of the game, with its runs executed.
 
 use quorumscope_core::analysis::outcome::finished;
-use quorumscope_core::engine::audit::{self, Audit, Servers};
+use quorumscope_core::engine::audit::{self, Audit, Servers, Statement};
 use quorumscope_core::engine::fault::sentence;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::engine::world::World;
@@ -89,6 +89,22 @@ impl File {
             run,
             lookalike,
         }))
+    }
+
+    /// The senders against whom the picked messages are no proof.
+    #[must_use]
+    pub fn unproved(&self, picked: &[Statement]) -> Servers {
+        let is_proved = |signer| {
+            let own = Vec::from_iter(picked.iter().filter(|it| it.signer == signer).cloned());
+            self.run
+                .audit()
+                .is_some_and(|it| it.is_proof(&own, self.witnesses))
+        };
+        picked
+            .iter()
+            .map(|it| it.signer)
+            .filter(|it| !is_proved(*it))
+            .collect()
     }
 
     /// What the logs make of an accusation.

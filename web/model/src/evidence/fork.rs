@@ -5,7 +5,7 @@ use quorumscope_core::engine::audit::{Receipt, Servers, Statement};
 use std::collections::BTreeMap;
 
 /// The signatures for one value.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Quorum {
     /// The kind, view and sequence number of the votes.
     pub heading: String,
@@ -16,7 +16,7 @@ pub struct Quorum {
 }
 
 /// Two quorums that decide differently.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Fork(pub [Quorum; 2]);
 
 impl Fork {
@@ -27,15 +27,18 @@ impl Fork {
     }
 }
 
-/// The fork at the lowest sequence number, among the votes of this kind.
-pub(super) fn find(reader: &Reader<'_>, receipts: &[Receipt], kind: u8) -> Option<Fork> {
+/// The fork at the lowest position that votes settle.
+pub(super) fn find(
+    reader: &Reader<'_>,
+    receipts: &[Receipt],
+    settles: fn(&Statement) -> Option<u64>,
+) -> Option<Fork> {
     let mut votes = BTreeMap::<[u64; 3], (&Statement, Servers)>::new();
-    for vote in receipts
+    for (vote, position) in receipts
         .iter()
-        .map(|it| &it.statement)
-        .filter(|it| it.kind == kind)
+        .filter_map(|it| Some((&it.statement, settles(&it.statement)?)))
     {
-        let key = [vote.sequence, vote.view.into(), vote.value];
+        let key = [position, vote.view.into(), vote.value];
         let (_, signers) = votes.entry(key).or_insert((vote, Servers::NONE));
         *signers = *signers | Servers::of(vote.signer);
     }
@@ -43,7 +46,7 @@ pub(super) fn find(reader: &Reader<'_>, receipts: &[Receipt], kind: u8) -> Optio
     let quorums = Vec::from_iter(votes.into_values().filter(|it| it.1.len() >= needed));
     let mut pairs = quorums.iter().zip(quorums.iter().skip(1));
     let (one, other) = pairs.find(|((one, _), (other, _))| {
-        one.sequence == other.sequence && one.value != other.value
+        settles(one) == settles(other) && one.value != other.value
     })?;
     let mut both = [one, other].map(|(vote, signers)| Quorum {
         heading: reader.heading(vote),

@@ -13,7 +13,7 @@ const MAX_ROWS: usize = 8;
 const MAX_TABLES: usize = 9;
 
 /// A value in a cell.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Chip {
     /// Its name.
     pub name: String,
@@ -23,10 +23,12 @@ pub struct Chip {
     pub place: usize,
     /// Whether a proof cites the statement.
     pub is_cited: bool,
+    /// The statement.
+    pub statement: Statement,
 }
 
 /// The statements on one topic.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Table {
     /// The topic.
     pub heading: String,
@@ -35,7 +37,7 @@ pub struct Table {
 }
 
 /// The tables that are shown.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Tables {
     /// Those that a proof cites, and then the earliest others, in the order of the run.
     pub shown: Vec<Table>,
@@ -114,6 +116,7 @@ impl<'a> Reader<'a> {
                 _ => ranks.as_ref().map_or(rank as usize, lower),
             },
             is_cited,
+            statement: statement.clone(),
         }
     }
 

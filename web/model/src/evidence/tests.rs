@@ -68,3 +68,44 @@ fn amnesia_needs_the_logs_of_all_correct_validators() {
     let says = &evidence("tendermint-amnesia", &[0, 1]).findings[0].says;
     assert!(says.contains("could not show a polka for m2"), "{says}");
 }
+
+#[test]
+fn the_messages_of_a_finding_are_a_proof_and_no_others_are() {
+    let mut proofs = 0;
+    for key in ["pbft", "generals"]
+        .into_iter()
+        .flat_map(|it| (1..=9).map(move |number| (it, number)))
+    {
+        let file = case::File::open(key).unwrap();
+        let evidence = Evidence::at_end(&file.run.scenario, file.witnesses).unwrap();
+        for finding in &evidence.findings {
+            let mut picked =
+                Vec::from_iter(finding.messages.iter().map(|it| it.value.statement.clone()));
+            assert_eq!(file.unproved(&picked).is_empty(), file.is_signed, "{key:?}");
+            picked[0].sequence += 1000;
+            assert_eq!(
+                file.unproved(&picked),
+                Servers::of(finding.culprit),
+                "{key:?}"
+            );
+            proofs += usize::from(file.is_signed);
+        }
+    }
+    assert!(proofs > 5, "{proofs}");
+}
+
+#[test]
+fn a_fork_of_hotstuff_shows_its_two_quorums_in_both_variants() {
+    use quorumscope_core::engine::model::protocol::NodeId;
+    let fork = quorumscope_core::systems::presets::find("hotstuff-fork").unwrap();
+    for variant in ["basic", "chained"] {
+        let mut document = fork.scenario().to_value();
+        document["settings"]["variant"] = variant.into();
+        let scenario = Scenario::from_value(&document).unwrap();
+        let evidence = Evidence::at_end(&scenario, (0..4).map(NodeId).collect()).unwrap();
+        assert_eq!(
+            names(&scenario.cast, evidence.fork.expect(variant).overlap()),
+            "R0, R1"
+        );
+    }
+}

@@ -64,8 +64,8 @@ fn requests(world: &dyn World) -> String {
         }
     }
     let all = answered + failed + waiting;
-    // A program's clients also send probes and scripted calls, which are not counted here.
-    if all == 0 && world.scenario().spec.is_programmable() {
+    // A program's clients also send probes and scripted calls, so the stage has another count.
+    if world.scenario().spec.is_programmable() {
         return t!("The run has ended").into();
     } else if all == 0 {
         return t!("No request was made").into();

@@ -64,6 +64,15 @@ pub struct Line {
     pub args: Vec<(&'static str, Arg)>,
 }
 
+impl Line {
+    /// How many words it has.
+    #[must_use]
+    pub fn words(&self) -> usize {
+        let texts = [&self.text].into_iter().chain(&self.why);
+        texts.flat_map(|it| it.split_whitespace()).count()
+    }
+}
+
 /// One event of a line's group.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Member {
@@ -470,7 +479,7 @@ impl<'a> Narrator<'a> {
         let why = witness.map(|witness| {
             let fields = self
                 .fields()
-                .text("witness", self.operations().witness_on_stage(witness));
+                .text("witness", self.operations().witness(witness));
             say(WITNESSES, &fields)
         });
         let title = self.scenario.spec.property_title(property.promise.name);

@@ -3,12 +3,13 @@
 use crate::run::conflict::Conflict;
 use crate::run::node_panel::Panel;
 use crate::run::present::{Actor, Present};
+use crate::run::{colours, sides};
 use crate::ui::Target;
 use quorumscope_core::engine::base::time::{Span, Time};
 use quorumscope_core::engine::model::illustration::{Illustration, Placement};
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::model::stage::{
-    Arrangement, Card, Cell, Headline, MessageLabel, Row, Text, Tone,
+    Arrangement, Card, Cell, Headline, Hue, MessageLabel, Row, Text, Tone,
 };
 use quorumscope_core::engine::network::LinkFaultKind;
 use quorumscope_core::engine::world::World;
@@ -85,6 +86,10 @@ pub struct Board {
     pub expanded: Option<(NodeId, Card, u16)>,
     /// The label of each message in flight, in the same order; empty if there are too many.
     pub labels: Vec<MessageLabel>,
+    /// The colour of each message in flight, unless its label has another.
+    pub hues: Vec<Hue>,
+    /// The position at which the longest log of a correct server ends, in a system that replicates one.
+    pub log_end: Option<u64>,
     /// The recently changed cells.
     pub changes: Vec<Change>,
     /// The system's own picture, if it has one.
@@ -108,6 +113,9 @@ impl Board {
         };
         if active.selected.iter().flatten().any(shares) {
             arrangement.ungroup();
+        }
+        if active.viewpoint.is_none() && illustrate.is_none() {
+            sides::gather(&mut arrangement, present);
         }
         let card = |nodes: &[NodeId]| {
             let mut card = match nodes {
@@ -156,7 +164,29 @@ impl Board {
             board.labels = flights.map(|one| visuals.label(&one.transit)).collect();
         }
         board.arrangement = arrangement;
+        board.add_colours_and_log_end(world, present, active.viewpoint.is_some());
         board
+    }
+
+    fn add_colours_and_log_end(&mut self, world: &dyn World, present: &Present, is_local: bool) {
+        let (run, conflict) = (
+            (world.scenario(), world.event_log()),
+            self.conflict_for(is_local),
+        );
+        let flights = present.flights.iter();
+        self.hues =
+            Vec::from_iter(flights.map(|it| colours::of_message(run, conflict, &it.transit)));
+        let cards = self.arrangement.slots().zip(&self.cards);
+        let correct = cards.filter(|it| present.actors[it.0.nodes[0].index()].status.honest);
+        let ends = correct
+            .flat_map(|it| &it.1.rows)
+            .filter_map(|row| match row {
+                Row::Cells(it) if it.keep_last => it.cells.last()?.key,
+                _ => None,
+            });
+        self.log_end = ends
+            .max()
+            .filter(|_| present.spec.quorums.is_some() && !is_local);
     }
 
     /// The conflict, for the global view or a single node's. The latter gets it only if the looks

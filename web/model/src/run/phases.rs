@@ -178,12 +178,21 @@ impl<'a> Reader<'a> {
         };
         let mut states: Vec<PhaseState> = self.phases.iter().map(ahead).collect();
         let (mut views, mut latest) = (vec![None; states.len()], None);
+        let mut previous = None;
         for sent in self
             .events
             .iter()
             .filter_map(|it| self.sending(it))
             .filter(belongs)
         {
+            // A leader replies in the step in which it announces its decision. That phase comes first.
+            let step = (sent.event.at, sent.event.node);
+            let is_early =
+                previous == Some((step, sent.phase.wrapping_sub(1))) && self.shared.is_some();
+            if sent.about == About::Request && is_early && self.present.servers() > 1 {
+                continue;
+            }
+            previous = Some((step, sent.phase));
             let state = &mut states[sent.phase];
             if sent.event.id >= self.present.events {
                 state.start.get_or_insert(sent.event.at);
@@ -359,7 +368,7 @@ mod tests {
 
     #[test]
     fn in_a_pipeline_later_proposals_are_the_phases_of_a_request() {
-        let one = "Request, Prepare, Pre-commit, Commit, Decide, -";
+        let one = "Request, Prepare, Pre-commit, Commit, Decide, Reply, -";
         for settings in [r#""views_per_leader": 2"#, r#""variant": "basic""#] {
             let document =
                 format!(r#"{{ "protocol": "hotstuff", {LATENCY}, "settings": {{ {settings} }} }}"#);

@@ -35,6 +35,8 @@ pub struct Playback {
     interval: Option<EventInterval>,
     /// The end of the idle period being fast-forwarded, and the speed.
     fast_forward: Option<(Time, f64)>,
+    /// A higher speed, for a stretch that is passed over.
+    hurry: Option<f64>,
 }
 
 /// The progress from one event to the next, in the event-by-event pace.
@@ -57,6 +59,7 @@ impl Default for Playback {
             carry: 0.0,
             interval: None,
             fast_forward: None,
+            hurry: None,
         }
     }
 }
@@ -110,10 +113,15 @@ impl Playback {
         self.fast_forward = None;
     }
 
-    /// Whether an idle interval is being fast-forwarded.
+    /// Plays at this speed in place of the steady one, until that is taken back.
+    pub(crate) fn hurry(&mut self, speed: Option<f64>) {
+        self.hurry = speed.filter(|_| self.pace == Pace::Steady);
+    }
+
+    /// Whether an idle interval or a long stretch is being fast-forwarded.
     #[must_use]
     pub fn is_fast_forwarding(&self) -> bool {
-        self.playing && self.fast_forward.is_some()
+        self.playing && (self.fast_forward.is_some() || self.hurry.is_some())
     }
 
     /// Stops wall time while nobody sees the run, or lets it go on. This is no pause.
@@ -143,7 +151,7 @@ impl Playback {
             (Pace::Events, Some(interval)) => {
                 interval.to.since(interval.from).0.max(1) as f64 * self.rate / 1000.0
             }
-            _ => self.fast_forward.map_or(self.speed, |(_, speed)| speed),
+            _ => (self.hurry.or(self.fast_forward.map(|it| it.1))).unwrap_or(self.speed),
         }
     }
 
@@ -158,6 +166,10 @@ impl Playback {
         is_idle: &dyn Fn() -> bool,
     ) -> Time {
         match self.pace {
+            Pace::Steady if self.hurry.is_some() => {
+                self.fast_forward = None;
+                self.by_time(frame_ms, now)
+            }
             Pace::Steady => {
                 self.detect_idle(now, due, is_idle);
                 self.by_time(frame_ms, now)

@@ -10,6 +10,7 @@ use super::layout::{Layout, NodePlace};
 use super::measure::{SMALL, abridged};
 use super::pen::{FittedText, Pen};
 use super::shapes::shape;
+use super::signs::Symbol;
 use super::stage_view::StageView;
 use super::token::is_free;
 use super::{Align, Ink, Scene, partition};
@@ -17,7 +18,7 @@ use crate::geometry::{Point, Rect, at, rect};
 use crate::run::conflict::{Conflict, Fact, Look, Told};
 use crate::run::present::Present;
 use quorumscope_core::engine::model::membership::Membership;
-use quorumscope_core::engine::model::stage::{MessageLabel, Text};
+use quorumscope_core::engine::model::stage::Text;
 use quorumscope_core::t;
 use std::cell::Cell;
 
@@ -41,7 +42,7 @@ pub(super) trait Painter {
         &self,
         layers: [&mut Scene; 3],
         present: &Present,
-        layout: &Layout,
+        stage: (&Layout, &StageView<'_>),
         taken: &mut Vec<Rect>,
     );
     /// See [`draw_in_corner`].
@@ -71,11 +72,11 @@ impl Painter for Conflicts {
         &self,
         [below, nodes, front]: [&mut Scene; 3],
         present: &Present,
-        layout: &Layout,
+        (layout, view): (&Layout, &StageView<'_>),
         taken: &mut Vec<Rect>,
     ) {
         partition::draw([below, front], present, layout, taken);
-        facts::draw([below, nodes, front], present, layout, taken);
+        facts::draw([below, nodes, front], present, (layout, view), taken);
     }
 
     fn corner(
@@ -112,21 +113,6 @@ pub(super) fn shown<'a>(present: &'a Present, view: &StageView<'_>) -> Option<&'
     present.board.conflict_for(view.viewpoint.is_some())
 }
 
-/// The look of the message in flight with this index. Requests and replies state no value, but
-/// their labels can name one.
-pub(super) fn flight_look(
-    present: &Present,
-    view: &StageView<'_>,
-    index: usize,
-    label: Option<&MessageLabel>,
-) -> Option<Look> {
-    let look = shown(present, view).and_then(|it| {
-        let stated = it.flights.get(index).copied().flatten();
-        stated.or_else(|| it.look_named(&label?.text.short))
-    });
-    look.or_else(|| Look::of_kind(present.spec, present.flights[index].transit.kind))
-}
-
 /// Whether the message in flight with this index is faint, so that the conflict stands out.
 pub(super) fn is_aside(present: &Present, view: &StageView<'_>, index: usize) -> bool {
     let conflict = shown(present, view).filter(|_| view.viewpoint.is_none());
@@ -148,7 +134,7 @@ impl Look {
         }
     }
 
-    /// The corners of a message's glyph.
+    /// The corners of a vote's mark.
     pub(super) fn glyph(self) -> Vec<(f32, f32)> {
         shape(self.shape())
     }
@@ -160,17 +146,10 @@ pub(super) struct Chip(Look, Option<FittedText>);
 impl Chip {
     /// The longest form of a text that fits in `room`; the box is empty if none does.
     pub(super) fn new(look: Look, text: &Text, room: f32) -> Self {
-        let (pen, room) = (Pen::new(12.0, true, Ink::OnKind(look.hue().0)), room - PAD);
-        let cut = || {
-            let value = if text.short.is_empty() {
-                &text.full
-            } else {
-                &text.short
-            };
-            let pen = Pen { size: SMALL, ..pen };
-            Some(pen.measure(text, &abridged(value, (SMALL, true), room)?))
-        };
-        Self(look, pen.shrink(text, room).or_else(cut))
+        Self(
+            look,
+            fitted(Pen::new(12.0, true, Ink::OnKind(look.hue().0)), text, room),
+        )
     }
 
     /// Its width, with its padding.
@@ -188,6 +167,31 @@ impl Chip {
             text.draw(scene, room.center().offset(0.0, 0.5), Align::Middle);
         }
     }
+}
+
+/// Draws a fact as a note in a red frame, which no message looks like. Its `strength` falls from 1 to
+/// 0 as it fades.
+pub(super) fn note(scene: &mut Scene, text: &Text, area: Rect, strength: f32) {
+    let ink = if strength < 1.0 { Ink::Muted } else { Ink::Bad };
+    let frame = scene.rounded_rect(area, 2.0, Some(Ink::Raised), Some((Ink::Bad, 1.5)));
+    frame.faded(strength);
+    if let Some(text) = fitted(Pen::new(12.0, true, ink), text, area.w) {
+        text.draw(scene, area.center().offset(0.0, 0.5), Align::Middle);
+    }
+}
+
+/// The longest form of a text that fits in a box of this width.
+fn fitted(pen: Pen, text: &Text, width: f32) -> Option<FittedText> {
+    let cut = || {
+        let value = if text.short.is_empty() {
+            &text.full
+        } else {
+            &text.short
+        };
+        let pen = Pen { size: SMALL, ..pen };
+        Some(pen.measure(text, &abridged(value, (SMALL, true), width - PAD)?))
+    };
+    pen.shrink(text, width - PAD).or_else(cut)
 }
 
 /// Draws a column for each value that a node has sent, under the names of its recipients.
@@ -229,6 +233,7 @@ fn tells(scene: &mut Scene, all: &[Told], membership: &Membership, room: Rect) {
 
 /// Draws the sign ≠ in a disc. It is made of lines, so that it can lie on the edge of a card.
 pub(super) fn unequal(scene: &mut Scene, centre: Point, radius: f32) {
+    scene.sign(centre, Symbol::Unequal);
     scene.disc(centre, radius, Some(Ink::Raised), Some((Ink::Bad, 1.5)));
     for (x, y, slant) in [(0.5, -0.2, 0.0), (0.5, 0.2, 0.0), (0.22, 0.0, 0.55)] {
         let end = |side: f32| centre.offset(side * x * radius, (y - side * slant) * radius);

@@ -247,6 +247,7 @@ fn leader(scene: &mut Scene, place: NodePlace, ink: Ink) {
 
 /// Draws the leader's crown.
 pub(super) fn crown(scene: &mut Scene, top: Point, scale: f32) {
+    scene.sign(top, super::signs::Symbol::Crown);
     let points = [
         (-9.0, 5.0),
         (-10.0, -6.0),
@@ -296,7 +297,7 @@ fn votes(
         return;
     };
     let (radius, width) = arc_size(place);
-    let ink = look.map_or(Ink::Kind(colour(kind)), Look::ink);
+    let ink = look.map_or(Ink::Kind(colour(present.spec.kind_hue(kind).0)), Look::ink);
     segments(scene, (place.at, radius), (held, needed), (ink, width));
 }
 

@@ -131,6 +131,7 @@ impl FittedText {
 
 /// Draws the eye icon that marks state which no node can observe.
 pub(super) fn observer_icon(scene: &mut Scene, middle: Point) {
+    scene.sign(middle, super::signs::Symbol::Eye);
     let (left, right) = (middle.offset(-5.5, 0.0), middle.offset(5.5, 0.0));
     let lids = vec![
         Seg::Move(left),

@@ -1,6 +1,6 @@
 //! A shape and a colour for each kind of message, the same in canvas and page.
 //!
-//! Kinds differ in shape, colour and letter, so no single cue is essential. Every shape is a
+//! Kinds differ in shape and letter, and in colour unless that stands for values. Every shape is a
 //! polygon of about unit radius around (0, 0), with a letter at its centre.
 
 use crate::geometry::sin_cos;
@@ -37,8 +37,7 @@ pub fn colour(kind: u8) -> u8 {
 /// The colour and the shape of a system's kind of message, as arguments of [`colour`] and [`shape`].
 #[must_use]
 pub fn style(spec: &Spec, kind: u8) -> (u8, u8) {
-    let own = spec.extensions().hues.get(usize::from(kind));
-    let hue = colour(own.map_or(kind, |it| it.0));
+    let hue = colour(spec.kind_hue(kind).0);
     Look::of_kind(spec, kind).map_or((hue, kind), |look| (look.hue().0, look.shape()))
 }
 

@@ -36,7 +36,7 @@ pub fn draw_stage(present: &Present, layout: &Layout, view: &StageView<'_>) -> S
         painter.causes(
             [&mut scene, &mut top, &mut front],
             present,
-            layout,
+            (layout, view),
             &mut taken,
         );
     }

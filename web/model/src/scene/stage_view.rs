@@ -16,6 +16,8 @@ pub struct StageView<'a> {
     pub reduced_motion: bool,
     /// How long a recent event stays highlighted, in simulated microseconds.
     pub flash_micros: f64,
+    /// How long the facts of a violation stay, in simulated microseconds.
+    pub fact_micros: f64,
     /// The selection.
     pub focus: Focus,
     /// The line being dragged to partition the network or to select a link.
@@ -32,6 +34,7 @@ impl StageView<'_> {
             now,
             reduced_motion: false,
             flash_micros: 1.0,
+            fact_micros: f64::INFINITY,
             focus: Focus::default(),
             stroke: None,
             viewpoint: None,

@@ -4,11 +4,12 @@ use super::lane::Lane;
 use super::layout::Layout;
 use super::measure::{SMALL, width};
 use super::shapes::{colour, letter_offset, shape, star, style};
+use super::signs::Symbol;
 use super::stage_view::StageView;
-use super::traffic::{is_visible, progress};
+use super::traffic::{flight_hue, is_visible, progress};
 use super::{Ink, Scene, conflict};
 use crate::geometry::{Point, Rect, rect};
-use crate::run::conflict::Look;
+use crate::run::conflict::Conflict;
 use crate::run::present::Present;
 use crate::ui::Target;
 use quorumscope_core::engine::base::time::Time;
@@ -35,8 +36,8 @@ struct Token<'a> {
     /// The fraction of the path travelled.
     fraction: f32,
     hue: u8,
-    /// The look of its value, while values conflict.
-    look: Option<Look>,
+    /// The shape of its kind.
+    shape: u8,
     faint: bool,
     /// The label's bounds and text, if it fits.
     label: Option<(Rect, &'a str)>,
@@ -79,8 +80,10 @@ pub(super) fn draw(
             if is_faint(index) != faint || !is_visible(flight, view) {
                 continue;
             }
-            let look = conflict::flight_look(present, view, index, label);
-            let Some(mut token) = Token::new(flight, (label, look), present, (layout, view)) else {
+            let is_contested = conflict::shown(present, view).is_some_and(Conflict::has_values);
+            let hue = label.and_then(|it| it.hue).filter(|_| !is_contested);
+            let hue = hue.map_or_else(|| flight_hue(present, index), |it| colour(it.0));
+            let Some(mut token) = Token::new(flight, hue, present, (layout, view)) else {
                 continue;
             };
             token.faint = faint;
@@ -148,18 +151,17 @@ pub(super) fn is_free(bounds: Rect, layout: &Layout, taken: &[Rect]) -> bool {
 impl<'a> Token<'a> {
     fn new(
         flight: &'a InFlight,
-        (label, look): (Option<&MessageLabel>, Option<Look>),
+        hue: u8,
         present: &Present,
         (layout, view): (&Layout, &StageView<'_>),
     ) -> Option<Self> {
         let transit = flight.transit;
-        let hue = look.map(Look::hue).or(label.and_then(|label| label.hue));
         Some(Self {
             flight,
             lane: Lane::between(layout, transit.from, transit.to)?,
             fraction: progress(flight, view),
-            hue: colour(hue.map_or(style(present.spec, transit.kind).0, |hue| hue.0)),
-            look,
+            hue,
+            shape: style(present.spec, transit.kind).1,
             faint: false,
             label: None,
             has_letter: false,
@@ -253,7 +255,7 @@ impl<'a> Token<'a> {
             () => None,
         };
         if let Some((bounds, content)) = self.label {
-            let round = self.look.unwrap_or(Look::Second).corner(bounds.h);
+            let round = bounds.h / 2.0;
             if let Some(ring) = halo.or(lie.then_some((Ink::Bad, 2.0))) {
                 let ring = scene.rounded_rect(bounds.inflate(3.5), round + 3.5, None, Some(ring));
                 if lie {
@@ -276,6 +278,7 @@ impl<'a> Token<'a> {
         }
         let (centre, radius) = (self.position(), if self.faint { 4.5 } else { radius });
         if lie {
+            scene.sign(centre, Symbol::Lie);
             let edge = Some((Ink::Bad, 1.5));
             scene.polygon(
                 centre,
@@ -289,12 +292,11 @@ impl<'a> Token<'a> {
             scene.disc(centre, radius + 3.0 + width, Some(Ink::Wash), halo);
         }
         let edge = Some((Ink::Paper, 1.25));
-        let outline = self.look.map_or_else(|| shape(transit.kind), Look::glyph);
-        let glyph = scene.polygon(centre, radius, &outline, Some(ink), edge);
+        let glyph = scene.polygon(centre, radius, &shape(self.shape), Some(ink), edge);
         glyph.faded(if self.faint { 0.6 } else { 1.0 });
         let kind = present.kinds.get(usize::from(transit.kind));
         if let Some(kind) = kind.filter(|_| self.has_letter) {
-            let offset = self.look.map_or(letter_offset(transit.kind), |_| 0.0);
+            let offset = letter_offset(self.shape);
             let middle = centre.offset(0.0, offset * radius + 0.5);
             scene.bold(middle, kind.letter, SMALL, Ink::OnKind(self.hue));
         }

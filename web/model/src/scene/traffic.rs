@@ -2,12 +2,13 @@
 
 use super::lane::Lane;
 use super::layout::Layout;
+use super::signs::Symbol;
 use super::stage_view::StageView;
 use super::{Ink, Scene, conflict};
 use crate::geometry::{Point, Rect};
 use crate::run::conflict::Look;
 use crate::run::present::{FlashKind, Present};
-use crate::scene::shapes::{COLOURS, shape, style};
+use crate::scene::shapes::{COLOURS, colour, shape, style};
 use crate::ui::Target;
 use quorumscope_core::engine::base::rng::mix;
 use quorumscope_core::engine::base::time::Time;
@@ -19,6 +20,15 @@ const GLYPHS: usize = 160;
 
 fn lane(layout: &Layout, transit: &Transit) -> Option<Lane> {
     Lane::between(layout, transit.from, transit.to)
+}
+
+/// The colour of the message in flight with this index.
+pub(super) fn flight_hue(present: &Present, index: usize) -> u8 {
+    let own = present.board.hues.get(index);
+    own.map_or_else(
+        || style(present.spec, present.flights[index].transit.kind).0,
+        |it| colour(it.0),
+    )
 }
 
 /// A message's progress along its path. Held messages, and all under reduced motion, get fixed,
@@ -105,7 +115,7 @@ fn resting_progress(view: &StageView<'_>, transit: &Transit) -> f32 {
     }
 }
 
-/// Draws dense traffic as dots coloured by their conflicting value, or else by message kind.
+/// Draws dense traffic as dots in the colours of the messages.
 /// A dot is too small for a shape, so a sample of the conflicting messages are glyphs.
 pub(super) fn density(scene: &mut Scene, present: &Present, layout: &Layout, view: &StageView<'_>) {
     let mut dots: [Vec<Point>; COLOURS] = Default::default();
@@ -117,9 +127,7 @@ pub(super) fn density(scene: &mut Scene, present: &Present, layout: &Layout, vie
     for (index, flight) in present.flights.iter().enumerate() {
         if let Some(lane) = lane(layout, &flight.transit).filter(|_| is_visible(flight, view)) {
             let look = looks.get(index).copied().flatten();
-            let hue = look.map_or(style(present.spec, flight.transit.kind).0, |look| {
-                look.hue().0
-            });
+            let hue = flight_hue(present, index);
             let (point, transit) = (lane.at(progress(flight, view)), flight.transit);
             let key = mix(transit.message.0 << 16 | u64::from(transit.to.0));
             match look.filter(|look| *look != Look::Other && key.is_multiple_of(stride)) {
@@ -199,6 +207,7 @@ fn draw_drop(
         .dashed()
         .faded(fade * 0.6);
     let centre = lane.at(fraction);
+    scene.sign(centre, Symbol::Loss);
     for (x, y) in [(5.0, 5.0), (5.0, -5.0)] {
         scene
             .line(centre.offset(-x, -y), centre.offset(x, y), Ink::Bad, 2.5)

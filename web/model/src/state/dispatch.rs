@@ -120,6 +120,7 @@ impl State {
             UiAction::Compare(variation) => self.ui.comparison = variation,
             UiAction::Viewpoint(node) => self.ui.selection.viewpoint = node,
             UiAction::Witnesses(witnesses) => self.ui.selection.pool(witnesses),
+            UiAction::Accuse(nodes) => self.ui.selection.accused = nodes,
             UiAction::Case(number) => self.ui.place.case = number,
             UiAction::Follow(follow) => {
                 let window = self.window();
@@ -146,7 +147,7 @@ impl State {
 
     fn select(&mut self, target: Option<Target>) {
         self.ui.tools.partitioning &= target.is_some();
-        self.ui.tools.stroke = None;
+        (self.ui.tools.stroke, self.ui.selection.sign) = (None, None);
         match target.is_none() && self.ui.tools.menu.is_some() {
             true => self.set_menu(None),
             false => self.ui.selection.select(target),
@@ -239,9 +240,8 @@ impl State {
         if latency != before || self.track.scenario.spec.name != system {
             self.ui.bottom.window = Window::initial(&self.track.scenario, latency);
         }
-        self.edits.injected_at = None;
+        (self.edits.injected_at, self.ui.selection.sign) = (None, None);
         self.ui.bottom.reason = ReasonMode::Automatic;
-        self.player.pause_at = None;
         self.load_notes();
         self.playback.reset_progress();
         self.ui.viewport.fit(&self.track.scenario.cast);

@@ -39,7 +39,13 @@ impl State {
     fn change(&mut self, change: Change) -> bool {
         match change {
             Change::Propose(scenario) => self.open_scenario(&scenario),
-            Change::Watch(scenario) => self.open_and_play(&scenario),
+            Change::Watch(scenario) => {
+                self.open_and_play(&scenario);
+                // A preset has its own story.
+                if self.track.preset.is_none() {
+                    self.expect_rest(None);
+                }
+            }
             Change::OpenAt(scenario, moment) => self.open_at(&scenario, moment),
             Change::Revise(scenario) => match polyfills::absent_for(&scenario) {
                 Some(absent) => self.load_then(absent, Change::Revise(scenario).into()),

@@ -27,8 +27,6 @@ pub struct PlayerState {
     pub(crate) awaits_input: bool,
     /// Paused at an instant that the user chose, which is therefore written to the URL.
     pub(crate) paused_by_user: bool,
-    /// Playback pauses once at this instant.
-    pub(crate) pause_at: Option<Time>,
     /// The instant that the previous animation frame showed.
     pub(crate) last_frame_at: Time,
     /// Paused until the context menu closes.

@@ -8,6 +8,9 @@ use crate::scene::stage_view::StageView;
 use crate::study::Study;
 use quorumscope_core::engine::base::time::Span;
 
+/// For how long the facts of a violation stay on the stage, in milliseconds of playback.
+const FACT_MS: f64 = 5_000.0;
+
 impl State {
     /// Advances and paints the run; true if the DOM needs an update.
     pub(crate) fn frame(&mut self, wall: f64) -> bool {
@@ -19,9 +22,8 @@ impl State {
         let (elapsed, stop) = (self.playback.frame(wall), self.deadline(slice));
         self.sync_notes();
         self.narration.notes.cursor.read_for(elapsed);
-        self.player
-            .pause_at
-            .take_if(|at| *at <= self.track.session.now());
+        let rest = self.rest_ahead();
+        self.approach_rest(rest, elapsed);
         let limits = PlaybackLimits {
             range: self.ui.timeline.loop_range,
             looping: self.player.looping,
@@ -33,7 +35,7 @@ impl State {
                 .study
                 .as_ref()
                 .and_then(Study::stop_at)
-                .or(self.player.pause_at),
+                .or(rest),
             note: self.next_note(),
             reading_ms: self.narration.notes.cursor.reading_ms(),
             others_due: self.shared_clock.due,
@@ -45,6 +47,9 @@ impl State {
         self.sync_notes();
         if stopped.is_some() {
             self.playback.set_playing(false);
+        }
+        if rest.is_some() && matches!(stopped, Some(Stop::Halted | Stop::Ended)) {
+            self.reach_rest();
         }
         if self.track.session.is_precomputing() && !self.track.session.busy() {
             // Each frame takes at least one batch, so that this ends.
@@ -70,7 +75,14 @@ impl State {
     #[must_use]
     pub fn stage_view(&self) -> StageView<'_> {
         let (track, ui) = (&self.track, &self.ui);
+        // A violation stays where the text is about it: in a lesson, and at the end.
+        let is_told = !self.playback.playing && (ui.place.study.is_some() || self.view.is_over());
         StageView {
+            fact_micros: if is_told {
+                f64::INFINITY
+            } else {
+                FACT_MS * self.playback.speed()
+            },
             now: track.session.now(),
             reduced_motion: ui.preferences.reduced_motion,
             flash_micros: FLASH_MS * self.playback.micros_per_ms(),
@@ -104,11 +116,7 @@ impl State {
         self.track.is_stale()
             || self.track.is_sweeping()
             || self.track.is_searching()
-            || self
-                .track
-                .explanation
-                .as_ref()
-                .is_some_and(|it| !it.is_seen)
+            || self.track.explanations().any(|it| !it.is_seen)
             || self.view.present.now != self.track.session.now()
             || self.view.clock.playing != self.playback.playing
             || self.view.clock.busy != self.track.session.busy()

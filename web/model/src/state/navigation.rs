@@ -12,7 +12,7 @@ impl State {
     pub(crate) fn navigate(&mut self, navigation: &Navigation) {
         self.playback.reset_progress();
         self.narration.announcer.unpin();
-        self.player.awaits_input = false;
+        (self.player.awaits_input, self.ui.selection.sign) = (false, None);
         self.player.stepped = matches!(navigation, Navigation::Step(..) | Navigation::GoTo(_));
         match navigation {
             Navigation::Toggle | Navigation::DropEventLog => {}

@@ -1,6 +1,7 @@
-//! Computes the run's outcome once it has one, and lets playback rest on the gravest violation.
+//! Computes the run's outcome and its deciding event, and lets playback rest on the gravest violation.
 
-use super::track::Explained;
+use super::narration::announcer::Announcer;
+use super::track::{Explained, Found};
 use super::{Controller, SLICE_MS, Signal, State};
 use crate::action::Navigation;
 use crate::edit::next_step::next_step;
@@ -27,10 +28,10 @@ impl Controller for Explaining {
                 state.continue_explaining();
             }
             Signal::Refreshing => {
-                state.derived.explanation = state.explain_outcome();
-                if let Some(known) = &mut state.track.explanation {
-                    known.is_seen = true;
-                }
+                state.seek_deciding_event();
+                state.derived.explanation =
+                    state.explain_rest().or_else(|| state.explain_outcome());
+                state.explanations().for_each(|it| it.is_seen = true);
             }
             _ => {}
         }
@@ -39,20 +40,62 @@ impl Controller for Explaining {
 
 /// The outcome at an instant. It comes from a run of its own, so it does not depend on how the page
 /// got there.
-async fn explain(scenario: Rc<Scenario>, at: Time) -> Option<Rc<Explanation>> {
-    let outcome = outcome::explain_at(&scenario, at).await?;
-    Some(Rc::new(Explanation {
+async fn explain(scenario: Rc<Scenario>, at: Time) -> Found {
+    let outcome = outcome::explain_at(&scenario, at).await;
+    (outcome.map(without_next_step), None)
+}
+
+async fn find_deciding_event(scenario: Rc<Scenario>, action: Option<usize>) -> Found {
+    let found = outcome::deciding_event(&scenario, action).await;
+    let (at, outcome) = found.unzip();
+    (outcome.flatten().map(without_next_step), at)
+}
+
+fn without_next_step(outcome: outcome::Outcome) -> Rc<Explanation> {
+    Rc::new(Explanation {
         outcome,
         next: None,
-    }))
+    })
 }
 
 async fn add_next_step(
     scenario: Rc<Scenario>,
     outcome: outcome::Outcome,
-) -> Option<Rc<Explanation>> {
+    at: Option<Time>,
+) -> Found {
     let next = next_step(&scenario, &outcome).await;
-    Some(Rc::new(Explanation { outcome, next }))
+    (Some(Rc::new(Explanation { outcome, next })), at)
+}
+
+impl Explained {
+    /// Its result, which is read out the first time if it should be.
+    fn tell(&mut self, announcer: &mut Announcer) -> Option<Rc<Explanation>> {
+        let result = self.result.clone()?;
+        if std::mem::take(&mut self.announces) {
+            announcer.queue_user_action(result.outcome.says());
+        }
+        Some(result)
+    }
+
+    /// Does slices of the replays while `has_time` allows, and at least one.
+    fn work_on(&mut self, scenario: &Rc<Scenario>, has_time: &dyn Fn() -> bool) {
+        while let Some(work) = &mut self.work {
+            if let Poll::Ready((result, at)) = advance(work) {
+                // The reason does not wait for the trial runs of the next step.
+                self.work = match (&self.result, &result) {
+                    (None, Some(it)) => Some(Box::pin(add_next_step(
+                        Rc::clone(scenario),
+                        it.outcome.clone(),
+                        at,
+                    ))),
+                    _ => None,
+                };
+                (self.result, self.deciding_event, self.is_seen) = (result, at, false);
+            } else if !has_time() {
+                break;
+            }
+        }
+    }
 }
 
 impl State {
@@ -65,7 +108,9 @@ impl State {
             || view.ui.mode.has_sliders
             || view.ui.bottom.reason == ReasonMode::Asked
             || self.may_show_conflict();
-        view.has_outcome() && is_wanted || self.may_rest() && !view.scenario.script.is_empty()
+        self.track.rest.is_some()
+            || view.has_outcome() && is_wanted
+            || self.may_rest() && !view.scenario.script.is_empty()
     }
 
     /// Whether playback stops at a violation: only where its reason appears, and not in a frame.
@@ -73,6 +118,7 @@ impl State {
         let view = &self.view;
         let is_free = !view.ui.mode.embed && !self.player.looping && view.notes.is_empty();
         self.playback.playing
+            && self.rest_ahead().is_none()
             && is_free
             && view.can_explain()
             && view.has_own_reasons()
@@ -136,46 +182,47 @@ impl State {
             self.track.explanation = Some(Explained {
                 violation,
                 work: Some(Box::pin(explain(Rc::clone(&track.scenario), at))),
-                result: None,
-                is_seen: false,
                 announces: has_rested && self.view.clock.playing,
+                ..Explained::default()
             });
             self.continue_explaining();
         }
-        let known = self.track.explanation.as_mut()?;
-        if let Some(result) = known
-            .result
-            .as_ref()
-            .filter(|_| std::mem::take(&mut known.announces))
-        {
-            self.narration
-                .announcer
-                .queue_user_action(result.outcome.says());
+        self.track
+            .explanation
+            .as_mut()?
+            .tell(&mut self.narration.announcer)
+    }
+
+    /// Begins the search for the deciding event, if a rest is expected.
+    fn seek_deciding_event(&mut self) {
+        if let Some(rest) = &mut self.track.rest {
+            rest.search.get_or_insert_with(|| Explained {
+                work: Some(Box::pin(find_deciding_event(
+                    Rc::clone(&self.track.scenario),
+                    rest.action,
+                ))),
+                announces: true,
+                ..Explained::default()
+            });
         }
-        known.result.clone()
+    }
+
+    /// The explanation of the deciding event, while playback rests on it.
+    fn explain_rest(&mut self) -> Option<Rc<Explanation>> {
+        let is_shown = self.is_resting() && self.view.can_explain();
+        let rest = self.track.rest.as_mut().filter(|_| is_shown)?;
+        rest.search.as_mut()?.tell(&mut self.narration.announcer)
+    }
+
+    fn explanations(&mut self) -> impl Iterator<Item = &mut Explained> {
+        let search = self.track.rest.as_mut().and_then(|it| it.search.as_mut());
+        self.track.explanation.iter_mut().chain(search)
     }
 
     /// Gives the replays their share of a frame.
     fn continue_explaining(&mut self) {
-        let Some(mut known) = self.track.explanation.take_if(|it| it.work.is_some()) else {
-            return;
-        };
-        let stop = self.deadline(SLICE_MS);
-        while let Some(work) = &mut known.work {
-            if let Poll::Ready(result) = advance(work) {
-                // The reason does not wait for the trial runs of the next step.
-                known.work = match (&known.result, &result) {
-                    (None, Some(it)) => Some(Box::pin(add_next_step(
-                        Rc::clone(&self.track.scenario),
-                        it.outcome.clone(),
-                    ))),
-                    _ => None,
-                };
-                (known.result, known.is_seen) = (result, false);
-            } else if stop.passed() {
-                break;
-            }
-        }
-        self.track.explanation = Some(known);
+        let (stop, scenario) = (self.deadline(SLICE_MS), Rc::clone(&self.track.scenario));
+        self.explanations()
+            .for_each(|it| it.work_on(&scenario, &|| !stop.passed()));
     }
 }

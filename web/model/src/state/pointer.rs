@@ -39,7 +39,10 @@ impl State {
             }
         };
         match (picture, gesture) {
-            (Picture::Ring, Gesture::Tap(x, y)) => self.click(&self.pictures.hits(picture, x, y)),
+            (Picture::Ring, Gesture::Tap(x, y)) => {
+                self.click(&self.pictures.hits(picture, x, y));
+                self.ui.selection.sign = self.pictures.stage.sign_at(at(x, y));
+            }
             (Picture::Diagram, Gesture::Tap(x, y)) => self.click_diagram(x, y),
             (Picture::Chart, Gesture::Tap(x, y)) => self.click_chart(x, y),
             (Picture::Chart, _) => return false,
@@ -170,6 +173,9 @@ impl State {
             let position = position.map(|(x, y)| (x / scale, y / scale));
             self.ui.bottom.cursor = position.and_then(|(x, y)| self.pictures.chart_position(x, y));
         }
+        let on_stage = position.filter(|_| picture == Picture::Ring);
+        self.ui.selection.sign =
+            on_stage.and_then(|(x, y)| self.pictures.stage.sign_at(at(x / scale, y / scale)));
         let hovered = position
             .and_then(|(x, y)| self.pictures.target_at(picture, x / scale, y / scale, None));
         if hovered == self.ui.selection.hovered {

@@ -4,7 +4,9 @@
 
 use crate::address::RunFingerprint;
 use crate::edit::variation::Variation;
-use crate::narration::narrator::caption::{Captioner, Violation, fallback, violations};
+use crate::narration::narrator::caption::{
+    Captioner, Violation, fallback, most_severe, violations,
+};
 use crate::narration::narrator::story::Story;
 use crate::narration::narrator::{Line, Narrator, Tone};
 use crate::run::board::ActiveNodes;
@@ -15,6 +17,7 @@ use crate::run::marks::{Marks, reported_violations};
 use crate::run::message_details::MessageDetails;
 use crate::run::present::Present;
 use crate::run::session::Session;
+use crate::state::rest::Rest;
 use crate::state::startup::default_speed;
 use crate::ui::{Level, Target};
 use crate::view::Explanation;
@@ -34,13 +37,18 @@ use std::rc::Rc;
 /// How many of the latest narration lines are candidates for the caption.
 const RECENT_LINES: usize = 8;
 
+/// What replays find: an explanation, and the time of the deciding event if that was asked for.
+pub(crate) type Found = (Option<Rc<Explanation>>, Option<Time>);
+
 /// The explanation of an outcome, which is worked out over several frames.
+#[derive(Default)]
 pub(crate) struct Explained {
     /// The severity and the time of the violation that it is for, if any.
     pub(crate) violation: Option<(u8, Time)>,
     /// The replays, until they are done.
-    pub(crate) work: Option<Sliced<'static, Option<Rc<Explanation>>>>,
+    pub(crate) work: Option<Sliced<'static, Found>>,
     pub(crate) result: Option<Rc<Explanation>>,
+    pub(crate) deciding_event: Option<Time>,
     /// Whether a view has been built since the result last changed.
     pub(crate) is_seen: bool,
     /// Whether the result is still to be read out.
@@ -98,6 +106,8 @@ pub struct Track {
     pub(crate) captioner: Captioner,
     /// The last explanation of an outcome.
     pub(crate) explanation: Option<Explained>,
+    /// The rest that the last change has asked for.
+    pub(crate) rest: Option<Rest>,
     /// How many violations were announced.
     pub(crate) announced_violations: usize,
     /// The comparison that was beside the run after each change.
@@ -152,6 +162,7 @@ impl Track {
             search: None,
             captioner: Captioner::default(),
             explanation: None,
+            rest: None,
             announced_violations: 0,
             comparisons: Vec::new(),
         }
@@ -161,7 +172,7 @@ impl Track {
     pub(crate) fn on_run_changed(&mut self, more: &mut dyn FnMut() -> bool) {
         // The caption belonged to the previous run.
         self.captioner = Captioner::default();
-        self.announced_violations = 0;
+        (self.announced_violations, self.rest) = (0, None);
         (self.expected, self.matches_link) = (None, false);
         self.plot_key = None;
         self.session.precompute(more);
@@ -203,11 +214,15 @@ impl Track {
             .is_some_and(|search_outcome| !search_outcome.over)
     }
 
+    /// The explanations of the present instant and of the deciding event.
+    pub(crate) fn explanations(&self) -> impl Iterator<Item = &Explained> {
+        let search = self.rest.as_ref().and_then(|it| it.search.as_ref());
+        self.explanation.iter().chain(search)
+    }
+
     /// Whether the replays for an explanation are unfinished.
     pub(crate) fn is_explaining(&self) -> bool {
-        self.explanation
-            .as_ref()
-            .is_some_and(|it| it.work.is_some())
+        self.explanations().any(|it| it.work.is_some())
     }
 
     /// Whether the DOM is outdated.
@@ -364,7 +379,12 @@ impl Track {
                     line.tone == Tone::Action && Some(line.at) == options.injected_at
                 };
                 let injected_at = recent.iter().rfind(is_injected).cloned();
-                let newest = injected_at.or(step).or(recent.into_iter().next_back());
+                let violation = most_severe(&violated).filter(|it| it.line.at == self.present.now);
+                let violation = violation.map(|it| it.line.clone());
+                let newest = injected_at
+                    .or(step)
+                    .or(violation)
+                    .or(recent.into_iter().next_back());
                 self.captioner.jump(options.wall, newest, &violated);
             }
         }

@@ -81,14 +81,25 @@ impl View {
         is_asked && self.explanation.is_none() && !self.clock.playing
     }
 
+    /// The outcome, if the caption tells it: above sliders, and at a rest where no panel in view does.
+    #[must_use]
+    pub fn outcome_in_caption(&self) -> Option<&Outcome> {
+        let is_covered = self.shown_explanation().is_none()
+            || self.ui.mode.hides_bottom
+            || self.ui.viewport.narrow;
+        let is_told = self.ui.mode.has_sliders || self.is_resting && is_covered;
+        Some(&self.explanation.as_ref().filter(|_| is_told)?.outcome)
+    }
+
     /// The explanation, if it is shown below the stage.
     #[must_use]
     pub fn shown_explanation(&self) -> Option<&Explanation> {
         let explanation = self.explanation.as_deref()?;
-        // Words alone displace a diagram only after a failure, and never a chart.
+        // Words alone displace a diagram only after a failure or at a rest, and never a chart.
         let has_failed = self.is_over() && explanation.outcome.kind() < OutcomeKind::NotAttacked;
         let is_worth_room = self.has_own_reasons()
-            || has_failed && !matches!(self.ui.bottom.panel, BottomPanel::Chart(_));
+            || (has_failed || self.is_resting)
+                && !matches!(self.ui.bottom.panel, BottomPanel::Chart(_));
         let is_shown =
             self.ui.bottom.reason == ReasonMode::Asked || self.volunteers_reason() && is_worth_room;
         is_shown.then_some(explanation)

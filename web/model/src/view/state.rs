@@ -3,9 +3,11 @@
 use super::ReasonMode;
 use crate::edit::forms::Draft;
 use crate::edit::variation::Variation;
+use crate::geometry::Rect;
 use crate::geometry::{Point, Stroke};
 use crate::place::Place;
 use crate::scene::layout::zoom;
+use crate::scene::signs::Sign;
 use crate::scene::spacetime::Window;
 use crate::study::{Shared, Study};
 use crate::ui::{
@@ -279,6 +281,10 @@ pub struct Selection {
     pub history: Vec<Target>,
     /// What is under the pointer or has the keyboard focus.
     pub hovered: Option<Target>,
+    /// The symbol or text on the stage that is pointed at or was tapped, with its area.
+    pub sign: Option<(Rect, Sign)>,
+    /// The servers that the open accusation names, one bit each; `None` before any choice.
+    pub accused: Option<u64>,
     /// The node whose local knowledge alone is shown.
     pub viewpoint: Option<NodeId>,
     /// The servers whose logs the audit pools, one bit each.

@@ -1,8 +1,9 @@
 //! The evidence board: the logs of some witnesses at the end of a run that is not on the stage.
 
+use super::hearing::Hearing;
 use super::{findings, logs};
 use crate::widgets::audit::use_auditor;
-use quorumscope_core::engine::audit::Servers;
+use quorumscope_core::engine::audit::{Servers, Statement};
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::t;
 use quorumscope_model::evidence::Evidence;
@@ -15,6 +16,8 @@ pub(super) struct Props {
     pub(super) witnesses: Servers,
     /// Whether the proofs are shown.
     pub(super) is_revealed: bool,
+    /// Set for a hearing: gets the messages that are picked.
+    pub(super) on_pick: Option<Callback<Vec<Statement>>>,
 }
 
 #[component]
@@ -25,19 +28,22 @@ pub(super) fn Board(props: &Props) -> Html {
         .then(|| (Rc::clone(&props.scenario), props.witnesses));
     let evidence = use_memo(input, |input| {
         let (scenario, witnesses) = input.as_ref()?;
-        Evidence::at_end(scenario, *witnesses)
+        Evidence::at_end(scenario, *witnesses).map(Rc::new)
     });
     let contents = match (waiting, evidence.as_ref()) {
         (Some(waiting), _) => waiting,
         (None, None) => {
             html! { <p role="alert">{ t!("This run is too large to show its logs.") }</p> }
         }
-        (None, Some(evidence)) => html! {
-            <>
-                if props.is_revealed { { findings::findings(evidence, None) } }
-                { logs::logs(evidence, props.is_revealed) }
-            </>
+        (None, Some(evidence)) => match props.on_pick.clone() {
+            Some(on_pick) => html! { <Hearing evidence={Rc::clone(evidence)} {on_pick} /> },
+            None => html! {
+                <>
+                    if props.is_revealed { { findings::findings(evidence, None) } }
+                    { logs::logs(evidence, props.is_revealed, None) }
+                </>
+            },
         },
     };
-    html! { <div class="evidence">{ contents }</div> }
+    html! { <div class={classes!("evidence", props.on_pick.is_some().then_some("hearing"))}>{ contents }</div> }
 }

@@ -1,7 +1,8 @@
 //! The logs as one table: a row for each log and topic, and a column for each sender.
 
+use crate::browser::icons::icon;
 use crate::widgets::audit::mark;
-use quorumscope_core::engine::audit::Servers;
+use quorumscope_core::engine::audit::{Servers, Statement};
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::t;
 use quorumscope_model::evidence::{Chip, Evidence, Standing, Table, names};
@@ -10,8 +11,28 @@ use yew::prelude::*;
 /// With more columns, values have their short names.
 const MAX_WIDE_COLUMNS: u16 = 4;
 
+/// The state of a hearing, in which only some logs are open, and messages can be picked.
+#[derive(Clone, Copy)]
+pub(super) struct Picking<'a> {
+    pub(super) questioned: Servers,
+    pub(super) picked: &'a [Statement],
+    pub(super) pick: &'a Callback<Statement>,
+}
+
+impl Picking<'_> {
+    /// A message as a button, with the mark of its signature if it has one.
+    fn button(self, it: &Chip, is_signed: bool, is_narrow: bool) -> Html {
+        let statement = it.statement.clone();
+        html! {
+            <button type="button" class={classes!("said", (!is_signed).then_some("unsigned"))} aria-pressed={self.picked.contains(&statement).to_string()}
+                onclick={self.pick.reform(move |_| statement.clone())}>{ chip(it, is_narrow) }if is_signed { { icon("edit") } }</button>
+        }
+    }
+}
+
 /// The witnesses' timeouts, and the table. If it `is_lit`, the cells that a proof cites stand out.
-pub(super) fn logs(evidence: &Evidence, is_lit: bool) -> Html {
+pub(super) fn logs(evidence: &Evidence, is_lit: bool, picking: Option<Picking<'_>>) -> Html {
+    let open = picking.map_or(evidence.witnesses, |it| it.questioned);
     let (cast, tables) = (&evidence.cast, &evidence.tables);
     let (columns, is_narrow) = (cast.servers(), cast.servers() > MAX_WIDE_COLUMNS);
     let cell = |chips: &Vec<Chip>| {
@@ -19,7 +40,7 @@ pub(super) fn logs(evidence: &Evidence, is_lit: bool) -> Html {
         html! {
             <td {class}>
                 if chips.is_empty() { <span class="nothing" aria-hidden="true">{ "·" }</span><span class="visually-hidden">{ t!("nothing received") }</span> }
-                { for chips.iter().map(|it| chip(it, is_narrow)) }
+                { for chips.iter().map(|it| picking.map_or_else(|| chip(it, is_narrow), |picking| picking.button(it, evidence.is_signed, is_narrow))) }
                 if class.is_some() { <span class="visually-hidden">{ t!("part of a proof") }</span> }
             </td>
         }
@@ -28,10 +49,10 @@ pub(super) fn logs(evidence: &Evidence, is_lit: bool) -> Html {
         html! { <tr><th scope="row">{ t!("at {node}", node = cast.short(*holder)) }</th>{ for cells.iter().map(cell) }</tr> }
     };
     let topic = |table: &Table| {
-        html! { <tbody><tr class="topic"><th scope="rowgroup" colspan={(columns + 1).to_string()}><span>{ &table.heading }</span></th></tr>{ for table.rows.iter().map(row) }</tbody> }
+        html! { <tbody><tr class="topic"><th scope="rowgroup" colspan={(columns + 1).to_string()}><span>{ &table.heading }</span></th></tr>{ for table.rows.iter().filter(|it| open.contains(it.0)).map(row) }</tbody> }
     };
     let suspicion = |(node, by): &(NodeId, Servers)| {
-        let (node, nodes) = (cast.name(*node), names(cast, *by));
+        let (node, nodes) = (cast.name(*node), names(cast, *by & open));
         html! { <p class="suspicion">{ mark(Standing::Suspected) }<span>{ t!("At {nodes}, a timer expired while waiting for {node}.", nodes, node) }</span></p> }
     };
     let sender = |node| html! { <th scope="col">{ cast.short(NodeId(node)) }</th> };
@@ -42,7 +63,7 @@ pub(super) fn logs(evidence: &Evidence, is_lit: bool) -> Html {
     };
     html! {
         <>
-            { for evidence.suspicions.iter().map(suspicion) }
+            { for evidence.suspicions.iter().filter(|it| !(it.1 & open).is_empty()).map(suspicion) }
             if tables.shown.is_empty() {
                 <p class="aside">{ t!("These logs are empty.") }</p>
             } else {

@@ -3,6 +3,7 @@
 
 mod board;
 mod findings;
+mod hearing;
 mod logs;
 mod marks;
 mod panel;
@@ -38,11 +39,19 @@ impl Feature for Entry {
     }
 
     fn inset(&self, inset: Inset<'_>) -> Option<Html> {
-        let Inset::Evidence(scenario, witnesses, is_revealed) = inset else {
-            return None;
+        let (scenario, witnesses, is_revealed, on_pick) = match inset {
+            Inset::Evidence(scenario, witnesses, is_revealed) => {
+                (scenario, witnesses, is_revealed, None)
+            }
+            Inset::Hearing(scenario, witnesses, on_pick) => {
+                (scenario, witnesses, false, Some(on_pick.clone()))
+            }
+            _ => return None,
         };
         let witnesses: Servers = witnesses.iter().copied().collect();
-        Some(html! { <board::Board scenario={Rc::clone(scenario)} {witnesses} {is_revealed} /> })
+        Some(
+            html! { <board::Board scenario={Rc::clone(scenario)} {witnesses} {is_revealed} {on_pick} /> },
+        )
     }
 }
 

@@ -104,7 +104,7 @@ fn contents(context: &PageContext, evidence: &Evidence, chosen: Servers) -> Html
             </p>
             if !evidence.witnesses.is_empty() {
                 { findings::findings(evidence, Some(context)) }
-                { logs::logs(evidence, true) }
+                { logs::logs(evidence, true, None) }
             }
         </div>
     }

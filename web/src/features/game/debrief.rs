@@ -26,6 +26,10 @@ pub(super) fn debrief(context: &PageContext, file: &File, answer: Answer) -> Htm
 fn ruling(file: &File, answer: Answer) -> Html {
     let named = |nodes| names(&file.run.scenario.cast, nodes);
     let reason = match answer.ruling {
+        Ruling::Solved if !answer.is_solved() => t!(
+            "The logs convict {nodes}, but not by the messages that you picked.",
+            nodes = named(answer.unproved)
+        ),
         Ruling::Solved if answer.accused.is_empty() => t!("The logs convict nobody.").into(),
         Ruling::Solved => t!("The logs convict {nodes}.", nodes = named(answer.accused)),
         Ruling::Unfounded(nodes) => t!(
@@ -37,9 +41,9 @@ fn ruling(file: &File, answer: Answer) -> Html {
             nodes = named(nodes)
         ),
     };
-    let (class, sign, title) = match answer.ruling {
-        Ruling::Solved => ("solved", "check", t!("Solved.")),
-        _ => ("unsolved", "cross", t!("Not solved.")),
+    let (class, sign, title) = match answer.is_solved() {
+        true => ("solved", "check", t!("Solved.")),
+        false => ("unsolved", "cross", t!("Not solved.")),
     };
     html! { <p id="case-ruling" class={classes!("ruling", class)} tabindex="-1">{ icon(sign) }<span><strong>{ title }</strong>{ " " }{ reason }</span></p> }
 }

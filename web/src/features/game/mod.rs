@@ -14,7 +14,6 @@ use quorumscope_core::systems::declared;
 use quorumscope_core::{t, text};
 use quorumscope_model::action::UiAction;
 use quorumscope_model::evidence::case::{File, Key};
-use quorumscope_model::evidence::names;
 use quorumscope_model::ui::{Dialog, MAX_CASE};
 use yew::prelude::*;
 
@@ -43,7 +42,15 @@ struct Answer {
     case: Key,
     accused: Servers,
     ruling: Ruling,
+    /// The accused against whom the picked messages prove nothing.
+    unproved: Servers,
     shows_truth: bool,
+}
+
+impl Answer {
+    fn is_solved(&self) -> bool {
+        self.ruling == Ruling::Solved && self.unproved.is_empty()
+    }
 }
 
 /// The dialog. It stays mounted while it is closed, to keep the answers.
@@ -71,10 +78,20 @@ fn Game(context: &PageContext) -> Html {
             });
         })
     };
-    let solved = answers
-        .iter()
-        .filter(|it| it.ruling == Ruling::Solved)
-        .count();
+    let solved = answers.iter().filter(|it| it.is_solved()).count();
+    let picked = use_state(Vec::new);
+    let clear = picked.setter();
+    use_effect_with((key, is_open), move |_| clear.set(Vec::new()));
+    let evidence = |file: &File| {
+        let (witnesses, pick) = (
+            Vec::from_iter(file.witnesses.iter()),
+            picked.setter().to_callback(),
+        );
+        loader::inset(match answer {
+            Some(_) => Inset::Evidence(&file.run.scenario, &witnesses, true),
+            None => Inset::Hearing(&file.run.scenario, &witnesses, &pick),
+        })
+    };
     html! {
         <dialog ref={dialog} class="game" aria-labelledby="game-heading" oncancel={dismissed(context)} onclose={dismissed(context)}>
             <div class="game-top">
@@ -89,9 +106,9 @@ fn Game(context: &PageContext) -> Html {
                         { heading(context, key) }
                         { answer.map_or_else(|| brief(file), |it| debrief::debrief(context, file, it)) }
                     </div>
-                    { loader::inset(Inset::Evidence(&file.run.scenario, &Vec::from_iter(file.witnesses.iter()), answer.is_some())) }
+                    { evidence(file) }
                 </div>
-                <answer::Controls key={format!("answer-{}", key.1)} file={file.clone()} {answer} {record} next={go_to(context, key.1 % MAX_CASE + 1)} />
+                <answer::Controls key={format!("answer-{}", key.1)} file={file.clone()} picked={(*picked).clone()} {answer} {record} next={go_to(context, key.1 % MAX_CASE + 1)} />
             }
         </dialog>
     }
@@ -127,23 +144,19 @@ fn heading(context: &PageContext, (system, number): Key) -> Html {
     }
 }
 
-/// What the player is told beforehand. It depends only on the setup, and on whose logs there are.
+/// What the player is told beforehand. It depends only on the system.
 fn brief(file: &File) -> Html {
-    let scenario = &file.run.scenario;
-    let nodes = names(&scenario.cast, file.witnesses);
-    let rules = declared::cases(scenario.spec.name).rules.iter();
+    let rules = declared::cases(file.run.scenario.spec.name).rules.iter();
     html! {
         <>
-            <p><strong>{ t!("Whom can you prove faulty?") }</strong>{ " " }
-                { t!("Each row is the log of one node ({nodes}), and each column an author. A dot means no message, which proves nothing: messages get lost. A node without a log may be correct. There may be no traitor, or several.", nodes) }</p>
-            <p class="signing">{ match file.is_signed {
-                true => t!("Messages are signed, so nobody can forge one."),
-                false => t!("Messages are not signed, so the owner of a log could have written any line of it."),
-            } }</p>
-            <div class="rules">
-                <h4>{ t!("What you need to know") }</h4>
-                <ul>{ for rules.map(|it| html! { <li>{ t(it) }</li> }) }</ul>
-            </div>
+            <p><strong>{ t!("Whom can you prove faulty?") }</strong>{ " " }{ t!("There may be no traitor, or several.") }</p>
+            <details class="rules">
+                <summary>{ t!("What you need to know") }</summary>
+                <ul>
+                    { for rules.map(|it| html! { <li>{ t(it) }</li> }) }
+                    <li>{ t!("A dot means no message, which proves nothing: messages get lost. A node without a log may be correct.") }</li>
+                </ul>
+            </details>
         </>
     }
 }

@@ -1,7 +1,9 @@
-//! What to try: the experiments, the suggested next step, and the tour of a first visit.
+//! What to try: the experiments, the suggested next step, the tour of a first visit, and what the
+//! signs on the stage mean.
 
 mod experiments;
 mod next_step;
+mod signs;
 mod tour;
 
 use crate::features::{Feature, Inset, Slot};
@@ -30,15 +32,17 @@ impl Feature for Entry {
                 html! { <div class="next">{ next_step::next(context) }</div> }
             }
             Slot::Prompt => tour::reason(context),
+            Slot::Overlay => signs::tooltip(&context.view)?,
             _ => return None,
         })
     }
 
     fn inset(&self, inset: Inset<'_>) -> Option<Html> {
-        let Inset::Glossed(text) = inset else {
-            return None;
-        };
-        Some(glossed(text))
+        match inset {
+            Inset::Glossed(text) => Some(glossed(text.to_owned())),
+            Inset::Signs(context) => Some(signs::list(&context.view)),
+            _ => None,
+        }
     }
 }
 

@@ -1,31 +1,28 @@
 //! An accusation: the witnesses' logs, the choice of the accused, and what is wrong with an answer.
 
 use super::Page;
+use super::plot::Place;
 use super::question::{first_answer, submit, submit_button};
 use crate::browser::icons::icon;
 use crate::widgets::PageContext;
 use crate::widgets::lesson::logs::{Logs, answer_text};
 use quorumscope_core::course::lesson::{Accusation, Ruling};
+use quorumscope_core::engine::audit::{MAX_SERVERS, Statement};
 use quorumscope_core::engine::model::membership::Membership;
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::t;
+use quorumscope_model::action::UiAction;
 use quorumscope_model::study::{Answer, CourseAction, Phase, Study};
+use quorumscope_model::ui::Panel;
 use yew::prelude::*;
 
-/// The accused in ascending order: none for "cannot tell", and `None` before any choice.
-type Accused = Option<Vec<NodeId>>;
-
-/// The choice after the box of a node, or else that of "cannot tell", was toggled.
-fn toggled(accused: Option<&[NodeId]>, node: Option<NodeId>) -> Accused {
-    let Some(node) = node else {
-        return accused.is_none_or(|it| !it.is_empty()).then(Vec::new);
-    };
-    let mut all = accused.unwrap_or_default().to_vec();
-    match all.binary_search(&node) {
-        Ok(index) => drop(all.remove(index)),
-        Err(index) => all.insert(index, node),
+/// The accused, one bit each, after the box of a node or else that of "cannot tell" was toggled.
+/// No bit stands for "cannot tell", and `None` for no choice.
+fn toggled(accused: Option<u64>, node: Option<NodeId>) -> Option<u64> {
+    match node {
+        Some(node) => Some(accused.unwrap_or(0) ^ 1 << node.0).filter(|it| *it != 0),
+        None => (accused != Some(0)).then_some(0),
     }
-    Some(all).filter(|it| !it.is_empty())
 }
 
 /// Whether the step's proofs may be shown.
@@ -33,18 +30,31 @@ fn is_revealed(study: &Study) -> bool {
     matches!(study.phase, Phase::Explained(_)) && study.step().is_some_and(|it| !it.withheld)
 }
 
-/// The logs of an accusation. They stand above the form, and with their proofs below the reply.
-pub(super) fn logs(study: &Study, with_proofs: bool) -> Option<Html> {
+/// The logs of an accusation, to be questioned until its proofs may be shown.
+pub(super) fn hearing(context: &PageContext, place: Place) -> Option<Html> {
+    let ui = &context.view.ui;
+    let study = ui.place.study.as_ref().filter(|it| !is_revealed(it))?;
     let ruling = study.runs.outcome.as_ref()?.ruling.as_ref()?;
     let (scenario, witnesses) = (study.runs.given.clone()?, ruling.witnesses.clone());
-    (is_revealed(study) == with_proofs)
-        .then(|| html! { <Logs {scenario} {witnesses} is_revealed={with_proofs} /> })
+    let on_pick = context.act.reform(|picked: Vec<Statement>| {
+        let signers = picked.iter().map(|it| 1 << it.signer.0);
+        UiAction::Accuse(signers.reduce(|all, it| all | it)).into()
+    });
+    (place == Place::of(ui) && ui.shown_panel() == Some(Panel::Lesson))
+        .then(|| html! { <Logs key={study.link.to_string()} {scenario} {witnesses} is_revealed=false {on_pick} /> })
+}
+
+/// The logs with their proofs, once those may be shown.
+pub(super) fn proofs(study: &Study) -> Option<Html> {
+    let ruling = study.runs.outcome.as_ref()?.ruling.as_ref()?;
+    let (scenario, witnesses) = (study.runs.given.clone()?, ruling.witnesses.clone());
+    is_revealed(study).then(|| html! { <Logs {scenario} {witnesses} is_revealed=true /> })
 }
 
 /// The form in which the learner accuses.
 #[component]
 pub(super) fn AccusationForm(context: &PageContext) -> Html {
-    let draft = use_state(Accused::default);
+    let draft = context.view.ui.selection.accused;
     let Some(page) = Page::of(context) else {
         return Html::default();
     };
@@ -54,7 +64,13 @@ pub(super) fn AccusationForm(context: &PageContext) -> Html {
         return html! { <p class="hint" hidden={runs.problem.is_some()}>{ t!("Simulating…") }</p> };
     };
     let accused = match study.phase {
-        Phase::Open => (*draft).clone(),
+        Phase::Open => draft.map(|bits| {
+            Vec::from_iter(
+                (0..MAX_SERVERS)
+                    .filter(|it| bits >> it & 1 == 1)
+                    .map(NodeId),
+            )
+        }),
         _ => Accusation::read(&runs.typed),
     };
     let is_revealed = is_revealed(study);
@@ -62,8 +78,7 @@ pub(super) fn AccusationForm(context: &PageContext) -> Html {
         let has = |all: &[NodeId]| node.map_or(all.is_empty(), |it| all.contains(&it));
         let checked = accused.as_deref().is_some_and(has);
         let right = is_revealed && has(&ruling.culprits);
-        let (draft, next) = (draft.setter(), toggled(accused.as_deref(), node));
-        let onchange = Callback::from(move |_: Event| draft.set(next.clone()));
+        let onchange = context.on::<Event>(UiAction::Accuse(toggled(draft, node)));
         html! {
             <label class={classes!("answer", checked.then_some("chosen"), right.then_some("right"))}>
                 <input type="checkbox" {checked} disabled={study.phase != Phase::Open} {onchange} />

@@ -57,7 +57,8 @@ impl Feature for Entry {
             Slot::AbovePanel if context.view.ui.shown_panel() != Some(Panel::Lesson) => {
                 lesson(context)
             }
-            Slot::SecondStage => plot::placed(context, plot::Place::MainArea)?,
+            Slot::SecondStage => plot::placed(context, plot::Place::MainArea)
+                .or_else(|| accusation::hearing(context, plot::Place::MainArea))?,
             Slot::Notes => exhibits::exhibits(context.view.ui.place.study.as_ref()?),
             Slot::Home => frame::link(
                 &context.view.place_link,

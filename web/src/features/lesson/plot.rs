@@ -8,16 +8,27 @@ use quorumscope_core::t;
 use quorumscope_model::action::{Action, UiAction};
 use quorumscope_model::study::Phase;
 use quorumscope_model::ui::{Dialog, SweepRequest};
+use quorumscope_model::view::Ui;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Where a plot stands.
+/// Where a plot or a hearing stands.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Place {
     /// With the stage.
     MainArea,
-    /// In the reply, in a frame or on a page of one column.
+    /// In the lesson's text, in a frame or on a page of one column.
     Reply,
+}
+
+impl Place {
+    /// The place for which the layout has room.
+    pub(super) fn of(ui: &Ui) -> Self {
+        match ui.viewport.narrow || ui.mode.embed || ui.mode.hidden.contains(&"stage") {
+            true => Self::Reply,
+            false => Self::MainArea,
+        }
+    }
 }
 
 /// The plot of the open step, if it is answered and the layout puts the plot in this place.
@@ -25,9 +36,8 @@ pub(super) fn placed(context: &PageContext, place: Place) -> Option<Html> {
     let ui = &context.view.ui;
     let study = ui.place.study.as_ref()?;
     let step = study.step().filter(|step| step.plot.is_some())?;
-    let has_room = !ui.viewport.narrow && !ui.mode.embed && !ui.mode.hidden.contains(&"stage");
     let is_answered = matches!(study.phase, Phase::Explained(_) | Phase::Reached(_));
-    (is_answered && has_room == (place == Place::MainArea))
+    (is_answered && place == Place::of(ui))
         .then(|| html! { <StepPlot step={Rc::clone(step)} act={context.act.clone()} /> })
 }
 

@@ -1,8 +1,9 @@
 //! A step of a lesson: its question, the controls of its task, and the navigation buttons.
 
-use super::accusation::{AccusationForm, logs};
+use super::accusation::{AccusationForm, hearing, proofs};
 use super::goal_settings::GoalSettings;
 use super::heading::Heading;
+use super::plot::Place;
 use super::question::{Choices, NumberEntry, OwnWords};
 use super::reply::Reply;
 use super::{Page, learn, open};
@@ -40,10 +41,10 @@ pub(super) fn step(page: &Page<'_>, index: usize) -> Html {
             { page.head() }
             <Heading level="h3" text={step_title(step)} lang={page.lang()} takes_focus=true />
             <div class="asks" id="question">{ page.text(&step.question) }</div>
-            <>{ logs(study, false) }</>
+            <>{ hearing(context, Place::Reply) }</>
             { task }
             <Reply ..context.clone() />
-            <>{ logs(study, true) }</>
+            <>{ proofs(study) }</>
             <p class="onward">
                 <button type="button" class="button" onclick={open(context, study.page)}>{ t!("Restart step") }</button>
                 <button type="button" class={classes!("button", done.then_some("strong"))} onclick={open(context, CoursePage::Step(page.index, index + 1))}>

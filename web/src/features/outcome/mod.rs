@@ -7,6 +7,7 @@ mod votes;
 use crate::browser::icons::icon;
 use crate::features::{Feature, Slot};
 use crate::widgets::PageContext;
+use crate::widgets::annotated::annotated;
 use quorumscope_core::analysis::outcome::figure::Figure;
 use quorumscope_core::analysis::outcome::{Outcome, OutcomeKind};
 use quorumscope_core::engine::scenario::Scenario;
@@ -69,7 +70,7 @@ fn panel(context: &PageContext, Explanation { outcome, next }: &Explanation) -> 
             <h2 id="why-title">{ t(outcome.title()) }</h2>
             { figure }
             <div class="words">
-                <p id="why-says"><span>{ fact }{ " " }</span><span>{ cause }</span></p>
+                <p id="why-says"><span>{ annotated(view, fact) }{ " " }</span><span>{ annotated(view, cause) }</span></p>
                 <div class="steps">
                     if can_change && !outcome.remedy().is_empty() { { without_button(context, outcome) } }
                     if offers_audit { <button type="button" class="button" onclick={context.on(Change::Audit(true))}>{ t!("Who can prove it?") }</button> }

@@ -2,6 +2,7 @@
 
 use crate::browser::icons::icon;
 use crate::widgets::PageContext;
+use crate::widgets::annotated::annotated;
 use crate::widgets::timeline::instant;
 use quorumscope_core::analysis::outcome::OutcomeKind;
 use quorumscope_core::analysis::overview::Occurs;
@@ -78,7 +79,7 @@ pub(crate) fn caption(context: &PageContext) -> Html {
         <p class={classes!("caption", bad.then_some("bad"))}>
             <span class="when">{ when.unwrap_or_default() }</span>
             <span class="lines">
-                <span class="says">{ mechanism.map(|it| html! { <b>{ t(it.phase.title) }{ ": " }</b> }) }{ text }<span class="why" hidden={why.is_empty()}>{ format!(" {why}") }</span></span>
+                <span class="says">{ mechanism.map(|it| html! { <b>{ t(it.phase.title) }{ ": " }</b> }) }{ annotated(&context.view, &text) }<span class="why" hidden={why.is_empty()}>{ " " }{ annotated(&context.view, &why) }</span></span>
                 <span class="effect" hidden={effect.is_none()}>{ effect }</span>
             </span>
             <button type="button" class="button" hidden={!context.view.caption_is_edit} onclick={context.on(History::Undo)}>{ icon("undo") }{ t!("Undo") }</button>
@@ -86,27 +87,29 @@ pub(crate) fn caption(context: &PageContext) -> Html {
     }
 }
 
-/// The reason for the verdict, in a frame with sliders.
+/// The reason for the verdict, where it has no panel.
 fn reason(view: &View) -> Option<Html> {
-    let outcome = &view
-        .explanation
-        .as_ref()
-        .filter(|_| view.ui.mode.has_sliders)?
-        .outcome;
+    let outcome = view.outcome_in_caption()?;
+    // In one column the caption must not grow, or the settings would move under a finger.
+    let is_short = view.ui.viewport.narrow && !view.ui.mode.has_sliders;
+    let text = if is_short {
+        outcome.sentences()[0]
+    } else {
+        outcome.brief()
+    };
     let bad = (outcome.kind() == OutcomeKind::Violated).then_some("bad");
     Some(
-        html! { <p class={classes!("caption", "reason", bad)}><span class="says">{ outcome.brief() }</span></p> },
+        html! { <p class={classes!("caption", if view.ui.mode.has_sliders { "reason" } else { "rest" }, bad)}><span class="says">{ annotated(view, text) }</span></p> },
     )
 }
 
-/// Describes the current activity, if the last narrated line is out of date.
+/// Describes the current activity of a paused run, if the last narrated line is out of date.
 fn current(view: &View) -> Option<String> {
     /// A line is out of date after this many message delays.
     const DELAYS: u64 = 4;
     let (line, present) = (view.caption.as_deref()?, &view.present);
-    let is_held = view.clock.playing && matches!(line.tone, Tone::Violation | Tone::Action);
     let is_old = present.now.since(line.last.1).0 > DELAYS * sampled_mean(&view.scenario.latency).0;
-    if !is_old || is_held || line.members.is_empty() || !view.is_global_view() {
+    if !is_old || view.clock.playing || line.members.is_empty() || !view.is_global_view() {
         return None;
     }
     let timeout = || {

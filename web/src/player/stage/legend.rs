@@ -1,6 +1,7 @@
 //! The legend of message types: as many as fit one row, each with its name, and all on demand.
 
 use crate::browser::icons::message_icon;
+use crate::features::{Id, Inset, loader};
 use crate::widgets::PageContext;
 use quorumscope_core::engine::model::protocol::Kind;
 use quorumscope_core::engine::model::spec::Spec;
@@ -158,15 +159,23 @@ fn Legend(LegendProps { context, compared }: &LegendProps) -> Html {
             <div class="row" ref={row}>
                 <ul>{ for items.map(|(entry, _)| item(entry)) }</ul>
                 <button type="button" class="button bare more"  aria-expanded={is_open.to_string()}
-                    aria-label={if more > 0 { t!("+{more}: all message types", more) } else { t!("All message types").into() }} title={t!("All message types")} onclick={set.reform(move |_| !is_open)}>{ if more > 0 { format!("+{more}") } else { "?".into() } }</button>
+                    aria-label={if more > 0 { t!("+{more}: all message types and symbols", more) } else { t!("All message types and symbols").into() }} title={t!("All message types and symbols")} onclick={set.reform(move |_| !is_open)}>{ if more > 0 { format!("+{more}") } else { "?".into() } }</button>
             </div>
             if is_open {
-                <ul class="all" tabindex="0" aria-label={t!("All message types")}>
+                <ul class="all" tabindex="0" aria-label={t!("All message types and symbols")}>
                     { for entries.iter().map(|entry| html! { <li key={entry.kind.name}>{ entry.sign() }<span>{ &entry.description }</span></li> }) }
+                    if !second { <Signs ..context.clone() /> }
                 </ul>
             }
         </div>
     }
+}
+
+/// The symbols and terms on the stage, once the glossary has loaded.
+#[component]
+fn Signs(context: &PageContext) -> Html {
+    loader::use_feature(Id::Guide);
+    loader::inset(Inset::Signs(context)).unwrap_or_default()
 }
 
 fn item(entry: &Entry) -> Html {

@@ -3,6 +3,7 @@
 use crate::browser::window;
 use crate::features::{Id, Inset, loader};
 use quorumscope_core::course::lesson::Lesson;
+use quorumscope_core::engine::audit::Statement;
 use quorumscope_core::engine::model::membership::Membership;
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::scenario::Scenario;
@@ -17,6 +18,9 @@ pub(crate) struct Props {
     pub(crate) witnesses: Vec<NodeId>,
     /// Whether the proofs are shown too.
     pub(crate) is_revealed: bool,
+    /// Set for a hearing: gets the messages that are picked.
+    #[prop_or_default]
+    pub(crate) on_pick: Option<Callback<Vec<Statement>>>,
 }
 
 /// The evidence board of a step's run.
@@ -24,7 +28,10 @@ pub(crate) struct Props {
 pub(crate) fn Logs(props: &Props) -> Html {
     let has_failed = loader::use_feature(Id::Audit);
     let scenario = use_memo(props.scenario.clone(), |it| Scenario::clone(it));
-    let board = Inset::Evidence(&scenario, &props.witnesses, props.is_revealed);
+    let board = match &props.on_pick {
+        Some(on_pick) => Inset::Hearing(&scenario, &props.witnesses, on_pick),
+        None => Inset::Evidence(&scenario, &props.witnesses, props.is_revealed),
+    };
     loader::inset(board).unwrap_or_else(|| match has_failed {
         true => html! { <p role="alert">{ window::with_cause(t!("The logs could not be loaded.")) }</p> },
         false => html! { <p class="hint">{ t!("Loading the logs…") }</p> },

@@ -9,6 +9,8 @@ use quorumscope_core::engine::base::time::{Span, Time};
 use quorumscope_core::engine::check::property::PropertyStatus;
 use quorumscope_core::engine::trace::{Event, EventId, EventKind, event_index};
 
+/// The wall time for each word: 200 words a minute.
+const WORD_MS: f64 = 300.0;
 /// The minimum wall time, in milliseconds, for which a line stays during playback.
 const READ_MS: f64 = 1_200.0;
 /// The minimum display time of an action's line, which has an undo button.
@@ -68,6 +70,8 @@ pub struct Captioner {
     line: Option<Line>,
     /// The wall time at which the line appeared.
     since: f64,
+    /// The wall time by which all lines so far can have been read.
+    read_by: f64,
     /// The latest event shown.
     last_shown: Option<u64>,
     /// The time and property of the last violation shown.
@@ -117,8 +121,8 @@ impl Captioner {
             (false, false) if self.action_time().is_some() => ACTION_MS,
             (false, false) => READ_MS,
         };
-        if self.line.is_some() && elapsed < hold_ms {
-            return self.refresh(recent);
+        if self.line.is_some() && (elapsed < hold_ms || next.is_none() && wall < self.read_by) {
+            return;
         }
         if let Some(violated) = next {
             self.last_violation = Some(violated.sort_key());
@@ -127,10 +131,15 @@ impl Captioner {
         }
         let last_shown = self.last_shown;
         let is_new = |line: &&Line| last_shown.is_none_or(|last_shown| line.id > last_shown);
-        // Actions take priority; otherwise show the newest line.
-        let action = |line: &&Line| is_new(line) && line.tone == Tone::Action;
-        let action = recent.iter().find(action);
-        let next = action.or(recent.last()).cloned();
+        // An action is never passed over. Of the others, a single lost message says least.
+        let mut new = recent.iter().filter(is_new);
+        let action = new.clone().find(|line| line.tone == Tone::Action);
+        let step = new.rfind(|line| line.tone != Tone::Lost);
+        let next = action.or(step).or(recent.last()).cloned();
+        let next = next.map(|line| match line.tone {
+            Tone::Violation | Tone::Action => line,
+            _ => Line { why: None, ..line },
+        });
         if next.as_ref().map(|line| line.id) != self.line.as_ref().map(|line| line.id) {
             self.shows_violation = false;
             self.show(wall, next);
@@ -142,7 +151,7 @@ impl Captioner {
         self.last_violation = violated.last().map(Violation::sort_key);
         self.shows_violation = false;
         self.last_shown = None;
-        self.expired = false;
+        (self.expired, self.read_by) = (false, wall);
         self.show(wall, newest);
     }
 
@@ -153,16 +162,10 @@ impl Captioner {
 
     fn show(&mut self, wall: f64, line: Option<Line>) {
         self.since = wall;
+        self.read_by =
+            self.read_by.max(wall) + WORD_MS * line.as_ref().map_or(0, Line::words) as f64;
         self.last_shown = line.as_ref().map(|line| line.id).max(self.last_shown);
         self.line = line;
-    }
-
-    /// Refreshes the line as more events join its group.
-    fn refresh(&mut self, recent: &[Line]) {
-        let shown = self.line.as_ref().map(|line| line.id);
-        if let Some(line) = recent.iter().find(|line| Some(line.id) == shown) {
-            self.line = Some(line.clone());
-        }
     }
 }
 

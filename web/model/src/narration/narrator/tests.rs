@@ -37,16 +37,16 @@ fn label_text_depends_on_message_kind() {
     let lines = narrate_run(&preset("crashed-primary"), Level::Paper);
     let starts = |text: &str| lines.iter().any(|line| line.starts_with(text));
     assert!(starts(
-        "Client 4 sends a REQUEST to replica 0: request 1 of C4, digest "
+        "Client 4 sends a REQUEST to replica 0: request m1, digest "
     ));
     assert!(starts(
         "Replica 1 sends a VIEW-CHANGE to all replicas: view 1."
     ));
     assert!(starts(
-        "Replica 1 sends a PREPARE to all replicas: request 1 of C4 as number 1 in view 0, digest "
+        "Replica 1 sends a PREPARE to all replicas: request m1 as number 1 in view 0, digest "
     ));
     assert!(starts(
-        "Replica 0 sends a REPLY to client 4: request 1 of C4, digest "
+        "Replica 0 sends a REPLY to client 4: request m1, digest "
     ));
     assert!(lines.iter().any(|line| line.contains("§4.4 (view 1)")));
     assert!(!lines.iter().any(|line| line.contains("number 0")));
@@ -56,8 +56,8 @@ fn label_text_depends_on_message_kind() {
 fn summary_level_explains_each_message() {
     let lines = narrate_run(&Scenario::default(), Level::Summary);
     for expected in [
-        "Replica 0, the primary, proposes request 1 of C4 as number 1 and tells all others: PRE-PREPARE. ",
-        "Replica 1 accepts request 1 of C4 as number 1 and tells all others: PREPARE. ",
+        "Replica 0, the primary, proposes request m1 as number 1 and tells all others: PRE-PREPARE. ",
+        "Replica 1 accepts request m1 as number 1 and tells all others: PREPARE. ",
         "Replica 2 tells all others that it is prepared for number 1: COMMIT. ",
     ] {
         assert!(lines.iter().any(|line| line == expected), "{expected}");
@@ -75,9 +75,7 @@ fn equivocation_names_both_values() {
     let sent = "Replica 0 (Byzantine) sends a PRE-PREPARE to replica";
     assert!(proposals.clone().all(|line| line.starts_with(sent)));
     let named = |value: &str| proposals.clone().any(|line| line.contains(value));
-    assert!(
-        named(": request 1 of C4 as number 1 in view 0.") && named(": a null request as number 1")
-    );
+    assert!(named(": request m1 as number 1 in view 0.") && named(": a null request as number 1"));
     assert!(proposals.next().is_some());
 }
 

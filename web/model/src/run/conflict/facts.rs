@@ -55,20 +55,13 @@ impl Conflict {
             let hears = present.properties[property].promise.hears;
             return self.add_values(&violation, hears == [ClaimFilter::Applied]);
         };
-        // Beside conflicting values, their colours would suggest those values.
-        let looks = match facts.is_pair && !self.has_values() {
-            true => [Look::First, Look::Second],
-            false => [Look::Other; 2],
-        };
         self.is_pair = facts.is_pair;
-        for (index, fact) in facts.all.into_iter().enumerate() {
-            self.facts.push(Fact {
-                node: fact.node,
-                look: looks[index % 2],
-                text: fact.text,
-                votes: None,
-            });
-        }
+        self.facts.extend(facts.all.into_iter().map(|fact| Fact {
+            node: fact.node,
+            look: Look::Other,
+            text: fact.text,
+            votes: None,
+        }));
         Some(())
     }
 

@@ -34,6 +34,49 @@ fn cell_width(row: &Cells, short: bool, padding: f32) -> f32 {
     row.cells.iter().map(measure).fold(10.0, f32::max).ceil()
 }
 
+/// For `count` cells in lines of a width: the width of a cell, how many are shown, and the room for
+/// the number of the others.
+fn fit(row: &Cells, count: usize, (room, lines): (f32, usize)) -> (f32, usize, Option<f32>) {
+    let columns = |width: f32, room: f32| ((room + GAP + 0.01) / (width + GAP)) as usize;
+    // Use the largest width at which all cells fit; otherwise the smallest, with an overflow count.
+    let widths = [(false, 10.0), (false, 6.0), (true, 10.0), (true, 6.0)];
+    let widths = widths.map(|(short, padding)| cell_width(row, short, padding));
+    let all_fit = |width: &f32| columns(*width, room) * lines >= count;
+    let cell_w = widths
+        .into_iter()
+        .find(all_fit)
+        .unwrap_or(widths[3])
+        .min(room);
+    let per_line = columns(cell_w, room).max(1);
+    let shown = count.min(per_line * lines);
+    // The overflow count goes on the first line of a log and on the last line of a queue.
+    let reserved = width(&format!("+{}", count + row.more), SMALL, false) + GAP;
+    let short_line = columns(cell_w, room - reserved);
+    match shown < count + row.more && short_line + lines > 1 {
+        true => (
+            cell_w,
+            shown.min(per_line * (lines - 1) + short_line),
+            Some(reserved),
+        ),
+        false => (cell_w, shown, None),
+    }
+}
+
+/// How many places a log leaves for the entries up to `end` that it lacks; none if that would hide
+/// all of its own.
+fn lacking(row: &Cells, end: Option<u64>, room: (f32, usize)) -> usize {
+    let own = row
+        .cells
+        .last()
+        .and_then(|it| it.key)
+        .filter(|_| row.keep_last);
+    let count = end
+        .zip(own)
+        .map_or(0, |(end, own)| end.saturating_sub(own) as usize);
+    let (_, shown, _) = fit(row, row.cells.len() + count, room);
+    if shown > count { count } else { 0 }
+}
+
 /// Draws `lines` lines of cells; `bounds` is that of the first line.
 pub(super) fn draw(
     scene: &mut Scene,
@@ -55,22 +98,10 @@ pub(super) fn draw(
         label.draw(scene, at(bounds.x, middle(0)), Align::Start);
     }
     let room = bounds.right() - left;
-    let columns = |width: f32, room: f32| ((room + GAP + 0.01) / (width + GAP)) as usize;
-    // Use the largest width at which all cells fit; otherwise the smallest, with an overflow count.
-    let widths = [(false, 10.0), (false, 6.0), (true, 10.0), (true, 6.0)];
-    let widths = widths.map(|(short, padding)| cell_width(row, short, padding));
-    let all_fit = |width: &f32| columns(*width, room) * lines >= row.cells.len();
-    let cell_w = widths.into_iter().find(all_fit).unwrap_or(widths[3]);
-    let (cell_w, total) = (cell_w.min(room), row.cells.len() + row.more);
-    let per_line = columns(cell_w, room).max(1);
-    let mut shown = row.cells.len().min(per_line * lines);
-    // The overflow count goes on the first line of a log and on the last line of a queue.
-    let reserved = width(&format!("+{total}"), SMALL, false) + GAP;
-    let short_line = columns(cell_w, room - reserved);
-    let overflows = shown < total && short_line + lines > 1;
-    if overflows {
-        shown = shown.min(per_line * (lines - 1) + short_line);
-    }
+    let lacking = lacking(row, style.status.log_end, (room, lines));
+    let (cell_w, places, reserved) = fit(row, row.cells.len() + lacking, (room, lines));
+    let (shown, total) = (places - lacking, row.cells.len() + row.more);
+    let (overflows, reserved) = (reserved.is_some(), reserved.unwrap_or(0.0));
     let count_first = overflows && row.keep_last;
     let skipped = if row.keep_last {
         row.cells.len() - shown

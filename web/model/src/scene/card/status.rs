@@ -24,6 +24,8 @@ pub(in crate::scene) struct Status<'a> {
     pub(in crate::scene) name: Option<&'static str>,
     /// Used to find and abbreviate custom node names in the card's texts.
     pub(in crate::scene) membership: Option<Membership>,
+    /// The position at which the logs on all cards end, so that they are aligned.
+    pub(in crate::scene) log_end: Option<u64>,
     /// Its side of a partition.
     pub(in crate::scene) side: Option<u8>,
     /// The faults as text tags, the most important first.
@@ -53,6 +55,7 @@ impl<'a> Status<'a> {
                 .given_name(nodes[0])
                 .filter(|_| nodes.len() == 1),
             membership: Some(present.membership),
+            log_end: present.board.log_end,
             conflict: conflict::shown(present, view).filter(|it| it.has_values()),
             ..Self::default()
         };

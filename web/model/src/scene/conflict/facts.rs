@@ -1,6 +1,6 @@
 //! Draws the facts of a violation, each at its node, and joins two that conflict.
 
-use super::{CHIP, Chip, unequal};
+use super::{CHIP, Chip, note, unequal};
 use crate::geometry::{Point, Rect, at, rect};
 use crate::run::conflict::{Conflict, Fact};
 use crate::run::present::Present;
@@ -8,6 +8,7 @@ use crate::scene::lane::Lane;
 use crate::scene::layout::{Layout, NodePlace};
 use crate::scene::measure::{SMALL, bounds};
 use crate::scene::shapes::on_circle;
+use crate::scene::stage_view::StageView;
 use crate::scene::token::is_free;
 use crate::scene::{Align, Ink, Mark, Scene, headline};
 use crate::text::ms;
@@ -51,7 +52,7 @@ struct Label {
 pub(super) fn draw(
     [below, nodes, above]: [&mut Scene; 3],
     present: &Present,
-    layout: &Layout,
+    (layout, view): (&Layout, &StageView<'_>),
     taken: &mut Vec<Rect>,
 ) {
     let Some(conflict) = present.board.conflict.as_ref() else {
@@ -63,7 +64,17 @@ pub(super) fn draw(
         is_own && !layout.cards.is_empty()
     };
     if conflict.replaces_rows && conflict.facts.iter().all(has_row) {
-        join_cards(nodes, conflict, layout, taken);
+        join_cards([nodes, above], conflict, layout, taken);
+        return;
+    }
+    // Two nodes keep their different values. Any other violation passes, and fades in its last half.
+    let age = (view.now.since(conflict.at).0 as f64 / view.fact_micros) as f32;
+    let strength = if conflict.replaces_rows {
+        1.0
+    } else {
+        (2.0 - 2.0 * age).min(1.0)
+    };
+    if strength <= 0.0 {
         return;
     }
     let labels = place(conflict, present, layout, taken);
@@ -73,13 +84,21 @@ pub(super) fn draw(
             below,
             layout.nodes[fact.node.index()],
             label.area,
-            fact.look.ink(),
-        );
+            if conflict.replaces_rows {
+                fact.look.ink()
+            } else {
+                Ink::Bad
+            },
+        )
+        .faded(strength);
         taken.push(label.area);
     }
     if let ([a, b], true) = (&labels[..], conflict.is_pair) {
         let ends = ends(a.area, b.area);
-        below.line(ends[0], ends[1], Ink::Bad, 2.0).dashed();
+        below
+            .line(ends[0], ends[1], Ink::Bad, 2.0)
+            .dashed()
+            .faded(strength);
         let sign = draw_sign(above, &|along| ends[0].lerp(ends[1], along), layout, taken);
         if !layout.cards.iter().any(|card| card.intersects(sign)) {
             erase([below, nodes, above], sign);
@@ -90,7 +109,10 @@ pub(super) fn draw(
         }
     }
     for (fact, label) in conflict.facts.iter().zip(labels) {
-        Chip::new(fact.look, &label.text, label.area.w).draw(above, label.area);
+        match conflict.replaces_rows {
+            true => Chip::new(fact.look, &label.text, label.area.w).draw(above, label.area),
+            false => note(above, &label.text, label.area, strength),
+        }
     }
 }
 
@@ -103,24 +125,29 @@ fn erase(layers: [&mut Scene; 3], area: Rect) {
 }
 
 /// Joins two cards that show their facts themselves.
-fn join_cards(scene: &mut Scene, conflict: &Conflict, layout: &Layout, taken: &mut Vec<Rect>) {
+fn join_cards(
+    [scene, above]: [&mut Scene; 2],
+    conflict: &Conflict,
+    layout: &Layout,
+    taken: &mut Vec<Rect>,
+) {
     if let [a, b] = &conflict.facts[..]
         && let Some(lane) = Lane::between(layout, a.node, b.node)
     {
         (scene.path(lane.up_to(1.0), None, Some((Ink::Bad, 2.0)))).dashed();
-        draw_sign(scene, &|along| lane.at(along), layout, taken);
+        draw_sign(above, &|along| lane.at(along), layout, taken);
     }
 }
 
 /// Draws the line from a node to its label.
-fn draw_stem(scene: &mut Scene, node: NodePlace, label: Rect, ink: Ink) {
+fn draw_stem(scene: &mut Scene, node: NodePlace, label: Rect, ink: Ink) -> &mut Mark {
     let x = node.at.x.max(label.x + 8.0).min(label.right() - 8.0);
     let (end, bounds) = (at(x, label.center().y), node.bounds().inflate(-4.0));
     let start = match node.card {
         Some(_) => Rect::from_center(end, (0.0, 0.0)).clamp_to(bounds).center(),
         None => node.at,
     };
-    scene.line(start, end, ink, 2.0);
+    scene.line(start, end, ink, 2.0)
 }
 
 /// The ends of the line between two labels.

@@ -62,7 +62,7 @@ fn at_every_size_traitors_stand_out_and_both_values_are_legible() {
 }
 
 #[test]
-fn a_vote_has_the_colour_and_the_shape_of_its_value() {
+fn a_vote_has_the_colour_of_its_value_and_the_shape_of_its_type() {
     let mut present = at(&mut attacked(10, 3, "two-faced"), 110);
     // Leave one vote in flight at a time, with the look that the run gave it.
     let (flights, conflict) = (
@@ -70,11 +70,12 @@ fn a_vote_has_the_colour_and_the_shape_of_its_value() {
         present.board.conflict.clone().unwrap(),
     );
     let mut seen = [0; 2];
-    for (flight, look) in flights.into_iter().zip(conflict.flights) {
+    let hues = present.board.hues.clone();
+    for ((flight, look), hue) in flights.into_iter().zip(conflict.flights).zip(hues) {
         if flight.transit.label.sequence != 1 {
             continue;
         }
-        present.flights = vec![flight];
+        (present.flights, present.board.hues) = (vec![flight], vec![hue]);
         let conflict = present.board.conflict.as_mut().unwrap();
         (conflict.flights, conflict.is_aside) = (vec![look], Vec::new());
         let (layout, view) = (
@@ -88,11 +89,8 @@ fn a_vote_has_the_colour_and_the_shape_of_its_value() {
             panic!("no glyph");
         };
         let is_null = flight.transit.label.digest == 0;
-        let expected = if is_null {
-            (Ink::Kind(1), 24)
-        } else {
-            (Ink::Kind(2), 4)
-        };
+        let corners = crate::scene::shapes::shape(flight.transit.kind).len();
+        let expected = (Ink::Kind(if is_null { 1 } else { 2 }), corners);
         assert_eq!((fill.unwrap(), segs.len() - 1), expected);
         seen[usize::from(is_null)] += 1;
     }

@@ -2,7 +2,7 @@
 
 use super::super::Scene;
 use super::super::card::{CardStyle, Status, draw};
-use super::super::conflict::{Chip, unequal};
+use super::super::conflict::{Chip, note, unequal};
 use super::{Entry, SIZE, entry};
 use crate::geometry::{at, rect};
 use crate::run::conflict::{Look, Told};
@@ -53,13 +53,21 @@ pub fn conflicts(present: &Present) -> Vec<Entry> {
         all.push(entry(traitor(present), description));
     }
     let mut scene = Scene::default();
-    chip(&mut scene, 0, (0.0, middle.y - 10.0));
-    chip(&mut scene, 1, (SIZE.0 - 28.0, middle.y - 10.0));
+    let fact = |scene: &mut Scene, name: &str, x| {
+        note(
+            scene,
+            &name.into(),
+            rect(x, middle.y - 10.0, 27.0, 20.0),
+            1.0,
+        );
+    };
+    fact(&mut scene, "A", 1.0);
+    fact(&mut scene, "B", SIZE.0 - 28.0);
     unequal(&mut scene, middle, 11.0);
     let description = t!("two facts that together violate a property; a dashed line joins them");
     all.push(entry(scene, description));
     let mut scene = Scene::default();
-    chip(&mut scene, 2, (middle.x - 14.0, middle.y - 10.0));
+    fact(&mut scene, "C", middle.x - 14.0);
     let description = t!("a fact that violates a property by itself; its node need not be faulty");
     all.push(entry(scene, description));
     all

@@ -68,15 +68,16 @@ impl Content for Chain {
         };
         background(scene, outer);
         let area = rect(outer.x + PAD, outer.y, outer.w - 2.0 * PAD, outer.h);
-        let (sizes, columns) = columns::fit(self, area);
+        let observes = view.viewpoint.is_none() && !present.board.is_concealed;
+        let chain = self.fork.as_deref().filter(|_| observes).unwrap_or(self);
+        let (sizes, columns) = columns::fit(chain, area);
         let mut drawing = Drawing {
             scene,
-            chain: self,
+            chain,
             area,
             sizes,
-            boxes: vec![None; self.blocks.len()],
+            boxes: vec![None; chain.blocks.len()],
         };
-        let observes = view.viewpoint.is_none() && !present.board.is_concealed;
         drawing.header(observes);
         for column in &columns {
             drawing.column(column);
@@ -88,7 +89,7 @@ impl Content for Chain {
             sizes,
             viewer: (!observes).then_some(self.node),
         };
-        for (block, place) in self.blocks.iter().zip(&drawing.boxes) {
+        for (block, place) in chain.blocks.iter().zip(&drawing.boxes) {
             if let Some(place) = place {
                 block::draw(drawing.scene, block, *place, style);
             }

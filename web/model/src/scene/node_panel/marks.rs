@@ -80,6 +80,7 @@ pub(super) fn centred(scene: &mut Scene, pen: Pen, text: &Text, middle: Point, r
 
 /// Draws a padlock, 11 px wide and 14 high, in the colour of the locked value.
 pub(super) fn padlock(scene: &mut Scene, middle: Point, hue: u8) {
+    scene.sign(middle, crate::scene::signs::Symbol::Padlock);
     let (bend, body) = (middle.offset(0.0, -3.0), middle.offset(0.0, 3.0));
     let shackle = vec![
         Seg::Move(middle.offset(-3.2, 0.0)),

@@ -5,7 +5,8 @@ use super::Sources;
 use super::figure::{Arrow, Figure};
 use super::markers::event_radius;
 use crate::geometry::{Point, at};
-use crate::scene::shapes::{COLOURS, star, style};
+use crate::run::colours;
+use crate::scene::shapes::{COLOURS, colour, star};
 use crate::ui::Target;
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::trace::DropReason;
@@ -44,20 +45,21 @@ pub(super) fn draw(scene: &mut Scene, figure: &Figure<'_>) {
     }
 }
 
-/// The colour of a message's value while values conflict, and otherwise that of its kind.
+/// The colour that a message has on the stage.
 fn hue(figure: &Figure<'_>, arrow: &Arrow) -> u8 {
-    let Sources {
-        present,
-        event_log,
-        viewpoint,
-        ..
-    } = figure.sources;
-    let conflict = present.board.conflict_for(viewpoint.is_some());
-    let known = conflict.zip(present.spec.extensions().values);
-    let look = known.and_then(|(it, values)| it.look_of(event_log, values, &arrow.transit));
-    look.map_or(style(present.spec, arrow.transit.kind).0, |look| {
-        look.hue().0
-    })
+    let sources = figure.sources;
+    let conflict = sources
+        .present
+        .board
+        .conflict_for(sources.viewpoint.is_some());
+    colour(
+        colours::of_message(
+            (sources.scenario, sources.event_log),
+            conflict,
+            &arrow.transit,
+        )
+        .0,
+    )
 }
 
 /// Highlights a message by drawing its arrow over a wide translucent line.

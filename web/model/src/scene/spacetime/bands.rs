@@ -6,7 +6,7 @@ use super::{FOOTER, HEADER};
 use crate::geometry::{Rect, at};
 use crate::run::sorting::insertion_sort_by_key;
 use crate::scene::measure::{bounds, width};
-use crate::scene::shapes::style;
+use crate::scene::shapes::{self, style};
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::t;
 
@@ -17,11 +17,12 @@ const MAX_BANDS: usize = 90;
 const SWATCH: f32 = 9.0;
 const BAR_HEIGHT: f32 = 3.0;
 
-/// A phase's name, x coordinate and colour.
+/// A phase's name, x coordinate, colour and shape.
 pub(super) struct PhaseLabel {
     text: &'static str,
     left: f32,
     ink: Ink,
+    shape: u8,
 }
 
 /// Identifies a phase: message kind, sequence number and view.
@@ -43,7 +44,8 @@ pub(super) fn draw(scene: &mut Scene, figure: &Figure<'_>) -> Vec<PhaseLabel> {
         if right - left < 2.0 {
             continue;
         }
-        let ink = Ink::Kind(style(figure.sources.present.spec, kind).0);
+        let (hue, shape) = style(figure.sources.present.spec, kind);
+        let ink = Ink::Kind(hue);
         let (top, bottom) = (HEADER, figure.grid.size.1 - FOOTER);
         rect(scene, (left, top), (right, bottom), ink, 0.07);
         // Phases overlap: each has a bar of its own.
@@ -65,6 +67,7 @@ pub(super) fn draw(scene: &mut Scene, figure: &Figure<'_>) -> Vec<PhaseLabel> {
                 text,
                 left: free,
                 ink,
+                shape,
             });
         }
     }
@@ -73,16 +76,22 @@ pub(super) fn draw(scene: &mut Scene, figure: &Figure<'_>) -> Vec<PhaseLabel> {
 
 /// Draws the phase labels, on top of the playhead.
 pub(super) fn draw_labels(scene: &mut Scene, names: &[PhaseLabel], taken: &[Rect]) {
-    for &PhaseLabel { text, left, ink } in names {
+    for &PhaseLabel {
+        text,
+        left,
+        ink,
+        shape,
+    } in names
+    {
         let anchor = at(left + SWATCH, HEADER - 16.0);
         let area = bounds(anchor, text, (11.0, false), Align::Start);
         if !taken.iter().any(|it| it.intersects(area.inflate(1.0))) {
-            rect(
-                scene,
-                (left, anchor.y - 3.0),
-                (left + 6.0, anchor.y + 3.0),
-                ink,
-                1.0,
+            scene.polygon(
+                at(left + 3.0, anchor.y),
+                3.75,
+                &shapes::shape(shape),
+                Some(ink),
+                None,
             );
             scene.text(anchor, text, 11.0, Ink::Muted, Align::Start);
         }

@@ -1,7 +1,7 @@
 //! Applies edits of form fields: typing in one field is one undo step, and keeps the current instant.
 
 use crate::action::{Action, Edit};
-use crate::edit::setup::{ScriptLoss, byzantine_nodes, check, script_losses};
+use crate::edit::setup::{Field, ScriptLoss, byzantine_nodes, check, script_losses};
 use crate::narration::narrator::Narrator;
 use crate::state::State;
 use crate::ui::{Notice, Target};
@@ -43,6 +43,12 @@ impl State {
             return;
         }
         let mut seek_to = self.time_after_edit(&before, &changed, now, started_at);
+        let is_main = (edit.field.as_deref()).is_some_and(|id| Field::is_main(&changed, id));
+        if is_main && (self.playback.playing || self.is_resting()) {
+            self.playback
+                .set_playing(self.playback.playing || !self.ui.preferences.reduced_motion);
+            seek_to = None;
+        }
         if self.ui.mode.has_sliders {
             // A frame starts paused, and a slider that shows no effect seems broken.
             self.ui
@@ -70,6 +76,9 @@ impl State {
             self.continue_seek();
         }
         self.on_run_changed();
+        if is_main {
+            self.expect_rest(None);
+        }
     }
 
     /// The playback time after an edit; it is kept if the nodes and the traitors are the same.

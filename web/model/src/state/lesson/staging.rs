@@ -79,7 +79,7 @@ impl State {
     pub fn open_run(&mut self, step: &Step, scenario: &Scenario) {
         let viewpoint = step.through.filter(|node| node.0 < scenario.total_nodes());
         self.start_session(scenario, viewpoint.is_some() || step.accusation().is_some());
-        self.ui.selection.viewpoint = viewpoint;
+        (self.ui.selection.viewpoint, self.ui.selection.accused) = (viewpoint, None);
         self.lesson.last_checked = None;
         self.track.has_goal = step.goal().is_some();
         self.playback.set_speed(default_speed(scenario));

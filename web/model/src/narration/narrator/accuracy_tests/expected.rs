@@ -184,7 +184,7 @@ fn event_field(narrator: &Narrator<'_>, event: &Event, name: &str) -> Option<Arg
             },
         ) => {
             let property = &narrator.properties[usize::from(*property)];
-            text(&names.witness_on_stage(&property.witnesses[*witness as usize]))
+            text(&names.witness(&property.witnesses[*witness as usize]))
         }
         (
             "promise",

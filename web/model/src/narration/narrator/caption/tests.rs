@@ -61,15 +61,22 @@ fn a_caption_stays_long_enough_to_be_read_while_time_runs() {
 }
 
 #[test]
-fn growing_group_updates_the_caption() {
+fn a_long_caption_stays_longer_and_does_not_change() {
     let mut captioner = Captioner::default();
-    captioner.advance(1_000.0, &[line(1)], &[]);
-    let more = Line {
-        text: "more".into(),
+    let long = Line {
+        text: "word ".repeat(10),
         ..line(1)
     };
-    captioner.advance(1_100.0, &[more], &[]);
-    assert_eq!(captioner.line().unwrap().text, "more");
+    captioner.advance(1_000.0, std::slice::from_ref(&long), &[]);
+    let lost = Line {
+        tone: Tone::Lost,
+        ..line(3)
+    };
+    let later = [line(1), line(2), lost];
+    captioner.advance(3_900.0, &later, &[]);
+    assert_eq!(captioner.line(), Some(&long));
+    captioner.advance(4_000.0, &later, &[]);
+    assert_eq!(shown(&captioner), 2, "a step says more than a lost message");
 }
 
 #[test]

@@ -5,7 +5,7 @@ use super::columns::{CERTIFICATE, Sizes};
 use crate::geometry::{Point, Rect, at, rect};
 use crate::scene::legend::{Entry, SIZE, entry};
 use crate::scene::pen::Pen;
-use crate::scene::shapes::colour;
+use crate::scene::signs::Symbol;
 use crate::scene::{Ink, Scene, Seg};
 use quorumscope_core::engine::model::illustration::{
     BlockState, Certificate, ChainBlock, NamedValue,
@@ -65,7 +65,7 @@ pub(super) fn draw(scene: &mut Scene, block: &ChainBlock, area: Rect, style: Sty
             let start = area.right() + before.map_or(0.0, |it| it + CERTIFICATE / 2.0);
             scene.line(at(start, middle.y), middle, Ink::Faint, 1.0);
         }
-        certificate(scene, it, middle, style.viewer);
+        certificate(scene, it, (middle, hue), style.viewer);
         if area.h >= HEIGHT {
             let below = middle.offset(0.0, 18.0);
             centred(scene, Pen::NOTE, &it.title, below, style.sizes.certificate);
@@ -95,8 +95,14 @@ pub(super) fn draw(scene: &mut Scene, block: &ChainBlock, area: Rect, style: Sty
 }
 
 /// Draws a certificate: solid once the node knows it, and until then a ring that its votes fill.
-fn certificate(scene: &mut Scene, it: &Certificate, middle: Point, viewer: Option<NodeId>) {
-    let (hue, radius) = (colour(it.hue.0), CERTIFICATE / 2.0);
+fn certificate(
+    scene: &mut Scene,
+    it: &Certificate,
+    (middle, hue): (Point, u8),
+    viewer: Option<NodeId>,
+) {
+    let radius = CERTIFICATE / 2.0;
+    scene.sign(middle, Symbol::Certificate);
     let progress = it
         .progress
         .filter(|it| viewer.is_none_or(|node| node == it.0));

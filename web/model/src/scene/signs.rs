@@ -1,0 +1,101 @@
+//! The symbols and words of a picture, which explain themselves when they are pointed at.
+
+use super::{Mark, Scene};
+use crate::geometry::{Point, Rect};
+use quorumscope_core::t;
+
+/// The size of the area in which a symbol is found.
+const REACH: f32 = 22.0;
+
+/// A symbol without words.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Symbol {
+    /// What only the observer knows.
+    Eye,
+    /// A leader.
+    Crown,
+    /// A lock.
+    Padlock,
+    /// A conflict.
+    Unequal,
+    /// A quorum certificate.
+    Certificate,
+    /// A lost message.
+    Loss,
+    /// A false message.
+    Lie,
+}
+
+impl Symbol {
+    /// Its name and its meaning.
+    #[must_use]
+    pub fn explained(self) -> [&'static str; 2] {
+        match self {
+            Self::Eye => [
+                t!("Eye"),
+                t!(
+                    "Only you, the observer, know this. No node can see it, and the node that it marks may be correct."
+                ),
+            ],
+            Self::Crown => [
+                t!("Crown"),
+                t!("This node leads, or believes that it does."),
+            ],
+            Self::Padlock => [
+                t!("Padlock"),
+                t!(
+                    "The node is locked on this value: it votes for another only with a newer proof."
+                ),
+            ],
+            Self::Unequal => [
+                "≠",
+                t!("The two facts at the ends of this line contradict each other."),
+            ],
+            Self::Certificate => [
+                t!("Disc"),
+                t!(
+                    "A quorum certificate: the votes of a quorum for this block. The ring fills as they arrive."
+                ),
+            ],
+            Self::Loss => [t!("Cross"), t!("A message was lost here.")],
+            Self::Lie => [
+                t!("Thorns"),
+                t!("A Byzantine node has falsified this message."),
+            ],
+        }
+    }
+}
+
+/// Something in a picture that may need an explanation.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Sign {
+    /// A symbol.
+    Symbol(Symbol),
+    /// A text, which may hold terms of the glossary.
+    Text(String),
+}
+
+impl Scene {
+    /// Notes that a symbol is drawn around a point.
+    pub(super) fn sign(&mut self, middle: Point, symbol: Symbol) {
+        self.symbols.push((middle, symbol));
+    }
+
+    /// All signs with their areas: the symbols, and then the texts from front to back.
+    pub fn signs(&self) -> impl Iterator<Item = (Rect, Sign)> {
+        let symbols = self.symbols.iter().rev();
+        let symbols =
+            symbols.map(|(at, it)| (Rect::from_center(*at, (REACH, REACH)), Sign::Symbol(*it)));
+        symbols.chain(self.marks.iter().rev().filter_map(|mark| match mark {
+            Mark::Text { text, .. } => {
+                Some((mark.text_bounds()?.inflate(2.0), Sign::Text(text.clone())))
+            }
+            _ => None,
+        }))
+    }
+
+    /// The sign at a point, with its area.
+    pub(crate) fn sign_at(&self, point: Point) -> Option<(Rect, Sign)> {
+        self.signs().find(|it| it.0.contains(point))
+    }
+}

@@ -1,0 +1,109 @@
+//! Each sign on the stage means one thing.
+
+use super::*;
+use crate::action::{Navigation, Pointer};
+use crate::scene::signs::{Sign, Symbol};
+use crate::scene::stage::draw_stage;
+use crate::scene::{Mark, Scene};
+use crate::ui::Picture;
+use quorumscope_core::engine::model::protocol::NodeId;
+
+impl Page {
+    fn stage(&mut self) -> Scene {
+        self.finish(External::Resized {
+            size: (936.0, 420.0),
+            text_scale: 1.0,
+            narrow: false,
+        });
+        let view = &self.state.view;
+        draw_stage(&view.present, &view.layout(), &self.state.stage_view())
+    }
+
+    fn has_text(&mut self, part: &str) -> bool {
+        let mut marks = self.stage().marks.into_iter();
+        marks.any(|it| matches!(it, Mark::Text { text, .. } if text.contains(part)))
+    }
+}
+
+#[test]
+fn a_symbol_that_is_pointed_at_is_explained() {
+    let mut page = Page::open("?autoplay=0");
+    page.state.pictures.stage = page.stage();
+    let crown = Sign::Symbol(Symbol::Crown);
+    let (area, _) = page
+        .state
+        .pictures
+        .stage
+        .signs()
+        .find(|it| it.1 == crown)
+        .unwrap();
+    let [x, y] = [area.center().x, area.center().y].map(|it| it * page.state.ui.viewport.scale);
+    page.finish(Action::Pointer(Pointer::Over(Picture::Ring, Some((x, y)))));
+    assert_eq!(page.state.view.ui.selection.sign, Some((area, crown)));
+    page.finish(Action::Pointer(Pointer::Over(Picture::Ring, None)));
+    assert_eq!(page.state.view.ui.selection.sign, None);
+}
+
+#[test]
+fn a_past_violation_leaves_the_stage_until_the_end() {
+    let mut page = Page::open("?preset=one-slow-server&autoplay=0");
+    for (ms, is_shown) in [(1170, true), (4917, false)] {
+        page.finish(Navigation::PauseAt(Time(ms * 1000)));
+        assert_eq!(page.has_text("processed"), is_shown, "{ms}");
+    }
+    page.finish(Navigation::End);
+    assert!(page.has_text("processed"));
+}
+
+#[test]
+fn a_log_that_lags_has_its_entries_where_the_others_have_them() {
+    let document = json!({ "workload": { "requests": 7 }, "script": [{ "do": "crash", "node": 3, "at_ms": 2300 }] });
+    let mut page = Page::open(&link_to(&document, &LinkExtras::default()));
+    page.finish(Navigation::End);
+    let (scene, layout) = (page.stage(), page.state.view.layout());
+    let offset = |node: usize| {
+        let card = layout.nodes[node].bounds();
+        scene.marks.iter().find_map(|mark| match mark {
+            Mark::Text { text, at, .. } if text == "m4" && card.contains(*at) => {
+                Some((at.x - card.x).round())
+            }
+            _ => None,
+        })
+    };
+    assert!(offset(1).is_some());
+    assert_eq!(offset(1), offset(3));
+}
+
+#[test]
+fn each_side_of_a_partition_stands_together_as_cards_and_as_dots() {
+    for n in [6, 12] {
+        let groups = [0, 1].map(|side| Vec::from_iter((side..n).step_by(2)));
+        let document = json!({ "nodes": n, "script": [{ "do": "partition", "groups": groups }] });
+        let mut page = Page::open(&format!(
+            "?t=0.1{}",
+            link_to(&document, &LinkExtras::default())
+        ));
+        page.stage();
+        let layout = page.state.view.layout();
+        let angle = |node: &NodeId| {
+            let at = layout.nodes[node.index()].at;
+            ((at.y - layout.middle.y).atan2(at.x - layout.middle.x) * 1000.0) as i32
+        };
+        let mut around = Vec::from_iter((0..n).map(NodeId));
+        around.sort_by_key(angle);
+        let changes = around
+            .windows(2)
+            .filter(|it| it[0].0 % 2 != it[1].0 % 2)
+            .count();
+        assert!(changes <= 2, "{around:?}");
+    }
+}
+
+#[test]
+fn a_fork_of_hotstuff_has_both_branches_unless_faults_are_hidden() {
+    for (query, is_shown) in [("", true), ("&reveal=0", false)] {
+        let mut page = Page::open(&format!("?preset=hotstuff-fork&autoplay=0{query}"));
+        page.finish(Navigation::End);
+        assert_eq!(page.has_text("committed the upper branch"), is_shown);
+    }
+}

@@ -1,0 +1,81 @@
+//! Explains the symbols and terms on the stage: the one that is pointed at, or all as a list.
+
+use crate::widgets::glossed::terms_in;
+use quorumscope_core::course::glossary::{self, Term};
+use quorumscope_core::engine::model::spec::Spec;
+use quorumscope_core::t;
+use quorumscope_model::scene::signs::Sign;
+use quorumscope_model::scene::stage::draw_stage;
+use quorumscope_model::scene::stage_view::StageView;
+use quorumscope_model::text::hundredths;
+use quorumscope_model::view::View;
+use yew::prelude::*;
+
+/// The terms that a text on the stage names, also by a word that is too common to be linked in prose.
+fn terms(text: &str, spec: &Spec) -> Vec<&'static Term> {
+    let has_primary = spec.words.leads == Some("primary");
+    let short = [
+        (t!("Byzantine"), "byzantine-failure", true),
+        (t!("Byz."), "byzantine-failure", true),
+        (t!("primary"), "primary", has_primary),
+        (t!("backup"), "primary", has_primary),
+        (t!("view"), "view", spec.words.round == Some("view")),
+    ];
+    let named = short
+        .into_iter()
+        .filter(|(word, _, applies)| *applies && text.split([' ', ',']).any(|it| it == *word));
+    let linked = terms_in(text).into_iter().map(|it| it.1);
+    Vec::from_iter(linked.chain(named.filter_map(|it| glossary::find(it.1))))
+}
+
+/// The name and the meaning of a symbol, or of each term in a text.
+fn meanings(sign: &Sign, view: &View) -> Vec<[&'static str; 2]> {
+    match sign {
+        Sign::Symbol(symbol) => vec![symbol.explained()],
+        Sign::Text(text) => Vec::from_iter(
+            terms(text, view.present.spec)
+                .into_iter()
+                .map(|it| [t(it.name), t(it.definition)]),
+        ),
+    }
+}
+
+/// The explanation of the sign that is pointed at, on the side of it that has more room.
+pub(super) fn tooltip(view: &View) -> Option<Html> {
+    let (area, sign) = view
+        .ui
+        .selection
+        .sign
+        .as_ref()
+        .filter(|_| view.ui.tools.menu.is_none())?;
+    let [name, meaning] = *meanings(sign, view).first()?;
+    let (scale, (_, height)) = (view.ui.viewport.scale, view.ui.viewport.stage);
+    let (side, offset) = match area.center().y < height / 2.0 {
+        true => ("top", area.bottom()),
+        false => ("bottom", height - area.y),
+    };
+    let [x, offset] = [area.center().x, offset].map(|it| hundredths(it * scale));
+    Some(
+        html! { <p class="gloss on-stage" role="tooltip" style={format!("--x:{x}px;{side}:{offset}px")}><b>{ name }</b>{ meaning }</p> },
+    )
+}
+
+/// Every sign that is on the stage now, once.
+pub(super) fn list(view: &View) -> Html {
+    let stage = StageView {
+        viewpoint: view
+            .ui
+            .selection
+            .viewpoint
+            .zip(view.last_received.as_deref()),
+        ..StageView::still(view.present.now)
+    };
+    let mut all = Vec::new();
+    for (_, sign) in draw_stage(&view.present, &view.layout(), &stage).signs() {
+        for meaning in meanings(&sign, view) {
+            all.extend(Some(meaning).filter(|it| !all.contains(it)));
+        }
+    }
+    let item = |[name, meaning]: [&str; 2]| html! { <li><span><b>{ name }{ ": " }</b>{ meaning }</span></li> };
+    all.into_iter().map(item).collect()
+}

@@ -1,0 +1,22 @@
+//! A sentence about the run, in which requests have their colours and terms explain themselves.
+
+use crate::features::{Inset, loader};
+use quorumscope_model::run::colours::requests_in;
+use quorumscope_model::view::View;
+use yew::prelude::*;
+
+/// The sentence. Its terms are linked only while the run is paused, since it changes otherwise.
+pub(crate) fn annotated(view: &View, text: &str) -> Html {
+    let words = |part: &str| {
+        let glossed = (!view.clock.playing).then(|| loader::inset(Inset::Glossed(part)));
+        glossed.flatten().unwrap_or_else(|| part.into())
+    };
+    let (mut parts, mut from) = (Vec::new(), 0);
+    for (range, hue) in requests_in(text, &view.present, view.ui.selection.viewpoint.is_some()) {
+        parts.push(words(&text[from..range.start]));
+        from = range.end;
+        parts.push(html! { <b class="request" style={format!("--hue:var(--kind-{})", hue.0)}>{ &text[range] }</b> });
+    }
+    parts.push(words(&text[from..]));
+    parts.into_iter().collect()
+}
