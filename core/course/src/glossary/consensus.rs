@@ -234,6 +234,26 @@ pub(super) const TERMS: &[Term] = &[
         chapter: Some("pbft"),
     },
     Term {
+        id: "primary",
+        name: text!("Primary"),
+        synonyms: "",
+        definition: "The replica that puts the requests in order, by giving each a sequence number. \
+                     The other replicas are its backups.",
+        source: "Castro & Liskov, Practical Byzantine Fault Tolerance, OSDI, 1999",
+        preset: Some("normal-case"),
+        chapter: Some("pbft"),
+    },
+    Term {
+        id: "view",
+        name: text!("View"),
+        synonyms: "",
+        definition: "A numbered period in which one replica leads. If it fails, the others move to \
+                     the next view, which has another leader.",
+        source: "Castro & Liskov, Practical Byzantine Fault Tolerance, OSDI, 1999",
+        preset: Some("crashed-primary"),
+        chapter: Some("pbft"),
+    },
+    Term {
         id: "view-change",
         name: text!("View change"),
         synonyms: "",

@@ -19,6 +19,8 @@ const UNLINKED: &[&str] = &[
     "cache",
     "rpc",
     "dependency",
+    "primary",
+    "view",
 ];
 
 /// An index of the terms' names, built for the current UI language.
