@@ -5,11 +5,14 @@ use super::explainer::Explainer;
 use super::factors::{Cause, faults, without};
 use super::replay::{replay, until};
 use super::trials::Trials;
-use super::{Outcome, OutcomeKind, explainer, violation, violations, without_violation, work};
+use super::{
+    Outcome, OutcomeKind, explainer, joined, violation, violations, without_violation, work,
+};
 use crate::base::time::{Span, Time};
 use crate::check::property::{Property, Witness};
 use crate::fault::Family;
 use crate::scenario::Scenario;
+use crate::t;
 use crate::trace::{Event, EventKind};
 use crate::world::{World, issued_requests};
 
@@ -18,13 +21,10 @@ const BUDGET: u64 = 1_000_000;
 /// A reaction is over once none of its rules has applied for this many message delays.
 const QUIET_DELAYS: u64 = 4;
 
-/// The deciding event of a run, and its outcome if that is about this event. With `action`, it is the
-/// event that this entry of the script leads to. `None` if the run is too long, or if consensus was
-/// violated before that action.
-pub async fn deciding_event(
-    scenario: &Scenario,
-    action: Option<usize>,
-) -> Option<(Time, Option<Outcome>)> {
+/// The deciding event of a run, and the outcome that it shows. With `action`, it is the event that
+/// this entry of the script leads to. `None` if the run is too long, or if consensus was violated
+/// before that action.
+pub async fn deciding_event(scenario: &Scenario, action: Option<usize>) -> Option<(Time, Outcome)> {
     let trials = Trials::with_budget(BUDGET);
     let (world, explainer) = (&*trials.run(scenario).await?, explainer(scenario));
     let added = Vec::from_iter(action.map(Cause::Action));
@@ -41,24 +41,30 @@ pub async fn deciding_event(
     let is_old = |(property, witness): &(&Property, &Witness)| {
         witness.at < since || before.as_ref().is_some_and(|it| violates(&**it, property))
     };
-    let is_violated = violations(world).any(|it| is_old(&it));
-    if is_violated && explainer.is_consensus {
+    let old = violations(world)
+        .filter(is_old)
+        .max_by_key(|(property, _)| property.gravity);
+    if old.is_some() && explainer.is_consensus {
         return None;
     }
     let new = violations(world).filter(|it| !is_old(it));
     if let Some(gravest) = new.max_by_key(|(property, _)| property.gravity) {
         let outcome = violation::explain(world, explainer, gravest).await;
-        return Some((gravest.1.at, Some(outcome)));
+        return Some((gravest.1.at, outcome));
     }
-    let outcome = without_violation(world, explainer).await?;
+    let mut outcome = without_violation(world, explainer).await?;
+    if let Some((property, _)) = old {
+        let title = scenario.spec.property_title(property.name);
+        let also = t!("“{title}” is violated with or without this action.", title);
+        outcome.reason.cause = joined(&[&outcome.reason.cause, &also]);
+    }
     let changes = if added.is_empty() {
         faults(scenario).concat()
     } else {
         added
     };
     let at = instant(world, explainer, &outcome, (changes, since)).await;
-    let is_true = !is_violated || outcome.kind < OutcomeKind::NotAttacked;
-    Some((at.unwrap_or(world.now()), is_true.then_some(outcome)))
+    Some((at.unwrap_or(world.now()), outcome))
 }
 
 /// When an outcome other than a violation shows, after the actions `changes`; `None` if it does only

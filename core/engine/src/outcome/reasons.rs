@@ -191,7 +191,10 @@ fn idle_traitors(world: &dyn World, survived: &Survived) -> String {
 }
 
 fn checked_properties(world: &dyn World) -> String {
-    let checked = world.properties().iter().filter(|it| it.judged);
+    let checked = world
+        .properties()
+        .iter()
+        .filter(|it| it.judged && it.holds());
     let titles =
         Vec::from_iter(checked.map(|it| world.scenario().spec.property_title(it.promise.name)));
     match titles.is_empty() {

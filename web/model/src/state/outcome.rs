@@ -48,7 +48,7 @@ async fn explain(scenario: Rc<Scenario>, at: Time) -> Found {
 async fn find_deciding_event(scenario: Rc<Scenario>, action: Option<usize>) -> Found {
     let found = outcome::deciding_event(&scenario, action).await;
     let (at, outcome) = found.unzip();
-    (outcome.flatten().map(without_next_step), at)
+    (outcome.map(without_next_step), at)
 }
 
 fn without_next_step(outcome: outcome::Outcome) -> Rc<Explanation> {

@@ -151,19 +151,8 @@ fn every_experiment_rests_within_20_seconds_and_no_caption_outruns_its_reader() 
             let mut page = Page::of_system(system.name);
             let viewing = page.try_out(experiment.title);
             check(experiment.title, &viewing, 20.0);
-            let (told, view) = (page.told(), &page.state.view);
-            println!(
-                "    at {}: {told:?} | {:?}",
-                page.now(),
-                view.caption.as_ref().map(|it| &it.text)
-            );
-            // An earlier violation is the verdict, and leaves the event to the caption.
-            assert!(
-                told.is_some() || !view.violations.is_empty(),
-                "{} > {}",
-                system.name,
-                experiment.title
-            );
+            let (_, says) = page.told().expect(experiment.title);
+            println!("    at {}: {says}", page.now());
         }
     }
     assert_eq!(faults, [""; 0]);
