@@ -74,12 +74,12 @@ test('a double click presses one button, not what comes in its place', async () 
   await openPanel(page, 'Scenarios');
   await page.getByRole('button', { name: 'Crash the primary' }).dblclick();
   await page.getByRole('button', { name: /^Replica 0,.* crashed/ }).waitFor();
-  await page.getByRole('button', { name: 'Silence a replica' }).waitFor();
+  await page.getByText('This is your own scenario.').waitFor();
   const { script } = await scenarioOf(page, ({ script }) => script);
   assert.deepEqual(script.map((order) => [order.do, Math.round(order.at_ms)]), [['crash', 124]]);
   await command(page, 'Undo');
   await page.getByRole('button', { name: 'Crash the primary' }).press('Enter');
-  await page.getByRole('button', { name: 'Silence a replica' }).waitFor();
+  await page.getByText('This is your own scenario.').waitFor();
   assert.equal(await page.evaluate(() => document.activeElement.tagName), 'P', 'the keyboard waits before the next one');
 });
 

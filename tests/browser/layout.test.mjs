@@ -178,7 +178,7 @@ test('the phase bar names what is in flight, and lists all message types on dema
     const all = named + Number((await more.innerText()).replace('?', '0'));
     assert.ok(all >= 8, `${all}`);
     await more.click();
-    await becomes(() => page.locator('.phases .all li').count(), all);
+    await becomes(() => page.locator('.phases .all li:has(svg)').count(), all);
     await accessible(page, '.phase-bar, .phases');
     await page.keyboard.press('Escape');
     await becomes(() => page.locator('.phases .all').count(), 0);

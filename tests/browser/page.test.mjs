@@ -219,7 +219,7 @@ test('the Scenarios panel offers to be the traitor, and time goes on until it is
   await openPanel(page, 'Scenarios');
   await page.getByRole('button', { name: 'Play a Byzantine node' }).click();
   await page.getByRole('region', { name: /^Your Byzantine node, replica 0, is about to send a PRE-PREPARE/ }).waitFor();
-  await page.getByText('You control the Byzantine node, replica 0.').waitFor();
+  await page.getByRole('button', { name: /^Replica 0,.*(Byzantine|tells)/ }).waitFor();
 });
 
 test('the dialogs open by key, are accessible, and letters can be switched off', async () => {
