@@ -13,7 +13,7 @@ use crate::text::ms;
 use crate::ui::Level;
 use participants::Participants;
 use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::model::protocol::{Claim, Label, NodeId, Op, Rule};
+use quorumscope_core::engine::model::protocol::{About, Claim, Label, NodeId, Op, Rule};
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::engine::text::template::{Arg, Rendered, say};
 use quorumscope_core::engine::trace::event_log::{EventLog, NoEffectActions};
@@ -196,7 +196,15 @@ impl<'a> Narrator<'a> {
     /// An event's repetition count; 0 for a first occurrence.
     fn repeat_count(&self, event: EventId) -> u32 {
         let found = self.repeats.binary_search_by_key(&event, |(id, _)| *id);
-        found.map_or(0, |index| self.repeats[index].1)
+        let count = found.map_or(0, |index| self.repeats[index].1);
+        // The empty blocks of two branches have one label, so the second may be the other block.
+        let is_empty_block = |it: &Event| matches!(it.what, EventKind::Sent { kind, label, .. } if label.digest == 0 && self.label_meaning(kind, label) == About::Number);
+        let is_other = count == 1
+            && self
+                .event_log
+                .and_then(|log| log.event(event))
+                .is_some_and(is_empty_block);
+        if is_other { 0 } else { count }
     }
 
     /// Describes a repeated event with its count.

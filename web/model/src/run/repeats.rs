@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 /// Bounds the index, because a run may be endless.
 const MAX_ENTRIES: usize = 100_000;
 
-/// Identifies repeated messages: sender, kind, label, and the recipient or the last of those that are listed.
+/// Identifies repeated messages: sender, kind, label and unicast recipient.
 type MessageKey = (NodeId, u8, (u64, u32, u64), Option<NodeId>);
 
 /// How often each message has been sent.
@@ -23,8 +23,7 @@ impl SendCounts {
         };
         let to = match to {
             Recipients::One(to) => Some(*to),
-            Recipients::These(all) => all.last().copied(),
-            Recipients::Role { .. } => None,
+            _ => None,
         };
         if self.0.len() >= MAX_ENTRIES {
             self.0.clear();

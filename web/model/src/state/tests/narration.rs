@@ -77,3 +77,24 @@ fn an_action_after_the_end_has_its_warning_at_the_start_only() {
     );
     assert_eq!(effect(&page), None);
 }
+
+#[test]
+fn an_empty_block_of_another_branch_is_no_repeat() {
+    use crate::narration::narrator::{Narrator, story::Story};
+    let mut page = Page::open("?preset=hotstuff-fork&reveal=0&t=0.08");
+    page.settle();
+    let view = &page.state.view;
+    let lines = view.reader.event_log(|log| {
+        let narrator = Narrator {
+            scenario: &view.scenario,
+            properties: &[],
+            event_log: Some(log),
+            no_effect_actions: &view.present.no_effect_actions,
+            repeats: &view.repeats,
+        };
+        Story::new(narrator, crate::ui::Level::Summary, &|_| true)
+            .before(view.present.events as usize, 200)
+    });
+    assert!(lines.len() > 10 && !view.repeats.is_empty());
+    assert_eq!(lines.iter().find(|it| it.text.contains("repeats")), None);
+}
