@@ -1,14 +1,17 @@
 //! A sentence about the run, in which requests have their colours and terms explain themselves.
 
 use crate::features::{Inset, loader};
+use quorumscope_core::engine::base::time::Time;
 use quorumscope_model::run::colours::requests_in;
 use quorumscope_model::view::View;
 use yew::prelude::*;
 
-/// The sentence. Its terms are linked only while the run is paused, since it changes otherwise.
+/// The sentence. Its terms are linked only while the run is paused, since it changes otherwise,
+/// and not before the run has begun, so that the first screen gains no control.
 pub(crate) fn annotated(view: &View, text: &str) -> Html {
     let words = |part: &str| {
-        let glossed = (!view.clock.playing).then(|| loader::inset(Inset::Glossed(part)));
+        let is_still = !view.clock.playing && view.present.now > Time::ZERO;
+        let glossed = is_still.then(|| loader::inset(Inset::Glossed(part)));
         glossed.flatten().unwrap_or_else(|| part.into())
     };
     let (mut parts, mut from) = (Vec::new(), 0);
