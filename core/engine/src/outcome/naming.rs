@@ -41,7 +41,10 @@ pub(super) fn causes(scenario: &Scenario, causes: &Causes) -> String {
         (0, _) => String::new(),
         (1, _) => t!("Cause: {some}.", some),
         (_, 0) if count > 1 => t!("Causes, only in combination: {some}.", some),
-        (_, 2) if count == 0 => t!("Causes, each sufficient for such a failure: {some}.", some),
+        (_, 2) if count == 0 => t!(
+            "Causes, each sufficient for such a failure in this scenario: {some}.",
+            some
+        ),
         _ => t!("Causes: {some}.", some),
     };
     match list(&phrases(scenario, &causes.dormant)) {

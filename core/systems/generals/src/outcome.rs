@@ -85,7 +85,7 @@ async fn violated(world: &dyn World, property: &Property, witness: &Witness) -> 
     let round = generals(world).first()?.context.settings.round;
     let fields = (fields(world).number("late", counts.late)).text("time", duration(round));
     let cause = if counts.late > 0 {
-        let template = "{late:A message|# messages} missed the round of {time}, and a missing \
+        let template = "At least {late:one message|# messages} missed the round of {time}, and a missing \
             message looks like a traitor's silence.";
         say(template, &fields).text
     } else {

@@ -289,7 +289,7 @@ impl<'a> Trace<'a> {
             "replicas have confirmed",
         ]) {
             return vec![quorum];
-        } else if ends(&["at least", "may share only"]) {
+        } else if ends(&["share at least", "may share only"]) {
             return vec![2 * quorum - n];
         } else if starts(&["replicas that agree", "nodes that agree", "replicas ask"]) {
             return vec![(n - 1) / 3 + 1];
