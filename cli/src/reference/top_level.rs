@@ -1,7 +1,7 @@
 //! The top-level fields of a scenario. A test compares them with the scenario reader.
 
 /// The fields that authors write, with their descriptions.
-pub(crate) const MAIN_FIELDS: [(&str, &str); 14] = [
+pub(crate) const MAIN_FIELDS: [(&str, &str); 15] = [
     ("protocol", "The system to simulate."),
     ("title", "A title for the run."),
     ("description", "What the run shows."),
@@ -9,6 +9,10 @@ pub(crate) const MAIN_FIELDS: [(&str, &str); 14] = [
     (
         "names",
         "Display names of nodes: a list by node number, or an object whose keys are node numbers.",
+    ),
+    (
+        "request_names",
+        "Display names of the requests m1, m2 and so on, in systems that number their requests.",
     ),
     (
         "seed",

@@ -21,6 +21,7 @@
 //! | `until_ms` | when the run ends at the latest | 20000 |
 //! | `title`, `description`, `notes` | the author's [`Commentary`], which does not affect the run | none |
 //! | `names` | display names of nodes, which do not affect the run either | none |
+//! | `request_names` | display names of the requests m1, m2 and so on | none |
 //!
 //! Times are milliseconds with up to three decimals. Anything else is rejected. Every later version
 //! of the parser must accept this version.

@@ -6,7 +6,7 @@ use serde_json::{Map, Value};
 use std::fmt::Write;
 
 /// The order of a document's fields; any other field follows them.
-const DOCUMENT: [&str; 17] = [
+const DOCUMENT: [&str; 18] = [
     "title",
     "description",
     "protocol",
@@ -14,6 +14,7 @@ const DOCUMENT: [&str; 17] = [
     "clients",
     "cast",
     "names",
+    "request_names",
     "seed",
     "quorum",
     "latency",
@@ -28,7 +29,7 @@ const DOCUMENT: [&str; 17] = [
 /// The fields that are written even if they have their default value.
 const ALWAYS: [&str; 6] = ["protocol", "nodes", "clients", "cast", "seed", "until_ms"];
 /// The fields that do not affect the run.
-const ANNOTATIONS: [&str; 4] = ["title", "description", "names", "notes"];
+const ANNOTATIONS: [&str; 5] = ["title", "description", "names", "request_names", "notes"];
 /// The fields that come first in a nested object.
 const NESTED: [&str; 7] = ["at_ms", "do", "model", "node", "from", "to", "text"];
 /// Words that some YAML parser reads as something other than text.

@@ -120,3 +120,36 @@ fn a_scenario_owns_its_commentary() {
     plain.set_commentary(&scenario.commentary());
     assert_eq!(plain, scenario);
 }
+
+#[test]
+fn request_names_replace_numbers_and_change_no_run() {
+    use quorumscope_core::analysis::operations::Operations;
+    use quorumscope_core::engine::model::protocol::{NodeId, Op};
+    use quorumscope_core::export::{source, yaml};
+    let mut accepted = 0;
+    for spec in quorumscope_core::systems::known() {
+        let parse =
+            |names| Scenario::from_value(&json!({ "protocol": spec.name, "request_names": names }));
+        let Ok(named) = parse(json!(["pay A", "no"])) else {
+            assert!(!spec.extensions().numbers_requests, "{}", spec.name);
+            continue;
+        };
+        accepted += 1;
+        let (names, client) = (Operations::new(&named, None), NodeId(named.servers()));
+        let name = |number| names.compact(&Op::plain(client, number, false).to_string());
+        assert_eq!([name(1), name(2), name(3)], ["pay A", "no", "m3"]);
+        assert_eq!(source::scenario(&yaml::write(&named)).unwrap(), named);
+        assert_eq!(named.cast.with(0, 7).request_names().count(), 2);
+        assert_eq!(named.unannotated(), parse(json!([])).unwrap());
+        for wrong in [
+            json!(["a", "a"]),
+            json!(["m2"]),
+            json!([""]),
+            json!(["a\nb"]),
+            json!(["x".repeat(13)]),
+        ] {
+            assert!(parse(wrong.clone()).is_err(), "{wrong}");
+        }
+    }
+    assert_eq!(accepted, 3);
+}

@@ -40,6 +40,7 @@ pub(super) fn top_level(specs: &[&'static Spec]) -> Properties {
             "title" => text(0, Commentary::MAX_TITLE_CHARACTERS),
             "description" => text(0, Commentary::MAX_DESCRIPTION_CHARACTERS),
             "names" => names(),
+            "request_names" => list(text(1, 12), 0),
             "code" => code(),
             "notes" => notes(),
             _ => json!({}),

@@ -177,7 +177,12 @@ impl<'a> Operations<'a> {
             other => char::from(b'a' + other.min(25)).into(),
         };
         if self.spec.extensions().numbers_requests {
-            let number = format!("m{}{variant}", self.value(op.client, op.number));
+            let value = self.value(op.client, op.number);
+            let given = self.membership.request_names().find(|it| it.0 == value);
+            let number = match given {
+                Some((_, name)) if op.variant == 0 => name.into(),
+                _ => format!("m{value}{variant}"),
+            };
             return match form {
                 Form::Full => t!("request {number}", number),
                 Form::Compact => number,

@@ -133,11 +133,15 @@ pub struct Membership {
     /// The names of the services, one per line. They are a result of the run, so
     /// they too are neither compared nor written.
     pub(crate) service_names: &'static str,
+    /// The scenario's names for the requests m1, m2 and so on, one per line.
+    request_names: &'static str,
 }
 
 impl PartialEq for Membership {
     fn eq(&self, other: &Self) -> bool {
-        self.counts == other.counts && self.names == other.names
+        self.counts == other.counts
+            && self.names == other.names
+            && self.request_names == other.request_names
     }
 }
 
@@ -151,6 +155,7 @@ impl Membership {
         names: "",
         default_names: "",
         service_names: "",
+        request_names: "",
     };
 
     #[doc(hidden)]
@@ -197,7 +202,10 @@ impl Membership {
         {
             *slot = count;
         }
-        let resized = Self::of(self.roles, counts);
+        let resized = Self {
+            request_names: self.request_names,
+            ..Self::of(self.roles, counts)
+        };
         if self.names.is_empty() {
             return resized;
         }
@@ -219,6 +227,20 @@ impl Membership {
             names: interned(names.join("\n").trim_end()),
             ..self
         }
+    }
+
+    /// Replaces the names of the requests m1, m2 and so on.
+    pub(crate) fn with_request_names(self, names: &[&str]) -> Self {
+        Self {
+            request_names: interned(&names.join("\n")),
+            ..self
+        }
+    }
+
+    /// The entries of the scenario's field `request_names`, each with its request's number.
+    #[doc(hidden)]
+    pub fn request_names(&self) -> impl Iterator<Item = (u64, &'static str)> + use<> {
+        (1..).zip(self.request_names.lines())
     }
 
     /// Replaces the names that the system gives to unnamed nodes, one per line.

@@ -242,7 +242,7 @@ impl Scenario {
         }
     }
 
-    /// The same scenario without commentary and node names: the part that determines the run.
+    /// The same scenario without commentary and display names: the part that determines the run.
     #[must_use]
     pub fn unannotated(&self) -> Self {
         let mut plain = self.clone();
@@ -250,7 +250,7 @@ impl Scenario {
             key.remove(&mut plain.settings);
         }
         NOTE_INDEX.remove(&mut plain.settings);
-        plain.cast = plain.cast.named(&[]);
+        plain.cast = plain.cast.named(&[]).with_request_names(&[]);
         plain
     }
 }

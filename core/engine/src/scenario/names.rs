@@ -1,10 +1,11 @@
-//! Reads and writes the field `names`: the display names that a scenario gives to its nodes.
+//! Reads and writes the display names that a scenario gives to its nodes and its requests.
 
 use super::parameter::free_text;
 use crate::base::json::{Field, Object, clipped, quoted};
 use crate::base::problem::Problem;
 use crate::fault::NodeReference;
 use crate::model::membership::Membership;
+use crate::model::spec::Spec;
 use crate::t;
 use serde_json::{Map, Value};
 
@@ -14,6 +15,40 @@ pub const MAX_NAME_CHARACTERS: usize = 24;
 #[doc(hidden)]
 #[deprecated = "use `MAX_NAME_CHARACTERS`"]
 pub const MOST_NAME_CHARACTERS: usize = MAX_NAME_CHARACTERS;
+
+/// The field that names requests, its most entries, and the most characters of each.
+pub(super) const REQUESTS: &str = "request_names";
+const MAX_REQUESTS: usize = 20;
+const MAX_REQUEST_CHARACTERS: usize = 12;
+
+/// Reads the names of the requests m1, m2 and so on.
+pub(super) fn read_requests(
+    from: &Object<'_>,
+    spec: &Spec,
+    membership: Membership,
+) -> Result<Membership, Problem> {
+    let Some(field) = from.get(REQUESTS) else {
+        return Ok(membership);
+    };
+    if !spec.extensions().numbers_requests {
+        let system = quoted(spec.name);
+        return Err(field.refuse(t!("does not apply to {system}", system)));
+    }
+    let mut names = Vec::new();
+    for entry in field.list(MAX_REQUESTS)? {
+        let name = free_text(&entry, MAX_REQUEST_CHARACTERS)?.trim();
+        if name.contains(char::is_control) {
+            return Err(entry.refuse(t!("must not contain control characters")));
+        }
+        let digits = name.strip_prefix('m').unwrap_or(name);
+        if names.contains(&name) || digits.bytes().all(|byte| byte.is_ascii_digit()) {
+            let name = quoted(name);
+            return Err(entry.refuse(t!("{name} could also mean another request", name)));
+        }
+        names.push(name);
+    }
+    Ok(membership.with_request_names(&names))
+}
 
 /// Reads a list of names by node number, or an object whose keys are node numbers.
 pub(super) fn read(from: &Object<'_>, membership: Membership) -> Result<Membership, Problem> {
@@ -84,5 +119,9 @@ pub(super) fn write(membership: &Membership, fields: &mut Map<String, Value>) {
     }
     if !names.is_empty() {
         fields.insert("names".into(), names.into());
+    }
+    let requests: Vec<Value> = membership.request_names().map(|it| it.1.into()).collect();
+    if !requests.is_empty() {
+        fields.insert(REQUESTS.into(), requests.into());
     }
 }

@@ -18,12 +18,13 @@ use serde_json::Value;
 
 /// All top-level fields.
 pub const TOP_LEVEL_FIELDS: &[&str] = &{
-    let mut all = [code::FIELD; FIELDS.len() + 1];
+    let mut all = [code::FIELD; FIELDS.len() + 2];
+    all[FIELDS.len() + 1] = names::REQUESTS;
     all.split_at_mut(FIELDS.len()).0.copy_from_slice(&FIELDS);
     all
 };
 
-/// The top-level fields except `code`. `$schema` is for editors, and is ignored.
+/// The top-level fields except `code` and `request_names`. `$schema` is for editors, and is ignored.
 #[doc(hidden)]
 pub const FIELDS: [&str; 18] = [
     "version",
@@ -56,8 +57,9 @@ pub(super) fn scenario(document: &Value) -> Result<Scenario, Problem> {
     from.only(TOP_LEVEL_FIELDS)?;
     let spec = from.or("protocol", registry::first(), |f| system(&f))?;
     let defaults = Scenario::of(spec);
+    let named = names::read(&from, membership(&from, spec)?)?;
     let mut context = ParseContext {
-        membership: names::read(&from, membership(&from, spec)?)?,
+        membership: names::read_requests(&from, spec, named)?,
         spec,
     };
     let nodes = context.membership.total();

@@ -36,7 +36,7 @@ pub(super) fn top() -> Fields {
         "seed" => Type::Seed,
         "fifo" => Type::Flag,
         "version" | "nodes" | "clients" | "quorum" | "until_ms" => Type::Number,
-        "$schema" | "title" | "description" | "names" | "code" => Type::Text,
+        "$schema" | "title" | "description" | "names" | "request_names" | "code" => Type::Text,
         _ => Type::Section,
     };
     TOP_LEVEL_FIELDS

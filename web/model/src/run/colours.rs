@@ -39,16 +39,31 @@ pub fn requests_in(text: &str, present: &Present, is_local: bool) -> Vec<(Range<
         .conflict_for(is_local)
         .filter(|it| it.has_values());
     let mut found = Vec::new();
-    let mut start = 0;
-    for word in text.split_inclusive(|it: char| !it.is_alphanumeric()) {
-        let name = word.trim_end_matches(|it: char| !it.is_alphanumeric());
-        if let Some(own) = own_colour(name).filter(|_| present.spec.extensions().numbers_requests) {
-            let look = conflict.map(|it| it.look_named(name).unwrap_or(Look::Other));
-            found.push((start..start + name.len(), look.map_or(own, Look::hue)));
-        }
-        start += word.len();
+    let (mut start, mut in_word) = (0, false);
+    while let Some(letter) = text[start..].chars().next() {
+        let named = (!in_word).then(|| request_at(&text[start..], present));
+        let Some((name, own)) = named.flatten() else {
+            (start, in_word) = (start + letter.len_utf8(), letter.is_alphanumeric());
+            continue;
+        };
+        let look = conflict.map(|it| it.look_named(name).unwrap_or(Look::Other));
+        found.push((start..start + name.len(), look.map_or(own, Look::hue)));
+        start += name.len();
     }
     found
+}
+
+/// The request that a text begins with, and its colour while no values conflict.
+pub(crate) fn request_at<'a>(text: &'a str, present: &Present) -> Option<(&'a str, Hue)> {
+    let is_end = |rest: &str| !rest.starts_with(char::is_alphanumeric);
+    let given = present.membership.request_names();
+    let given = given.filter(|(_, name)| text.strip_prefix(name).is_some_and(is_end));
+    if let Some((number, name)) = given.max_by_key(|(_, name)| name.len()) {
+        return Some((name, Hue::of_request(number)));
+    }
+    let word = text.split(|it: char| !it.is_alphanumeric()).next()?;
+    let hue = own_colour(word).filter(|_| present.spec.extensions().numbers_requests)?;
+    Some((word, hue))
 }
 
 fn own_colour(name: &str) -> Option<Hue> {
@@ -67,6 +82,21 @@ mod tests {
     use quorumscope_core::engine::base::time::{Span, Time};
     use quorumscope_core::engine::model::stage::Row;
     use quorumscope_core::systems;
+
+    #[test]
+    fn a_named_request_has_the_colour_of_its_number() {
+        let document = serde_json::json!({ "request_names": ["pay", "pay B"] });
+        let session = Session::open(&Scenario::from_value(&document).unwrap());
+        let text = "Repay, pay B, payer, pay and m3.";
+        let found = requests_in(text, &session.present(Span::ZERO), false);
+        let found = Vec::from_iter(found.into_iter().map(|(range, hue)| (&text[range], hue)));
+        let hues = [
+            ("pay B", Hue::ORANGE),
+            ("pay", Hue::BLUE),
+            ("m3", Hue::GREEN),
+        ];
+        assert_eq!(found, hues);
+    }
 
     #[test]
     fn a_request_has_one_colour_on_cards_on_messages_and_in_text() {
