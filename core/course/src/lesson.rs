@@ -20,6 +20,7 @@ mod plot;
 mod prose;
 mod query;
 mod run;
+mod screen;
 mod segments;
 mod shortage;
 mod stored;
@@ -37,6 +38,8 @@ pub use prose::unbroken;
 pub use prose::{Figures, Node, Placeholder, Prose, Tag};
 pub use query::Query;
 pub use run::Run;
+#[doc(hidden)]
+pub use screen::{Detail, Screen};
 #[doc(hidden)]
 pub use shortage::is_shortage;
 
@@ -135,6 +138,7 @@ pub struct Step {
     claims: Vec<Query>,
     /// For each option of a question that varies, the condition under which it is correct.
     conditions: Vec<Query>,
+    screen: Option<Screen>,
 }
 
 /// The name of a view, and where the lesson gives it.

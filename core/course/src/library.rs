@@ -11,6 +11,9 @@ const FILES: &[(&str, &str, &str)] = include!(concat!(env!("OUT_DIR"), "/course.
 /// The course file, and the lesson that keeps the goals of earlier versions.
 pub(crate) const INDEX: &str = "course";
 const RETIRED: &str = "retired";
+/// The lesson for a first visit. It belongs to no course, and keeps no progress.
+#[doc(hidden)]
+pub const TOUR: &str = "tour";
 
 /// The chapters of version 0.3.0, with how many steps each had. Their result codes name the steps
 /// by number, so a number must never be given to another question.
@@ -72,7 +75,7 @@ fn chapter_in(name: &str) -> Option<Lesson> {
 /// The identifiers of all chapters, in alphabetical order.
 pub fn identifiers() -> impl Iterator<Item = &'static str> {
     let names = FILES.iter().map(|(id, ..)| *id);
-    names.filter(|name| ![INDEX, RETIRED].contains(name) && !labs::contains(name))
+    names.filter(|name| ![INDEX, RETIRED, TOUR].contains(name) && !labs::contains(name))
 }
 
 /// The English Markdown of the chapter or lab with this identifier.
@@ -106,13 +109,13 @@ pub fn course() -> Curriculum {
     curriculum(INDEX)
 }
 
-/// The labs if `name` is one of their identifiers, and otherwise the course.
+/// The labs or the tour if `name` is one of their identifiers, and otherwise the course.
 #[must_use]
 pub fn course_with(name: &str) -> Curriculum {
-    curriculum(if labs::contains(name) {
-        labs::ID
-    } else {
-        INDEX
+    curriculum(match name {
+        TOUR => TOUR,
+        _ if labs::contains(name) => labs::ID,
+        _ => INDEX,
     })
 }
 
@@ -129,7 +132,7 @@ pub(crate) fn curriculum(name: &str) -> Curriculum {
     let index = translated(file(name).unwrap_or_default());
     let mut course = Bundle::new("index.md", &index).open_with(&chapter_in);
     if let Ok(course) = &mut course {
-        course.is_built_in = true;
+        course.is_built_in = name != TOUR;
         // Moving each chapter to the end in turn sorts them by number.
         for id in by_number() {
             if let Some(index) = course.find(id) {

@@ -1,12 +1,13 @@
 //! The built-in course as binary files, which the page reads without the parsers and the library.
 //!
 //! Each chapter and lab is one file. The course and the labs also have an outline each: a
-//! [`Curriculum`] whose lessons lack their text and runs. Only the build that wrote a file reads
-//! it, so the format may change at any time.
+//! [`Curriculum`] whose lessons lack their text and runs. The tour is one whole curriculum. Only the
+//! build that wrote a file reads it, so the format may change at any time.
 
 use crate::curriculum::{Curriculum, Entry, stem};
+use crate::labs;
 use crate::lesson::{Lesson, Step};
-use crate::{labs, library};
+use crate::library::{self, TOUR};
 use std::rc::Rc;
 
 /// The identifiers of the outlines.
@@ -15,10 +16,10 @@ pub const OUTLINES: [&str; 2] = [library::INDEX, labs::ID];
 /// The identifier of the outline that would list a lesson of this name.
 #[must_use]
 pub fn outline_for(name: &str) -> &'static str {
-    if labs::contains(stem(name)) {
-        labs::ID
-    } else {
-        library::INDEX
+    match stem(name) {
+        TOUR => TOUR,
+        name if labs::contains(name) => labs::ID,
+        _ => library::INDEX,
     }
 }
 
@@ -28,10 +29,11 @@ pub fn is_lesson(id: &str) -> bool {
     labs::is_lesson(id) || library::by_number().any(|it| it == id)
 }
 
-/// Makes the file of an outline, a chapter or a lab, in the current language.
+/// Makes the file of an outline, the tour, a chapter or a lab, in the current language.
 #[must_use]
 pub fn write(id: &str) -> Option<Vec<u8>> {
     match OUTLINES.contains(&id) {
+        _ if id == TOUR => postcard::to_allocvec(&library::curriculum(TOUR)).ok(),
         true => postcard::to_allocvec(&outline(id)?).ok(),
         false => postcard::to_allocvec(&library::chapter(id)?).ok(),
     }
@@ -57,7 +59,7 @@ fn outline(id: &str) -> Option<Curriculum> {
 #[must_use]
 pub fn read_outline(file: &[u8]) -> Option<Curriculum> {
     let outline: Curriculum = postcard::from_bytes(file).ok()?;
-    OUTLINES.contains(&&*outline.id).then_some(outline)
+    (OUTLINES.contains(&&*outline.id) || outline.id == TOUR).then_some(outline)
 }
 
 /// Whether an entry still lacks its lesson's text and runs.

@@ -8,6 +8,7 @@ mod markdown;
 mod parsing;
 mod plots;
 mod queries;
+mod screens;
 mod withholding;
 
 use quorumscope_core::course::lesson::{Lesson, Step, check};

@@ -67,6 +67,9 @@ fn course_query(shell: &Shell, file: &RelativePath) -> Result<Option<String>> {
     if file == "course/index.md" {
         return Ok(Some("?course=1".into()));
     }
+    if file == "course/tour.md" {
+        return Ok(Some("?tour".into()));
+    }
     if !file.starts_with("course") || file.extension() != Some("md") {
         return Ok(None);
     }

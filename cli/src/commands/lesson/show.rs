@@ -67,6 +67,9 @@ impl Args {
         let mut lines = vec![format!("{number}. {} ({})", step.title, step.task.name())];
         lines.push(format!("   {}", step.question.plain(&before.figures)));
         lines.extend(answer(step, &after).iter().map(|line| format!("   {line}")));
+        if let Some(screen) = step.screen() {
+            return Ok([lines, choices(step, screen)?, vec![String::new()]].concat());
+        }
         lines.push(format!("   {}", step.explanation.plain(&after.figures)));
         for exhibit in &after.exhibits {
             let run = exhibit
@@ -91,6 +94,18 @@ impl Args {
         lines.push(String::new());
         Ok(lines)
     }
+}
+
+/// Each choice of a step in the plain layout, with its result.
+fn choices(step: &Rc<Step>, screen: &lesson::Screen) -> Result<Vec<String>, SourceError> {
+    let given = &step.scenarios()?[0];
+    let line = |choice| {
+        let outcome = Evaluation::new(step, &step.scenarios_of_choice(choice)?).finish()?;
+        let text = step.result_text(outcome.result).plain(&outcome.figures);
+        let (choice, stop) = (screen.described(given, choice), outcome.stop.ms());
+        Ok(format!("   [{choice}] Stops at {stop} ms. {text}"))
+    };
+    (0..screen.choice_count(given)).map(line).collect()
 }
 
 /// The options or the computed answer of a step.

@@ -2,6 +2,7 @@
 
 mod exhibits;
 mod idle;
+mod screen;
 
 use super::goal::Allowed;
 use super::{Accusation, Evaluation, Goal, Lesson, Outcome, Step, Task, Tolerance, Verdict};
@@ -246,6 +247,9 @@ impl<R: AsyncFnMut(&mut Evaluation)> Checker<'_, R> {
             for ignored in ignored::inputs(world.scenario()) {
                 self.warn(run.at, format!("{}: {}", ignored.path, ignored.reason));
             }
+        }
+        if let Some(screen) = step.screen() {
+            return self.check_screen(screen, &scenarios[0]).await;
         }
         outcome
             .refuted

@@ -75,6 +75,9 @@ pub struct Outcome {
     pub number: Option<f64>,
     /// The index of the one option whose condition holds, in a question that varies.
     pub option: Option<usize>,
+    /// In the plain layout, the index of the result that applies.
+    #[doc(hidden)]
+    pub result: Option<usize>,
     /// The events of the first run that are correct selections, in order.
     pub accepted: Vec<EventId>,
     /// The times of those events.
@@ -343,13 +346,23 @@ pub(crate) fn outcome(
     outcome.start = outcome
         .moment(&scope, step.start.as_ref())?
         .map_or(Time::ZERO, |it| it.0.min(end));
-    let stop = outcome.moment(&scope, step.stop.as_ref())?;
+    let mut stop = step.stop.as_ref();
+    if let Some(screen) = step.screen() {
+        outcome.result = screen.result(&scope)?;
+        stop = (outcome
+            .result
+            .and_then(|it| screen.results[it].stop.as_ref()))
+        .or(stop);
+    }
+    let stop = outcome.moment(&scope, stop)?;
     outcome.stop = stop.map_or(end, |(at, _)| at.min(end));
     let evidence = outcome.moment(&scope, step.evidence.as_ref())?.or(stop);
     outcome.evidence = evidence.and_then(|(_, event)| event);
     // The events that only set `start` and `stop` are not named.
     scope.take_timed();
-    for placeholder in step.prose().into_iter().flat_map(Prose::placeholders) {
+    let result = outcome.result.map(|it| step.result_text(Some(it)));
+    let texts = (result.as_ref()).map_or_else(|| step.prose(), |it| vec![&step.question, it]);
+    for placeholder in texts.into_iter().flat_map(Prose::placeholders) {
         outcome.fill(&scope, &placeholder.query)?;
     }
     outcome.measure(&scope, step)?;

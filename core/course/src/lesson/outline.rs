@@ -54,6 +54,7 @@ impl Step {
             figures: Vec::new(),
             claims: Vec::new(),
             conditions: Vec::new(),
+            screen: None,
             ..*self
         })
     }

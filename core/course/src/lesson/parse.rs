@@ -2,6 +2,7 @@
 
 pub(crate) mod front_matter;
 mod lint;
+mod screen;
 mod task;
 
 use super::keywords::{EXPLANATIONS, READING_LISTS};

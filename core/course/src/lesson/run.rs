@@ -90,9 +90,14 @@ impl Run {
 
     /// This run with more changes.
     pub(super) fn changed(&self, changes: Fragment) -> Self {
+        self.changed_by(&changes.into())
+    }
+
+    /// The same, for changes that several runs share.
+    pub(super) fn changed_by(&self, changes: &Rc<Fragment>) -> Self {
         let mut run = self.clone();
         run.at = changes.at();
-        run.overlays.push(changes.into());
+        run.overlays.push(Rc::clone(changes));
         run
     }
 

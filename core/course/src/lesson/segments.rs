@@ -14,9 +14,12 @@ pub(crate) const OPTIONS: Options = Options::ENABLE_TABLES
     .union(Options::ENABLE_YAML_STYLE_METADATA_BLOCKS);
 
 /// The fields of front matter, runs and tasks whose values are shown.
-const FIELDS: [&str; 8] = [
-    "title", "summary", "topics", "label", "hint", "unit", "counts", "text",
+const FIELDS: [&str; 10] = [
+    "title", "summary", "topics", "label", "hint", "unit", "counts", "text", "prompt", "next",
 ];
+/// The fields whose value is a list of names on one line. A name without a small letter, such as
+/// `P1`, is the same in every language.
+const LISTS: [&str; 2] = ["names", "request_names"];
 
 /// The text with each segment replaced by what `translate` returns for it.
 pub(crate) fn replaced(text: &str, translate: &dyn Fn(&str) -> String) -> String {
@@ -74,12 +77,20 @@ fn segments(text: &str) -> Vec<(Range<usize>, bool)> {
 /// The values of the text fields among some lines of YAML.
 fn fields(text: &str, range: Range<usize>) -> impl Iterator<Item = Range<usize>> {
     let mut end = range.start;
-    text[range].split_inclusive('\n').filter_map(move |line| {
+    text[range].split_inclusive('\n').flat_map(move |line| {
         let start = end;
         end += line.len();
-        let (key, value) = line.trim_end().split_once(": ")?;
-        let from = start + key.len() + 2;
-        let shown = FIELDS.contains(&key.trim_start_matches([' ', '-']));
-        shown.then_some(from..from + value.len())
+        let (key, value) = line.trim_end().split_once(": ").unwrap_or_default();
+        let (mut from, key) = (start + key.len() + 2, key.trim_start_matches([' ', '-']));
+        let mut found = Vec::from_iter(FIELDS.contains(&key).then_some(from..from + value.len()));
+        if LISTS.contains(&key) && value.starts_with('[') {
+            from += 1;
+            for name in value.trim_matches(['[', ']']).split(", ") {
+                let is_word = name != "null" && name.contains(char::is_lowercase);
+                found.extend(is_word.then_some(from..from + name.len()));
+                from += name.len() + 2;
+            }
+        }
+        found
     })
 }

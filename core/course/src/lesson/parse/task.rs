@@ -1,6 +1,6 @@
 //! Reads a step's task block: its type of task, its claims, and what it shows.
 
-use super::Parts;
+use super::{Parts, screen};
 use crate::glossary;
 use crate::lesson::exhibit::ExhibitQuery;
 use crate::lesson::goal::{Allowed, Test};
@@ -26,9 +26,9 @@ const MAX_EXHIBITS: usize = 4;
 const SEARCH_RUNS: u32 = 64;
 const MAX_SEARCH_RUNS: u32 = 2000;
 
-/// The fields that every step may have, then those of a number, a selection, an accusation and a
-/// goal.
-const FIELDS: [&str; 31] = [
+/// The fields that every step may have, then those of a number, a selection, an accusation, a goal
+/// and the plain layout.
+const FIELDS: [&str; 37] = [
     "start",
     "stop",
     "evidence",
@@ -60,6 +60,12 @@ const FIELDS: [&str; 31] = [
     "score",
     "stars",
     "counts",
+    "layout",
+    "choices",
+    "results",
+    "cards",
+    "prompt",
+    "next",
 ];
 /// The fields of a scenario that `allow` may name, alone or before a dot.
 const SCENARIO_FIELDS: [&str; 9] = [
@@ -117,10 +123,17 @@ pub(super) fn step(
             .collect::<Result<_, _>>()?,
         figures: figures(fields.take("figures"))?,
         claims: queries(fields.take("claims"))?,
+        screen: None,
     };
+    step.screen = screen::screen(&mut fields, &step)?;
     step.fixed_seed |= step.is_lab();
     withhold_services(&mut step);
     check_seeds(&step)?;
+    check_rest(step, fields)
+}
+
+/// Rejects a step with fields that its task has not read, or with too many placeholders.
+fn check_rest(step: Step, fields: Fragment) -> Result<Step, SourceError> {
     if let Some((field, value)) = fields.into_fields().first() {
         let task = step.task.name();
         return Err(value.refuse(t!(
@@ -131,7 +144,7 @@ pub(super) fn step(
     }
     let placeholders = step.prose().into_iter().flat_map(Prose::placeholders);
     if placeholders.count() > MAX_PLACEHOLDERS {
-        return Err(at.refuse(t!(
+        return Err(step.at.refuse(t!(
             "a step has at most {most} placeholders",
             most = MAX_PLACEHOLDERS
         )));
@@ -472,7 +485,7 @@ fn limited<T>(at: Position, list: Vec<T>) -> Result<Vec<T>, SourceError> {
     }
 }
 
-fn query(field: &Fragment) -> Result<Query, SourceError> {
+pub(super) fn query(field: &Fragment) -> Result<Query, SourceError> {
     Query::parse(field.text()?, field.at())
 }
 
@@ -484,10 +497,10 @@ fn view(field: Option<Fragment>) -> Result<Option<View>, SourceError> {
     field.map(view).transpose()
 }
 
-fn items(field: Option<Fragment>) -> Vec<Fragment> {
+pub(super) fn items(field: Option<Fragment>) -> Vec<Fragment> {
     field.map_or_else(Vec::new, Fragment::into_items)
 }
 
-fn text(field: Option<Fragment>) -> Result<String, SourceError> {
+pub(super) fn text(field: Option<Fragment>) -> Result<String, SourceError> {
     field.map_or_else(|| Ok(String::new()), |it| it.text().map(String::from))
 }

@@ -1,0 +1,52 @@
+//! Checks a step in the plain layout, by playing each of its choices.
+
+use super::Checker;
+use crate::lesson::{Evaluation, Screen};
+use quorumscope_engine::base::json::quoted;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::t;
+use quorumscope_export::source::SourceError;
+
+impl<R: AsyncFnMut(&mut Evaluation)> Checker<'_, R> {
+    pub(super) async fn check_screen(
+        &mut self,
+        screen: &Screen,
+        given: &Scenario,
+    ) -> Result<(), SourceError> {
+        let (step, mut reached) = (self.step, Vec::new());
+        for choice in 0..screen.choice_count(given) {
+            let scenarios = step.scenarios_of_choice(choice)?.into_iter();
+            let scenarios: Vec<_> = scenarios.map(|it| self.reseeded(it)).collect();
+            let mut evaluation = Evaluation::new(step, &scenarios);
+            (self.run)(&mut evaluation).await;
+            let outcome = evaluation.finish()?;
+            let mut errors = [outcome.refuted, outcome.missing].concat();
+            if outcome.result.is_none() && !screen.results.is_empty() {
+                errors.push(step.at.refuse(t!("none of the results applies")));
+            }
+            if outcome.stop <= outcome.start && errors.is_empty() {
+                let message = t!("the step starts at or after the moment where it stops");
+                errors.push(step.at.refuse(message));
+            }
+            for mut error in errors {
+                let (choice, problem) = (screen.described(given, choice), &error.problem.message);
+                error.problem.message = match choice.is_empty() {
+                    true => problem.clone(),
+                    false => t!(
+                        "with the choice {choice}: {problem}",
+                        choice = quoted(&choice),
+                        problem
+                    ),
+                };
+                self.fail(error);
+            }
+            reached.extend(outcome.result);
+        }
+        for (index, result) in screen.results.iter().enumerate() {
+            if !reached.contains(&index) {
+                self.warn(result.when.at(), t!("no choice leads to this result"));
+            }
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,109 @@
+//! Steps in the plain layout, and the tour.
+
+use super::{assert_only, checked, step, text};
+use quorumscope_core::course::curriculum::Bundle;
+use quorumscope_core::course::lesson::{Figures, Lesson, check};
+use quorumscope_core::course::library;
+
+const LIAR: &str = "clients: 2\nuntil_ms: 3000\nworkload: { requests: 1 }\n\
+    script: [{ do: corrupt, node: 0, behaviour: two-faced }]";
+
+fn body(run: &str, task: &str, explanation: &str) -> String {
+    format!("```run\n{run}\n```\n```task\n{task}\n```\n### Explanation\n{explanation}")
+}
+
+fn tour() -> Lesson {
+    library::chapter("tour").expect("the tour is built in")
+}
+
+#[test]
+fn every_choice_of_the_tour_has_the_result_that_it_claims() {
+    assert_eq!(check::lesson(&tour(), 2), []);
+}
+
+#[test]
+fn each_text_of_the_tour_is_short() {
+    for step in &tour().steps {
+        let results = (0..6).map(|it| step.result_text(Some(it)));
+        let results = results.filter(|it| it.nodes().len() < step.explanation.nodes().len());
+        for text in results.chain([step.question.clone()]) {
+            let text = text.plain(&Figures::default());
+            assert!(text.split(' ').count() <= 28, "{text}");
+        }
+    }
+}
+
+#[test]
+fn the_check_plays_every_choice_and_names_the_one_that_fails() {
+    let task = "layout: plain\nseeds: fixed\nchoices: camps\nclaims: holds(agreement)";
+    assert_eq!(checked(&step(&body(LIAR, task, ""))), [""; 0]);
+    let found = checked(&step(&body(&format!("{LIAR}\nquorum: 2"), task, "")));
+    assert_eq!(
+        found.len(),
+        6,
+        "all but the two truthful choices: {found:?}"
+    );
+    assert!(found[0].contains("\"1: m2, 2: m1, 3: m1\""), "{found:?}");
+
+    let listed = "layout: plain\nseeds: fixed\nchoices: [{ label: Few, nodes: 1 }, { label: More, nodes: 4 }]";
+    let with = |results: &str, texts| {
+        let task = format!("{listed}\nresults: [{results}]");
+        checked(&step(&body("until_ms: 500", &task, texts)))
+    };
+    let found = with("{ when: servers == 1 }", "1. One");
+    assert_only(&found, "2 error", "\"More\": none of the results applies");
+    let found = with("{ when: holds }, { when: servers == 1 }", "1. All\n2. One");
+    assert_only(&found, "10 warning", "no choice leads to this result");
+    // A figure needs a value only where its result is shown.
+    let texts = "1. One\n2. {{ sent(kind = prepare).time_ms }}";
+    assert_eq!(
+        with("{ when: servers == 1 }, { when: holds }", texts),
+        [""; 0]
+    );
+    let found = with("{ when: servers == 4 }, { when: holds }", texts);
+    assert_only(&found, "14 error", "\"Few\"");
+}
+
+#[test]
+fn a_run_that_does_not_suit_the_stage_is_an_error() {
+    for (run, task, part) in [
+        ("nodes: 4", "choices: camps", "needs a two-faced server"),
+        ("nodes: 9", "", "room for 8 servers"),
+        ("nodes: 4", "choices: [{ label: A, nodez: 5 }]", "nodez"),
+    ] {
+        let task = format!("layout: plain\nseeds: fixed\n{task}");
+        assert_only(&checked(&step(&body(run, &task, ""))), "", part);
+    }
+}
+
+#[test]
+fn fields_that_would_have_no_effect_are_refused() {
+    for (task, part) in [
+        ("choices: camps", "needs \"layout: plain\""),
+        ("layout: plain\nanswer: 4", "remove the question"),
+        ("layout: plain\nview: table", "remove the question"),
+        (
+            "layout: plain\nchoices: [{ nodes: 5 }]",
+            "needs a \"label\"",
+        ),
+        ("layout: plain\nresults: [{ stop: 5 }]", "needs \"when\""),
+        ("layout: plain\nresults: [{ when: holds }]", "one list"),
+        ("layout: plain\ncards: [vote]", "votes"),
+    ] {
+        let error = Lesson::parse(&text(&body("nodes: 4", task, "Text."))).unwrap_err();
+        assert!(error.to_string().contains(part), "{task}: {error}");
+    }
+}
+
+#[test]
+fn the_students_copy_keeps_the_choices_and_their_results() {
+    let bundle = Bundle::new("tour.md", library::source("tour").unwrap());
+    let copy = bundle.without_key().unwrap().open().unwrap();
+    for (copy, step) in copy.lessons[0].lesson.steps.iter().zip(&tour().steps) {
+        let [copied, own] = [copy, step].map(|it| {
+            let result = it.result_text(Some(1)).plain(&Figures::default());
+            (it.scenarios_of_choice(1).unwrap(), result)
+        });
+        assert_eq!(copied, own);
+    }
+}
