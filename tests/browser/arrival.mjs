@@ -18,6 +18,7 @@ const ADDRESSES = {
   'a link': { path: LINK },
   'a lesson': { path: '?chapter=1' },
   'a lesson step': { path: '?chapter=raft&step=1' },
+  'the tour': { path: '?tour' },
 };
 
 /** Notes in the page when its program paints for the first time, and when its controls are there. */
@@ -30,7 +31,7 @@ function note() {
     return paint.apply(this, area);
   };
   new MutationObserver(() => {
-    for (const [name, selector] of Object.entries({ controls: '.transport button', settings: '.primary-settings:not(.coming *)', text: '.lesson-page', lesson: '.lesson-page:not(.coming *)' })) {
+    for (const [name, selector] of Object.entries({ controls: '.transport button', settings: '.primary-settings:not(.coming *)', text: '.lesson-page, .screen', lesson: ':is(.lesson-page, .screen):not(.coming *)' })) {
       if (!seen[name] && document.querySelector(selector)) seen[name] = performance.now();
     }
   }).observe(document, { childList: true, subtree: true });
@@ -48,7 +49,7 @@ async function visit(options) {
   await page.goto(origin + below + (options.path ?? ''));
   await page.waitForFunction(() => globalThis.arrival?.controls && globalThis.arrival.runs, null, { timeout: 60_000 });
   await hasStarted(page);
-  if (options.path?.includes('chapter=')) await page.waitForFunction(() => globalThis.arrival.lesson);
+  if (/chapter=|tour/.test(options.path)) await page.waitForFunction(() => globalThis.arrival.lesson);
   const times = await page.evaluate(() => [
     performance.getEntriesByName('first-contentful-paint')[0]?.startTime ?? NaN,
     globalThis.arrival.runs,

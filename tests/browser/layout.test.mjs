@@ -198,11 +198,9 @@ test('the stage gets the room, and keeps it whatever appears below', async () =>
     assert.ok((await page.locator('.stage canvas').first().boundingBox()).height >= height, JSON.stringify(size));
     const before = await page.locator('.stages').boundingBox();
     const stage = await edges(page, '.stages');
-    await page.getByRole('button', { name: 'Continue' }).waitFor();
+    await page.getByRole('button', { name: 'Pause', exact: true }).click();
     await page.getByRole('button', { name: /^Replica 1,/ }).click();
-    for (const part of ['.reason', '.toolbar']) assert.ok((await edges(page, part)).top >= stage.bottom, part);
-    await page.getByRole('button', { name: 'No more stops' }).click();
-    assert.deepEqual([await page.locator('.reason').isVisible(), await page.locator('.caption').isVisible()], [false, true]);
+    for (const part of ['.caption', '.toolbar']) assert.ok((await edges(page, part)).top >= stage.bottom, part);
     await asked(page);
     assert.deepEqual(await page.locator('.stages').boundingBox(), before);
     assert.ok((await edges(page, '.puppet')).top >= stage.bottom);

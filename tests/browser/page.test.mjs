@@ -243,7 +243,8 @@ test('a traitor asks what to send, and the keyboard alone answers', async () => 
   await question.waitFor();
   await page.getByRole('button', { name: 'Play', exact: true }).waitFor();
   await question.getByLabel('Replica 1').focus();
-  await page.keyboard.press('ArrowDown');
+  await page.keyboard.press('Enter');
+  await page.locator('.stage [data-to=R1]').getByText('nothing').waitFor();
   await page.getByRole('button', { name: 'Send', exact: true }).focus();
   await page.keyboard.press('Enter');
   await page.getByRole('region', { name: /is about to send a COMMIT/ }).waitFor();

@@ -110,13 +110,10 @@ test('the game and the editor are places, and a draft outlasts a reload', async 
   await becomes(() => title.inputValue(), 'Unfinished');
 });
 
-test('the first key skips to the run, and the tour leaves the focus there', async () => {
+test('the first key skips to the run', async () => {
   const page = await openPage();
-  await button(page, 'Continue').waitFor();
   await page.keyboard.press('Tab');
   await shot(page, 'places-skip');
-  await page.keyboard.press('Enter');
-  assert.equal(await page.locator(':focus').innerText(), 'Continue');
   await page.keyboard.press('Enter');
   assert.match(await focused(page), /^(Play|Pause)$/);
 });

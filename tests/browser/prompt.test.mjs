@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { deflateRawSync } from 'node:zlib';
-import { openPage } from './harness.mjs';
+import { openPage, scenarioOf } from './harness.mjs';
 
 const link = (query, scenario) =>
   `?${query}#s=1.${deflateRawSync(JSON.stringify({ version: 1, ...scenario })).toString('base64url')}`;
@@ -19,6 +19,18 @@ test('the prompt is in plain words, leaves the chart its height, and closes when
   assert.ok((await page.locator('.deck .body').boundingBox()).height >= 120);
   await page.getByRole('button', { name: 'Play', exact: true }).click();
   await prompt.waitFor({ state: 'hidden' });
+});
+
+test('a tap on the stage changes what one recipient gets, and a stage without room leaves the buttons to the prompt', async () => {
+  for (const [query, where] of [['n=4', '.stage'], ['n=40', '.puppet'], ['n=4&hide=stage', '.puppet']]) {
+    const page = await openPage({ path: `?f=1&behaviour=puppet&autoplay=1&speed=400&${query}`, width: 390, height: 844, touch: true });
+    const message = page.locator(`${where} [data-to=R2] button`);
+    await message.tap();
+    assert.equal(await message.innerText(), 'nothing');
+    await page.getByRole('button', { name: 'Send', exact: true }).tap();
+    const { script } = await scenarioOf(page, (it) => it.script.length > 1);
+    assert.deepEqual(script.filter((it) => it.choice === 'withhold').map((it) => it.to), [2], query);
+  }
 });
 
 test('a request is announced only in a run that has one', async () => {

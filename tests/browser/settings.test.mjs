@@ -85,7 +85,7 @@ for (const lang of ['en', 'de', 'es']) {
       const page = await openSettings({ path: `?lang=${lang}&${query}` });
       const look = async () => {
         const longest = ({ options }) => [...options].map(({ text }) => text).sort((a, b) => b.length - a.length)[0];
-        for (const list of await page.locator('.puppet select, #knob-keeps, #knob-message').all()) {
+        for (const list of await page.locator('#knob-keeps, #knob-message').all()) {
           const label = await list.evaluate(longest);
           if (label !== await list.evaluate((it) => it.selectedOptions[0]?.text)) await list.selectOption({ label });
         }

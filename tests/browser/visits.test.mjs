@@ -59,6 +59,14 @@ test('the counted files grade its answer', SHIPPED, async () => {
   await page.locator('.deck canvas').waitFor();
 });
 
+test('the counted files play the tour, and those of its text show its first question', SHIPPED, async () => {
+  const early = await openOnly('the tour is readable', '?tour');
+  await early.getByText('Pay shop A.').waitFor();
+  const page = await openOnly('the tour can be played', '?tour');
+  await button(page, 'Pay').click();
+  await page.getByText('What if it crashes first?').waitFor();
+});
+
 test('the counted files show a QR code', SHIPPED, async () => {
   const page = await openOnly('a QR code', '');
   await button(page, 'Share').click();

@@ -108,6 +108,13 @@ test('the first ten minutes: a crash is tolerated, and two traitors need seven r
     await control(name).click();
     await page.keyboard.press('End');
   };
+  await page.goto(new URL('.', page.url()).href);
+  await control('Take the tour').click();
+  await page.getByRole('button', { name: /^Step 4 of 7/ }).click();
+  await page.getByRole('button', { name: 'Replica 3 gets: pay A' }).click();
+  await control('Send').click();
+  await sees('Spent twice');
+  await control('Skip').click();
   await control('One event forward').click();
   await control('One event back').click();
   await page.keyboard.press('End');

@@ -1,6 +1,6 @@
 // Sets the theme, the language and the layout before the first paint, so that nothing flashes or jumps.
 
-import { flag, isFramed, parameter } from './address.js';
+import { flag, isFramed, isPlain, parameter } from './address.js';
 import { build } from './build.js';
 import { root } from './dom.js';
 
@@ -14,7 +14,7 @@ export function applyAppearance() {
   root.classList.toggle('framed', isFramed);
   root.classList.toggle('embed', flag('embed') === true);
   root.classList.toggle('otherwise', !beginsWithStill());
-  root.classList.toggle('plain', !location.search && !location.hash && !isFramed);
+  root.classList.toggle('plain', isPlain && !isFramed);
 }
 
 function theme() {

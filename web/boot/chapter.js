@@ -12,6 +12,7 @@ import { domReady, element, root } from './dom.js';
  * @typedef {object} Preview
  * @property {string[]} systems those of its runs, the one on the stage first
  * @property {string} [html] the side panel
+ * @property {boolean} [screen] whether the step has the plain layout; `html` is then the whole page
  * @property {string} [run] the fragment of a link to the run on the stage
  * @property {boolean} [phases] whether the bar above the stage lists phases
  * @property {boolean} [lab] whether the run on the stage has the user's program
@@ -42,7 +43,7 @@ let previews;
 export async function previewChapter(loadFile) {
   const { outline, id } = findChapter();
   if (!outline) return;
-  chapter.files = id ? [outline, id] : [outline];
+  chapter.files = id && id !== outline ? [outline, id] : [outline];
   if (!id) return;
   root.classList.add('otherwise');
   const page = await loadPreview(loadFile, id).catch(() => undefined);
@@ -52,6 +53,7 @@ export async function previewChapter(loadFile) {
   if (!page.personal || !mayHaveKeyword()) chapter.run = page.run;
   if (page.labels) chapter.features.push('compare');
   if (page.lab) chapter.features.push('lab');
+  if (page.screen) chapter.features.push('screen');
   domReady.then(() => show(page));
 }
 
@@ -62,7 +64,7 @@ export async function previewChapter(loadFile) {
 export async function chapterTitle(loadFile) {
   const { id } = findChapter();
   const page = id ? await loadPreview(loadFile, id).catch(() => undefined) : undefined;
-  return element('template', { innerHTML: page?.html ?? '' }).content.querySelector('h2')?.textContent;
+  return element('template', { innerHTML: page?.html ?? '' }).content.querySelector('h1, h2')?.textContent;
 }
 
 /** @returns {{ outline?: string, id?: string }} */
@@ -70,6 +72,7 @@ function findChapter() {
   // A read-only page opens no lesson.
   if (!build.lessons || !isLesson || importsLessons || flag('editable') === false) return {};
   const name = parameter('chapter') ?? '';
+  if (flag('tour') || name === 'tour') return { outline: 'tour', id: 'tour' };
   const outline = ['labs', ...build.lessons.labs].includes(name) ? 'labs' : 'course';
   return { outline, id: build.lessons[outline].find((known, index) => [known, String(index + 1)].includes(name)) };
 }
@@ -92,7 +95,13 @@ function mayHaveKeyword() {
 }
 
 /** @param {Preview} page */
-function show({ html, phases, labels, before }) {
+function show({ html, screen, phases, labels, before }) {
+  if (screen && html) {
+    const page = document.querySelector('.coming');
+    page?.classList.add('one-screen');
+    page?.insertAdjacentHTML('beforeend', html);
+    return;
+  }
   const side = document.querySelector('.coming > .side');
   if (!side || !html || list('hide').includes('side')) return;
   if (flag('embed')) root.classList.add('with-lesson', 'with-side');

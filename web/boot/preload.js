@@ -58,7 +58,8 @@ function lessonFiles() {
 function shownParts() {
   const parts = ['player', 'links', 'captions'];
   if (isFramed) parts.push('host');
-  if (isLesson) parts.push('lesson', 'diagram', ...chapter.features);
+  if (isLesson) parts.push('lesson', ...chapter.features);
+  if (isLesson && !chapter.features.includes('screen')) parts.push('diagram');
   if (!flag('embed')) return isLesson ? parts : [...parts, 'overview'];
   const [asked, hidden] = ['view', 'hide'].map((name) => list(name).map((part) => RENAMED.get(part) ?? part));
   const views = asked.filter((view) => !hidden.includes(view));

@@ -35,6 +35,7 @@ mod logs;
 mod marking;
 mod outcome;
 mod overview;
+mod screen;
 mod search;
 mod settings;
 mod share;
@@ -70,6 +71,7 @@ loader::table! {
     links:          Ahead,    MAIN,     [Always, Action(Action::edits_run)];
     audit:          OnDemand, MAIN,     [Panel(Panel::Audit), Action(Action::opens_audit), Dialog(Dialog::Game)];
     lesson:         OnDemand, COURSE,   [Action(Action::is_for_course)];
+    screen:         OnDemand, GLOSSARY, [Screen, Action(Action::opens_tour)];
     diagram:        Ahead,    MAIN,     [If(|it| it.ui.bottom.panel.has(BottomPanel::SpaceTime))];
     charts:         Ahead,    GLOSSARY, [If(|it| matches!(it.ui.bottom.panel, BottomPanel::Chart(_)))];
     logs:           Ahead,    MAIN,     [If(|it| it.ui.bottom.panel.has(BottomPanel::Table))];
@@ -78,7 +80,7 @@ loader::table! {
     compare:        Ahead,    GLOSSARY, [Panel(Panel::Comparison), If(State::has_comparison)];
     editing:        Ahead,    MAIN,     [Action(Action::edits_run), If(State::shows_editing_tools)];
     captions:       Ahead,    MAIN,     [Always];
-    host:           OnDemand, MAIN,     [If(State::is_framed)];
+    host:           OnDemand, MAIN,     [Framed];
     sweep:          OnDemand, GLOSSARY, [Dialog(Dialog::Sweep)];
     overview:       Ahead,    MAIN,     [If(State::shows_main_settings)];
     guide:          Ahead,    GLOSSARY, [Panel(Panel::Overview), If(State::shows_suggestion), If(|it| it.view.ui.selection.sign.is_some())];

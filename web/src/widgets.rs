@@ -15,6 +15,7 @@ pub(crate) mod second_run;
 pub(crate) mod stepper;
 mod stops;
 pub(crate) mod tabs;
+pub(crate) mod tell;
 pub(crate) mod timeline;
 pub(crate) mod verdict;
 

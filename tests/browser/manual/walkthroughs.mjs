@@ -11,6 +11,7 @@ const WINDOW = { width: 1280, height: 800, calm: true };
 
 /** @type {Record<string, import('./run.mjs').Picture>} */
 export const PICTURES = {
+  tour: { path: '?tour&step=4', width: 860, height: 540, calm: true, see: spendTwice },
   'walk-crash': { ...WINDOW, path: '?autoplay=0&hide=bottom', height: 600, crop: 'main', see: (page) => runToEnd(page, 'Crash the primary') },
   'walk-traitors': { ...WINDOW, path: '?autoplay=0', height: 800, crop: 'main', see: showViolation },
   'walk-frame': { path: '?embed=1&preset=crashed-primary&t=2.16', width: 690, height: 400 },
@@ -30,6 +31,14 @@ async function runToEnd(page, button) {
   await press(page, button);
   await page.keyboard.press('End');
   await idle(page);
+}
+
+/** @param {Page} page */
+async function spendTwice(page) {
+  await press(page, 'Replica 3 gets');
+  await press(page, 'Send');
+  await page.getByText('Spent twice.').waitFor();
+  await page.mouse.move(0, 0);
 }
 
 /** @param {Page} page */

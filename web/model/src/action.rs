@@ -12,10 +12,11 @@ use crate::ui::{
     Rejected, StepDirection, StepUnit, Target, Theme,
 };
 use quorumscope_core::analysis::experiment::Experiment;
+use quorumscope_core::course::library::TOUR;
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::trace::EventId;
+use quorumscope_core::engine::trace::{EventId, MessageId};
 use std::fmt;
 use std::rc::Rc;
 
@@ -237,8 +238,8 @@ pub enum UiAction {
     SetLanguage(&'static str),
     /// Chooses which node list of the fault form receives clicked nodes.
     PickInto(&'static str),
-    /// Ends the tour.
-    EndTour,
+    /// Chooses what each recipient of a Byzantine node's held message is to get.
+    Tell((MessageId, Vec<&'static str>)),
 }
 
 /// Pointer input on a canvas, or its keyboard equivalent. Points are in CSS pixels.
@@ -284,6 +285,8 @@ pub enum External {
     SystemLoaded,
     /// A feature has loaded, or has failed to.
     FeaturesChanged,
+    /// A feature's canvas has a new size.
+    Repaint,
 }
 
 impl Action {
@@ -301,6 +304,12 @@ impl Action {
     #[must_use]
     pub const fn is_for_course(&self) -> bool {
         matches!(self, Self::Change(Change::Study(_)))
+    }
+
+    /// Whether it opens the tour.
+    #[must_use]
+    pub fn opens_tour(&self) -> bool {
+        matches!(self, Self::Change(Change::Study(CourseAction::Find(name, _))) if **name == *TOUR)
     }
 
     /// Whether it opens the audit.

@@ -80,7 +80,7 @@ pub fn is_plain(address: &str) -> bool {
 }
 
 /// The query parameters of the course.
-const COURSE_PARAMETERS: [&str; 4] = ["course", "chapter", "step", "lesson"];
+const COURSE_PARAMETERS: [&str; 5] = ["course", "chapter", "step", "lesson", "tour"];
 
 /// The query parameters that open a dialog once.
 const ONE_SHOT_PARAMETERS: [&str; 4] = ["term", "vary", "seeds", "metric"];

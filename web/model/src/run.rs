@@ -21,6 +21,7 @@ pub mod message_details;
 pub mod node_panel;
 pub mod notes;
 pub mod phases;
+pub mod plain;
 pub mod playback;
 pub mod present;
 pub mod repeats;

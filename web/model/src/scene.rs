@@ -22,6 +22,8 @@ pub mod node_panel;
 
 pub mod partition;
 
+pub mod plain;
+
 pub mod stage_view;
 
 pub mod stage;

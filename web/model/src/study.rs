@@ -6,9 +6,9 @@ pub mod work;
 
 use crate::ui::BottomPanel;
 use quorumscope_core::course::curriculum::{Bundle, Curriculum};
-use quorumscope_core::course::labs;
 use quorumscope_core::course::lesson::{Exhibit, Outcome, Step};
 use quorumscope_core::course::progress::{Progress, Record};
+use quorumscope_core::course::{labs, library};
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::engine::trace::EventId;
@@ -87,6 +87,8 @@ pub struct StepRuns {
     pub is_edited: bool,
     /// The number that the learner has typed, or their accusation as progress stores it.
     pub typed: Rc<str>,
+    /// In the plain layout, the index of the learner's choice.
+    pub choice: usize,
     /// An error in the step itself.
     pub problem: Option<Rc<str>>,
 }
@@ -246,6 +248,10 @@ pub enum CourseAction {
     OpenFiles(Rc<[DroppedFile]>),
     /// Chooses an option.
     Choose(usize),
+    /// In the plain layout, prepares the choice with this index.
+    Prepare(usize),
+    /// Plays that choice, and then shows its result.
+    Try(usize),
     /// Enters a number.
     EnterNumber(Rc<str>),
     /// Submits an accusation, written as progress stores it.
@@ -364,6 +370,12 @@ impl Study {
     #[must_use]
     pub fn is_labs(&self) -> bool {
         self.own.is_none() && self.curriculum.id == labs::ID
+    }
+
+    /// Whether the tour is open.
+    #[must_use]
+    pub fn is_tour(&self) -> bool {
+        self.own.is_none() && self.curriculum.id == library::TOUR
     }
 
     /// Its tab in the header.

@@ -316,15 +316,6 @@ pub enum LoopMark {
     Clear,
 }
 
-/// The progress of the tour, which pauses once at each phase to explain it.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Tour {
-    /// A bit for each explanation that has been shown.
-    pub explained: u32,
-    /// The index of the explanation for which playback is paused.
-    pub stop: Option<usize>,
-}
-
 /// A banner message.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Notice {

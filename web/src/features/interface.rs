@@ -73,6 +73,8 @@ pub(crate) enum Slot {
     AbovePanel,
     /// The open side panel.
     Panel(Panel),
+    /// In place of the header, the main area and the side panel.
+    Screen,
     /// The dialogs. One stays mounted while it is closed, and so keeps its input.
     Dialogs,
 }

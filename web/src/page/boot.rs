@@ -121,7 +121,11 @@ impl EarlyPlayback {
             for id in self.prerequisites {
                 loader::load(*id).await;
             }
-            for (name, id) in [("compare", Id::Compare), ("lab", Id::Lab)] {
+            for (name, id) in [
+                ("compare", Id::Compare),
+                ("lab", Id::Lab),
+                ("screen", Id::Screen),
+            ] {
                 if chapters::awaits_feature(name) {
                     loader::load(id).await;
                 }

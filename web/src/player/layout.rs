@@ -4,6 +4,7 @@ pub(crate) mod bottom_panel;
 pub(crate) mod commentary;
 pub(crate) mod header;
 pub(crate) mod headline;
+pub(crate) mod invitation;
 pub(crate) mod memory_limit;
 pub(crate) mod notice;
 pub(crate) mod open_panel;
@@ -31,17 +32,22 @@ pub(super) fn page(
     let (view, context) = (&state.view, &PageContext::of(state));
     let fill = |slot| loader::fill(slot, context);
     let is_loading = loading.awaited().next().is_some();
-    let is_waiting = is_loading && (view.ui.place.dialog.is_some() || state.is_waiting());
+    let is_screen = view.ui.screen().is_some();
+    let is_waiting =
+        is_loading && (view.ui.place.dialog.is_some() || state.is_waiting() || is_screen);
+    // A screen tells its own story, in its own words.
+    let announcement = if is_screen { "" } else { &view.announcement };
     let is_bottom_loading = loading
         .awaited()
         .any(|id| matches!(id, Id::Diagram | Id::Charts | Id::Logs));
     let hash = format!("{:016x}", view.present.hash);
     let end = view.final_hash.map(|end| format!("{end:016x}"));
     html! {
-        <div class="page">
+        <div class={classes!("page", is_screen.then_some("one-screen"))}>
             { header::header(context) }
             { notice::notices(context, loading.has_failed().then_some(retry)) }
             { memory_limit::memory_limit(context) }
+            { invitation::invitation(context) }
             <main class="main" tabindex="-1" data-trace-hash={hash} data-events={view.present.events.to_string()} data-ended={view.present.ended.to_string()} data-end-hash={end}>
                 <div class="top">{ fill(Slot::Banner) }{ commentary::banner(context) }{ headline::headline(context) }{ phase_bar::phase_bar(context) }{ legend::beside(context) }</div>
                 <div class="stages">{ ring::ring(context, canvas, [Slot::SelectedNode, Slot::Overlay].map(fill)) }{ fill(Slot::SecondStage) }</div>
@@ -50,12 +56,13 @@ pub(super) fn page(
                 { toolbar::toolbar(context) }
                 { bottom_panel::bottom_panel(context, is_bottom_loading) }
             </main>
+            { fill(Slot::Screen) }
             { fill(Slot::Column) }
             { side_panel::side_panel(context, is_loading) }
             if is_waiting { <p class="placeholder floating" role="status">{ t!("Loading…") }</p> }
             { fill(Slot::Dialogs) }
             <ActivityProbe />
-            <p class="visually-hidden" role="status" aria-live="polite">{ view.announcement.to_string() }</p>
+            <p class="visually-hidden" role="status" aria-live="polite">{ announcement }</p>
         </div>
     }
 }

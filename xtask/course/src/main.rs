@@ -43,7 +43,7 @@ fn load_catalogues(folder: &Path, language: &str) -> Result<()> {
 fn write(folder: &Path, language: &str) -> Result<()> {
     let path = |id: &str, extension: &str| folder.join(format!("{language}-{id}.{extension}"));
     let parsed = |id: &str| prebuilt::write(id).with_context(|| format!("{id} cannot be stored"));
-    for outline in prebuilt::OUTLINES {
+    for outline in prebuilt::OUTLINES.into_iter().chain([library::TOUR]) {
         fs::write(path(outline, "lesson.bin"), parsed(outline)?)?;
         let course = library::course_with(outline);
         for (index, entry) in course.lessons.iter().enumerate() {

@@ -15,7 +15,10 @@ pub(crate) fn pages(lesson: &Lesson, number: usize) -> Result<Value> {
     let mut pages = vec![lesson.opens_with_introduction().then(introduction).into()];
     for (index, step) in lesson.steps.iter().enumerate() {
         let mut page = run(step)?;
-        if !step.varies {
+        if let Some(screen) = step.screen() {
+            let html = (!screen.opens_full_page).then(|| html::screen(lesson, index));
+            page = json!({ "systems": page["systems"], "screen": true, "html": html });
+        } else if !step.varies {
             page["html"] = html::step(lesson, number, index).into();
         }
         pages.push(page);

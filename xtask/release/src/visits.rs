@@ -46,9 +46,13 @@ const LESSON: &[&str] = &[
     "en-course.lesson.bin",
     "en-raft.lesson.bin",
 ];
+/// The text of `?tour`, and what plays it beside the player.
+const TOUR_TEXT: &[&str] = &[HTML, "en-tour.steps.json"];
+const TOUR: &[&str] = &[PRESETS, "lesson", "screen", "en-tour.lesson.bin"];
 /// The features that the service worker caches only on first use.
 const NOT_PRECACHED: &[&str] = &[
     "lesson",
+    "screen",
     "importing",
     "handouts",
     "authoring",
@@ -68,6 +72,8 @@ pub(crate) const MEASURED: &[Visit] = &[
     Visit::new("a chapter's question is readable", &[CHAPTER]).limit(38_500),
     Visit::new("its run is on the stage", &[CHAPTER, START, &["raft"]]).limit(539_000),
     Visit::new("it can be graded", &[CHAPTER, START, PLAYER, LESSON]).limit(1_288_000),
+    Visit::new("the tour is readable", &[TOUR_TEXT]),
+    Visit::new("the tour can be played", &[TOUR_TEXT, START, PLAYER, TOUR]).limit(1_130_000),
     Visit::new(
         "a frame with a preset, in all",
         &[START, PLAYER, &[PRESETS, "host", "en.titles.json"]],

@@ -9,7 +9,7 @@ use quorumscope_engine::t;
 
 /// The query parameters that control the page's display. They win over settings with the same
 /// label.
-const OF_PAGE: &str = "autoplay,autoresize,beside,case,chapter,checker,controls,course,editable,editor,embed,hide,\
+const OF_PAGE: &str = "autoplay,autoresize,beside,case,chapter,checker,controls,course,tour,editable,editor,embed,hide,\
     instance,keyboard,keyword,lang,lesson,lesson-editor,loop,metric,motion,origin,pace,projector,\
     reveal,runonclick,s,seeds,speed,step,student,student_id,t,term,theme,vary,view";
 

@@ -8,6 +8,7 @@ use crate::ui::{
     StepUnit, SweepRequest, Theme,
 };
 use crate::view::View;
+use quorumscope_core::course::library;
 use quorumscope_core::engine::audit::is_offered;
 use quorumscope_core::systems::bound_map::traitor_bound;
 use quorumscope_core::systems::declared::has_cases;
@@ -140,6 +141,14 @@ fn counterexample(view: &View) -> Command {
         Dialog::Counterexample { searches: false },
     )
     .keywords(text!("counterexample, remove, challenge, game"))
+}
+
+/// Opens the tour.
+pub fn tour(view: &View) -> Command {
+    let open = CourseAction::Find(library::TOUR.into(), 0);
+    Command::new(text!("Take the tour"), Change::Study(open))
+        .keywords(text!("introduction, tutorial, start, be the traitor"))
+        .enabled(!view.ui.mode.locked)
 }
 
 /// Tools that work on the run.
@@ -355,6 +364,7 @@ fn unlisted(view: &View) -> Vec<Command> {
         )
         .keywords(text!("violate, violation, shrink")),
         game(view),
+        tour(view),
         Command::panel(view, Panel::Log),
         Command::panel(view, Panel::Inspect),
         Command::panel(view, Panel::Overview),

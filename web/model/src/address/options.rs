@@ -222,6 +222,11 @@ fn read(options: &mut Options, name: &str, value: &str) -> Result<(), String> {
                 options.lesson.get_or_insert_default();
             }
         }
+        "tour" => {
+            if parse_bool(value)? {
+                options.lesson.get_or_insert_default().0 = name.into();
+            }
+        }
         "lesson" => options.request_custom_lesson(),
         "chapter" => options.lesson.get_or_insert_default().0 = value.chars().take(60).collect(),
         "step" => options.lesson.get_or_insert_default().1 = number((0.0, 999.0), value)? as usize,

@@ -1,4 +1,4 @@
-//! The place of the button that is attached to the selected node.
+//! The places of buttons on the stage: at the selected node, and on the links of a traitor.
 
 use super::card::{height_steps, open_place};
 use super::conflict::TELLS_HEIGHT;
@@ -56,6 +56,35 @@ pub fn place(node: NodeId, (w, h): (f32, f32), present: &Present, layout: &Layou
         (others.sum::<f32>() + 2.0 * own.map(|it| overlap(*place, it)).sum::<f32>()) as u32
     };
     places.into_iter().min_by_key(cost)
+}
+
+/// For each recipient, where a button of this size lies on the link from a node, and covers the
+/// least of the nodes. `None` if the buttons would cover each other.
+#[must_use]
+pub fn on_links(
+    from: NodeId,
+    to: &[NodeId],
+    size: (f32, f32),
+    layout: &Layout,
+) -> Option<Vec<Rect>> {
+    let stage = rect(0.0, 0.0, layout.size.0, layout.size.1).inflate(-2.0);
+    let (start, mut places) = (layout.nodes.get(from.index())?.at, Vec::<Rect>::new());
+    for node in to {
+        let end = layout.nodes.get(node.index())?.at;
+        let along = (8u8..=20)
+            .rev()
+            .map(|step| start.lerp(end, f32::from(step) / 20.0));
+        let free = along
+            .map(|middle| Rect::from_center(middle, size).clamp_to(stage))
+            .filter(|place| places.iter().all(|other| !other.intersects(*place)));
+        let covered = |place: &Rect| {
+            let covered = layout.nodes.iter().map(|it| overlap(*place, it.bounds()));
+            covered.sum::<f32>() as u32
+        };
+        let best = free.min_by_key(covered)?;
+        places.push(best);
+    }
+    (stage.h > size.1).then_some(places)
 }
 
 fn union(a: Rect, b: Rect) -> Rect {

@@ -102,9 +102,6 @@ impl State {
     /// Passes an action to its controller, or queues it. Ends any drag and closes the menu.
     pub(super) fn delegate(&mut self, action: Action) {
         (self.ui.tools.dragged, self.edits.field) = (None, None);
-        if matches!(action, Action::Change(_)) {
-            self.end_tour();
-        }
         let mut all = 0..self.loading.controllers.len();
         let is_applied =
             self.is_restored() && all.any(|it| self.loading.controllers[it].1.apply(self, &action));

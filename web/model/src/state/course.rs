@@ -66,6 +66,8 @@ impl State {
             }
             CourseAction::Retry => self.open_wanted(library),
             CourseAction::Choose(option) => self.answer(Answer::Option(*option)),
+            CourseAction::Prepare(choice) => self.prepare_choice(*choice),
+            CourseAction::Try(choice) => self.try_choice(*choice),
             CourseAction::EnterNumber(typed) => self.enter_number(typed),
             CourseAction::Accuse(written) => self.accuse(written),
             CourseAction::Reveal => self.answer(Answer::Ungraded),
@@ -127,8 +129,10 @@ impl Course<'_> {
 
     fn go_to(&mut self, section: Section) {
         let link = self.state.bookmarks.get(Bookmarks::key(section));
+        let open = self.state.ui.place.study.as_ref();
+        let is_open = open.is_some_and(|it| it.section() == section && !it.is_tour());
         match link {
-            _ if self.state.ui.place.section() == section => self.open(CoursePage::Contents),
+            _ if is_open => self.open(CoursePage::Contents),
             Some(link) => self.follow(link),
             None if section == Section::Labs => self.find(labs::ID, 0),
             None => self.find("", 0),
@@ -222,6 +226,9 @@ impl Course<'_> {
             ownership: Shared::new(ownership),
             runs: StepRuns::default(),
         };
+        if study.is_tour() {
+            study.change_ownership(|it| it.assignment = None);
+        }
         study.asks_name = self.library.admit(&study);
         study
     }

@@ -18,10 +18,6 @@ impl State {
             Action::Navigation(navigation) => self.navigate(&navigation),
             Action::Pacing(pacing) => self.set_pacing(&pacing),
             Action::Edit(edit) => {
-                if self.ui.tour.is_some_and(|tour| tour.stop.is_some()) {
-                    self.playback.set_playing(true);
-                }
-                self.end_tour();
                 self.edit(&edit);
                 self.set_menu(None);
             }
@@ -72,6 +68,7 @@ impl State {
             }
             External::SystemLoaded => self.signal(Signal::SystemLoaded),
             External::FeaturesChanged => self.retry_queued(),
+            External::Repaint => self.emit(Effect::Paint),
         }
         true
     }
@@ -141,7 +138,7 @@ impl State {
             UiAction::ShowGhost(shown) => self.track.session.show_ghost(shown),
             UiAction::SetLanguage(code) => self.emit(Effect::SwitchLanguage(code)),
             UiAction::PickInto(list) => self.ui.tools.picking = Some(list),
-            UiAction::EndTour => self.end_tour(),
+            UiAction::Tell(told) => self.ui.tools.told = Some(told),
         }
     }
 

@@ -71,8 +71,6 @@ pub(crate) struct NarrationState {
     pub(crate) announcer: Announcer,
     /// The author's notes.
     pub(crate) notes: Notes,
-    /// The page was opened without URL parameters, so it offers the tour.
-    pub(crate) bare_address: bool,
 }
 
 /// The evaluation of a lesson's step.

@@ -72,10 +72,10 @@ impl State {
             options,
             environment,
         };
-        state.narration.bare_address =
+        state.ui.mode.is_bare =
             !state.is_framed() && address::is_plain(&state.environment.address());
         // A link describes its own view.
-        if state.narration.bare_address {
+        if state.ui.mode.is_bare {
             state.restore_side_panel();
             state.restore_bottom_panel();
         }
@@ -105,6 +105,7 @@ fn ui(options: &Options, scenario: &Scenario, reduced_motion: bool, theme: Theme
             locked: options.locked,
             hides_faults: options.hides_faults,
             audits: false,
+            is_bare: false,
         },
         preferences: Preferences {
             level: Level::Summary,
@@ -138,7 +139,6 @@ fn ui(options: &Options, scenario: &Scenario, reduced_motion: bool, theme: Theme
         tools: FaultTools::default(),
         dialogs: Dialogs::default(),
         comparison: options.comparison.clone(),
-        tour: None,
         place: Place::EXPLORE,
     }
 }

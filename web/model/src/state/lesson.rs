@@ -2,6 +2,7 @@
 
 mod grading;
 pub(super) mod lab;
+mod screen;
 mod staging;
 
 use super::{Signal, State};

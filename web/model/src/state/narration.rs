@@ -1,9 +1,7 @@
-//! Text that accompanies the run: captions, announcements and the tour.
+//! Text that accompanies the run: captions, announcements and the author's notes.
 
 pub(crate) mod announcer;
 pub(crate) mod captions;
 pub(crate) mod notes;
-pub(crate) mod tour;
 
 pub use captions::Captions;
-pub use tour::TourGuide;

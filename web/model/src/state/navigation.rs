@@ -21,7 +21,6 @@ impl State {
                 self.narration.notes.cursor.on_move(Move::Seek);
                 self.track.captioner.expire();
                 self.ui.timeline.hovered = None;
-                self.end_tour();
             }
         }
         match *navigation {
@@ -62,9 +61,6 @@ impl State {
             }
         }
         self.player.paused_by_user = !self.playback.playing;
-        if let Some(tour) = &mut self.ui.tour {
-            tour.stop = None;
-        }
         let stop = self.deadline(LOOK_AHEAD_MS);
         self.track.session.continue_move(&mut || !stop.passed());
     }

@@ -16,7 +16,11 @@ pub enum Need {
     Dialog(Dialog),
     /// Such an action waits for its controller.
     Action(fn(&Action) -> bool),
-    /// Any other condition.
+    /// The page is in a frame.
+    Framed,
+    /// A step in the plain layout is open.
+    Screen,
+    /// Any other condition. It does not count in the plain layout, and neither does a panel.
     If(fn(&State) -> bool),
 }
 
@@ -26,6 +30,9 @@ impl State {
     pub fn has_need(&self, need: Need) -> bool {
         match need {
             Need::Always => true,
+            Need::Framed => self.is_framed(),
+            Need::Screen => self.ui.screen().is_some(),
+            Need::Panel(_) | Need::If(_) if self.ui.screen().is_some() => false,
             Need::Panel(panel) => self.ui.shown_panel() == Some(panel) && !self.awaits_lesson(),
             Need::Dialog(dialog) => {
                 self.ui.place.dialog.as_ref().map(discriminant) == Some(discriminant(&dialog))

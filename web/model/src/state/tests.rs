@@ -19,6 +19,7 @@ mod signs;
 mod systems;
 mod three_runs;
 mod timeline;
+mod tour;
 
 use super::startup::Startup;
 use super::{Controller, Effect, Environment, State, update};
@@ -34,12 +35,11 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 const SITE: &str = "https://quorumscope.example/";
-const CONTROLLERS: [&dyn Controller; 9] = [
+const CONTROLLERS: [&dyn Controller; 8] = [
     &super::links::Links,
     &super::comparison::Comparing,
     &super::editing::Editing,
     &super::narration::Captions,
-    &super::narration::TourGuide,
     &super::outcome::Explaining,
     &super::audit::Auditing,
     &super::diagram::Diagram,

@@ -54,7 +54,9 @@ impl Study {
             return pairs;
         };
         let lesson = &self.curriculum.lessons[index].lesson;
-        if !self.is_single() {
+        if self.is_tour() {
+            pairs.push(lesson.id.clone());
+        } else if !self.is_single() {
             pairs.push(format!("chapter={}", lesson.id));
         }
         match self.page {

@@ -12,17 +12,18 @@ use crate::scene::spacetime::Window;
 use crate::study::{Shared, Study};
 use crate::ui::{
     BottomPanel, Dialog, Level, LoopMark, Panel, Picture, Rejected, StepUnit, SweepRequest, Target,
-    Theme, Tour,
+    Theme,
 };
 use quorumscope_core::analysis::chart::Pick;
 use quorumscope_core::course::curriculum::Bundle;
-use quorumscope_core::course::lesson::Exhibit;
+use quorumscope_core::course::lesson::{Exhibit, Screen};
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::model::membership::Membership;
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::model::spec::Spec;
 use quorumscope_core::engine::network::latency::Latency;
 use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::trace::MessageId;
 use std::rc::Rc;
 
 /// The state of the user interface; `address::link_view` says what of it a link restores.
@@ -48,13 +49,21 @@ pub struct Ui {
     pub dialogs: Dialogs,
     /// How the comparison run differs, if there is one.
     pub comparison: Option<Variation>,
-    /// The tour, on a first visit.
-    pub tour: Option<Tour>,
     /// Where the visitor is.
     pub place: Place,
 }
 
 impl Ui {
+    /// The open step's screen, which replaces the rest of the page.
+    #[must_use]
+    pub fn screen(&self) -> Option<&Screen> {
+        let study = self.place.study.as_ref()?;
+        study
+            .step()?
+            .screen()
+            .filter(|_| study.runs.given.is_some())
+    }
+
     /// Whether the page offers a side panel.
     pub fn offers(&self, panel: Panel) -> bool {
         let (mode, in_course) = (&self.mode, self.place.study.is_some());
@@ -203,6 +212,8 @@ pub struct Mode {
     pub hides_faults: bool,
     /// Whether the faults are hidden only because the audit is open, and are no secret.
     pub audits: bool,
+    /// Whether the page was opened by its bare address, and not in a frame.
+    pub is_bare: bool,
 }
 
 impl Mode {
@@ -416,6 +427,8 @@ pub struct FaultTools {
     pub partitioning: bool,
     /// The line that is being drawn on the stage.
     pub stroke: Option<Stroke>,
+    /// A Byzantine node's held message, and what each recipient is to get.
+    pub told: Option<(MessageId, Vec<&'static str>)>,
 }
 
 /// The inputs of dialogs.

@@ -97,6 +97,12 @@ const GROUPS: [Group; 5] = [
                 "answer: own words",
                 text!("Students write an answer, then see the model answer."),
             ),
+            (
+                "layout: plain\nchoices:\n  - { label: Seven, nodes: 7 }\nresults:\n  - when: all_answered",
+                text!(
+                    "One screen with a plain stage and a button for each choice. The explanation is a list of the results."
+                ),
+            ),
         ],
     ),
     (

@@ -1,16 +1,12 @@
-//! What to try: the experiments, the suggested next step, the tour of a first visit, and what the
-//! signs on the stage mean.
+//! What to try: the experiments, the suggested next step, and what the signs on the stage mean.
 
 mod experiments;
 mod next_step;
 mod signs;
-mod tour;
 
 use crate::features::{Feature, Inset, Slot};
 use crate::widgets::fields::forecast::size_warning;
 use crate::widgets::{PageContext, glossed};
-use quorumscope_model::state::Controller;
-use quorumscope_model::state::narration::TourGuide;
 use quorumscope_model::ui::Panel;
 use yew::prelude::*;
 
@@ -21,17 +17,12 @@ impl Feature for Entry {
         include_str!("style.css")
     }
 
-    fn controller(&self) -> Option<&'static dyn Controller> {
-        Some(&TourGuide)
-    }
-
     fn view(&self, slot: Slot, context: &PageContext) -> Option<Html> {
         Some(match slot {
             Slot::Panel(Panel::Overview) => overview(context),
             Slot::AbovePanel if next_step::has_suggestion(context) => {
                 html! { <div class="next">{ next_step::next(context) }</div> }
             }
-            Slot::Prompt => tour::reason(context),
             Slot::Overlay => signs::tooltip(&context.view)?,
             _ => return None,
         })

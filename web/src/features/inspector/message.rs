@@ -1,13 +1,13 @@
 //! Inspects a message: its contents, causes and effects.
 
 use super::{chain, json, target_button};
-use crate::widgets::PageContext;
+use crate::widgets::{PageContext, glossed};
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::model::protocol::{Label, NodeId};
 use quorumscope_core::engine::text::language::decimal;
 use quorumscope_core::engine::text::template::{Fields, say};
 use quorumscope_core::engine::trace::{DropReason, EventId};
-use quorumscope_core::{t, text};
+use quorumscope_core::{systems, t, text};
 use quorumscope_model::action::{Action, Navigation, UiAction};
 use quorumscope_model::narration::narrator::cells::Terms;
 use quorumscope_model::narration::narrator::drop_reason;
@@ -44,6 +44,10 @@ pub(super) fn message(context: &PageContext, details: &MessageDetails) -> Html {
         }
     };
     let raw = contents.and_then(|contents| serde_json::to_string_pretty(contents).ok());
+    let kind = view.present.kinds.get(usize::from(transit.kind));
+    let mut reasons = systems::reasons_of(view.scenario.spec.name).iter();
+    let purpose = reasons.find(|it| kind.is_some_and(|kind| kind.name == it.kind));
+    let purpose = purpose.map(|it| (it.says)(&view.scenario));
     let read_only = view.ui.mode.embed || view.ui.mode.locked;
     let in_flight = details.arrival.is_none() && transit.sent <= view.present.now;
     html! {
@@ -58,6 +62,7 @@ pub(super) fn message(context: &PageContext, details: &MessageDetails) -> Html {
                 { event_button(context, text!("Go to when it was sent"), details.sent) }
                 { event_button(context, text!("Go to when it was delivered"), details.arrival) }
             </div>
+            <p key="purpose" hidden={purpose.is_none()}>{ purpose.clone().map(glossed) }</p>
             <h3 key="contents">{ t!("Contents") }</h3>
             <div key="says">{ body }</div>
             <div key="raw">{ raw.map(json::raw).unwrap_or_default() }</div>

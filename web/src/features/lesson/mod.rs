@@ -53,6 +53,7 @@ impl Feature for Entry {
 
     fn view(&self, slot: Slot, context: &PageContext) -> Option<Html> {
         Some(match slot {
+            _ if context.view.ui.screen().is_some() => return None,
             Slot::Panel(Panel::Lesson) => lesson(context),
             Slot::AbovePanel if context.view.ui.shown_panel() != Some(Panel::Lesson) => {
                 lesson(context)

@@ -178,7 +178,6 @@ fn open_callback(props: &Props, entry: Entry) -> Callback<MouseEvent> {
                 if system.name != now {
                     act.emit(Change::System(system.name.into()).into());
                 }
-                act.emit(UiAction::EndTour.into());
                 act.emit(UiAction::OpenPanel(Panel::Settings).into());
                 act.emit(UiAction::Expand("more", true).into());
                 focus_when_ready(parameter.name);

@@ -1,17 +1,18 @@
-//! The prompt in which the user chooses what a Byzantine node sends to each recipient.
+//! The user chooses on the stage what a Byzantine node sends to each recipient, and then sends it.
+
+mod messages;
 
 use crate::browser::window;
 use crate::features::{Feature, Slot};
-use crate::widgets::{PageContext, wrapping};
-use quorumscope_core::engine::trace::MessageId;
+use crate::widgets::PageContext;
 use quorumscope_core::{t, text};
 use quorumscope_model::action::{Action, Change};
 use quorumscope_model::narration::puppet::{describe_search, question};
-use quorumscope_model::run::intercepted::{Awaited, actions, first};
+use quorumscope_model::run::intercepted::{actions, first};
 use quorumscope_model::state::Controller;
 use quorumscope_model::state::adversary::Adversary;
 use std::rc::Rc;
-use web_sys::{HtmlElement, HtmlSelectElement};
+use web_sys::HtmlElement;
 use yew::prelude::*;
 
 pub(super) struct Entry;
@@ -26,19 +27,22 @@ impl Feature for Entry {
     }
 
     fn view(&self, slot: Slot, context: &PageContext) -> Option<Html> {
-        (slot == Slot::Prompt).then(|| html! { <ByzantinePrompt ..context.clone() /> })
+        match slot {
+            Slot::Prompt => Some(html! { <ByzantinePrompt ..context.clone() /> }),
+            Slot::Overlay => messages::on_stage(context),
+            _ => None,
+        }
     }
 }
 
 /// The hint that the choice can be postponed.
 const MAY_WAIT: &str = text!("Or press play: until you decide, it sends nothing.");
 
-/// The question, a choice for each recipient, and one button to send.
+/// The question, and the buttons that send the answer.
 #[component]
 fn ByzantinePrompt(props: &PageContext) -> Html {
     let awaited = props.view.pending_choices();
     let pending = first(awaited);
-    let chosen = use_state(|| None::<(MessageId, Vec<&'static str>)>);
     let element = use_node_ref();
     let id = pending.first().map(|held| held.transit.message);
     use_effect_with(id.is_some(), {
@@ -49,42 +53,14 @@ fn ByzantinePrompt(props: &PageContext) -> Html {
             }
         }
     });
-    let choices = match &*chosen {
-        Some((about, choices)) if Some(*about) == id => choices.clone(),
-        _ => vec!["genuine"; pending.len()],
-    };
     let onsubmit = {
-        let send = send(props, choices.clone());
+        let send = send(props, messages::chosen(&props.view));
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
             send.emit(());
         })
     };
     let genuine = send(props, vec!["genuine"; pending.len()]).reform(|_: MouseEvent| ());
-    let spec = props.view.scenario.spec;
-    let field = |(index, held): (usize, &Awaited)| {
-        let (chosen, choices, offered) = (chosen.clone(), choices.clone(), held.choices.clone());
-        let now = choices.get(index).copied().unwrap_or("genuine");
-        let onchange = Callback::from(move |event: Event| {
-            let element = event.target_unchecked_into::<HtmlSelectElement>();
-            let taken = offered.get(element.selected_index().max(0) as usize);
-            let (mut choices, id) = (choices.clone(), id);
-            if let (Some(id), Some(taken), Some(slot)) = (id, taken, choices.get_mut(index)) {
-                *slot = taken;
-                chosen.set(Some((id, choices)));
-            }
-        });
-        let option = |choice: &&'static str| {
-            html! { <option key={*choice} value={*choice} selected={*choice == now}>{ t(spec.title_of(choice).unwrap_or(choice)) }</option> }
-        };
-        let select = html! { <select {onchange}>{ for held.choices.iter().map(option) }</select> };
-        html! {
-            <label key={held.transit.message.0.to_string()}>
-                { props.view.name(held.transit.to) }
-                { wrapping(t(spec.title_of(now).unwrap_or(now)), select) }
-            </label>
-        }
-    };
     let more = awaited.len() - pending.len();
     html! {
         <section ref={element} class="puppet" tabindex="-1" aria-labelledby="puppet-asks" hidden={pending.is_empty()}>
@@ -92,12 +68,13 @@ fn ByzantinePrompt(props: &PageContext) -> Html {
             { win_status(props) }
             <p class="hint">{ " " }{ t(MAY_WAIT) }</p>
             <form {onsubmit}>
-                { for pending.iter().enumerate().map(field) }
-                <span key="send" class="send">
+                { messages::in_row(props) }
+                <span class="send">
                     <button type="submit" class="button strong">{ t!("Send") }</button>
                     <button type="button" class="button" onclick={genuine}>{ t!("Send all unchanged") }</button>
                 </span>
-                <span key="more" class="hint" hidden={more == 0}>{ t!("{more} more waiting", more) }</span>
+                <span class="hint">{ t!("Tap a message to change it.") }</span>
+                <span class="hint" hidden={more == 0}>{ t!("{more} more waiting", more) }</span>
             </form>
         </section>
     }

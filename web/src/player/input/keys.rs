@@ -61,7 +61,8 @@ fn is_in_editor(event: &KeyboardEvent) -> bool {
 /// In projector mode, a presenter's remote presses the lesson's main button or goes back a step.
 /// Returns whether the key was handled.
 fn handle_presenter_key(event: &KeyboardEvent) -> bool {
-    const NEXT: [&str; 2] = [
+    const NEXT: [&str; 3] = [
+        ".projector .screen .strong",
         ".projector .lesson .strong:enabled:not([hidden])",
         ".projector .lesson .onward > :last-child",
     ];
@@ -85,7 +86,9 @@ fn handle_presenter_key(event: &KeyboardEvent) -> bool {
 /// The action for a key, unless the focused element needs it. `clicked` says that the focus came
 /// from a click.
 fn action(event: &KeyboardEvent, letters: bool, clicked: bool) -> Option<Action> {
-    if event.default_prevented() {
+    // A step in the plain layout shows nothing that a shortcut acts on.
+    let screen = crate::browser::window::document()?.query_selector(".one-screen");
+    if event.default_prevented() || screen.is_ok_and(|it| it.is_some()) {
         return None;
     }
     let key = event.key();

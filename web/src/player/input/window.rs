@@ -286,7 +286,7 @@ pub(crate) fn scroll_to(region: PageRegion) {
     let selector = match region {
         PageRegion::Stage => ".page",
         PageRegion::Place => ".main",
-        PageRegion::Playback => ".reason .button, .transport .play",
+        PageRegion::Playback => ".transport .play",
         PageRegion::Panel => ".side [aria-selected=true], .panel-list button",
         PageRegion::Verdict => ".phase-bar .verdict",
         PageRegion::Reason => ".explanation",

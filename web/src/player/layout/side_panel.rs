@@ -51,7 +51,7 @@ fn introduction(view: &View) -> Html {
     let (title, text) = preset.map_or((spec.title, t(spec.asks).into()), |it| {
         (it.title, gloss(t(it.watch)))
     });
-    html! { <div class="introduction"><h2>{ t(title) }</h2><p>{ text }</p></div> }
+    html! { <div class="introduction"><h2>{ t(title) }</h2><p class={preset.is_none().then_some("asked")}>{ text }</p></div> }
 }
 
 fn panel_list(context: &PageContext) -> Html {

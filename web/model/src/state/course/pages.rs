@@ -23,6 +23,13 @@ fn absent_for_submitted(study: &Study) -> Option<Absent> {
 /// The nearest page that exists.
 fn nearest_page(study: &Study, page: CoursePage) -> CoursePage {
     let lessons = &study.curriculum.lessons;
+    if study.is_tour() {
+        let last = lessons[0].lesson.steps.len() - 1;
+        return match page {
+            CoursePage::Step(_, step) => CoursePage::Step(0, step.min(last)),
+            _ => CoursePage::Step(0, 0),
+        };
+    }
     match (page, page.lesson().and_then(|index| lessons.get(index))) {
         (_, None) if study.is_single() => CoursePage::Introduction(0),
         (_, None) => CoursePage::Contents,
@@ -70,6 +77,12 @@ impl Course<'_> {
         }
         study.asks_name = asks_name;
         let step = step.filter(|_| !asks_name);
+        if let (Some(step), Ok([run, ..])) = (&step, scenarios.as_deref())
+            && step.screen().is_some_and(|it| it.opens_full_page)
+            && !self.state.ui.mode.embed
+        {
+            return self.state.open_in_full_page(step, run);
+        }
         let entry = lesson.map(|index| &study.curriculum.lessons[index]);
         let title = entry.map_or(&study.curriculum.title, |entry| &entry.lesson.title);
         study.title = title.as_str().into();
@@ -89,8 +102,9 @@ impl Course<'_> {
         let restarts = !self.is_return && state.ui.place.study.as_ref().is_some_and(is_open);
         let hides_stage = study.page != CoursePage::Contents || study.asks_name;
         state.leave_page();
-        for key in [Bookmarks::PAGE, Bookmarks::key(study.section())] {
-            state.bookmarks.set(key, &study.link);
+        state.bookmarks.set(Bookmarks::PAGE, &study.link);
+        if !study.is_tour() {
+            (state.bookmarks).set(Bookmarks::key(study.section()), &study.link);
         }
         state.ui.place.study = Some(study);
         state.ui.side.panel = Panel::Lesson;

@@ -63,7 +63,6 @@ impl State {
         self.navigate(&Navigation::Restart);
         self.playback
             .set_playing(!self.ui.preferences.reduced_motion);
-        self.start_tour();
         self.restore_bottom_panel();
     }
 

@@ -20,7 +20,7 @@ use serde_json::json;
 use std::rc::Rc;
 
 /// The milliseconds of a frame that the background runs may take.
-const SLICE_MS: f64 = 12.0;
+pub(super) const SLICE_MS: f64 = 12.0;
 
 /// Whether the step's unmodified runs have finished, with an outcome or an error.
 const fn is_evaluated(study: &Study) -> bool {
@@ -71,12 +71,12 @@ fn recorded_stars(study: &Study, step: &Rc<Step>) -> Option<u8> {
 
 impl State {
     /// The open step, with a copy of the course's state.
-    fn current_step(&self) -> Option<(Rc<Step>, Study)> {
+    pub(super) fn current_step(&self) -> Option<(Rc<Step>, Study)> {
         let study = self.ui.place.study.as_ref()?;
         Some((Rc::clone(study.step()?), study.clone()))
     }
 
-    fn set_phase(&mut self, phase: Phase) {
+    pub(super) fn set_phase(&mut self, phase: Phase) {
         self.update_study(|study| study.phase = phase);
     }
 
@@ -85,6 +85,9 @@ impl State {
         let Some((step, _)) = self.current_step() else {
             return;
         };
+        if self.ui.screen().is_some() {
+            return self.advance_screen(&step);
+        }
         self.on_scenario_change(&step);
         let stop = self.deadline(SLICE_MS);
         self.evaluate(&step, &mut || !stop.passed());

@@ -12,7 +12,7 @@ use quorumscope_core::course::{library, prebuilt};
 thread_local! {
     /// The saved progress by curriculum; the built-in ones share the empty name.
     pub(super) static SAVED: RefCell<BTreeMap<String, Progress>> = RefCell::default();
-    static BUILT_IN: [Curriculum; 2] = prebuilt::OUTLINES.map(library::course_with);
+    static BUILT_IN: Vec<Curriculum> = Vec::from_iter(prebuilt::OUTLINES.into_iter().chain([library::TOUR]).map(library::course_with));
 }
 
 fn key(curriculum: &Curriculum) -> String {

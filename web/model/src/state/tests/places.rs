@@ -16,6 +16,7 @@ fn every_chapter_opens_by_its_file_name_and_an_unknown_one_is_reported() {
         let page = Page::open(&format!("?chapter={name}&step=0"));
         match name {
             "labs" => assert_eq!(page.notice(), ""),
+            "tour" => assert!(page.study().is_tour()),
             "index" | "retired" => assert!(page.notice().contains(name)),
             _ => assert_eq!(
                 *page.browser.title.borrow(),

@@ -46,17 +46,6 @@ fn only_dialogs_that_compute_pause_the_run() {
 }
 
 #[test]
-fn the_tour_stops_a_first_visit_and_is_not_repeated() {
-    let mut page = Page::open("");
-    page.settle();
-    assert!(page.state.view.ui.tour.unwrap().stop.is_some());
-    // This ends the tour, and would start that of the same system in the same update.
-    page.act(Change::System(page.state.view.scenario.spec.name.into()));
-    assert_eq!(page.state.view.ui.tour, None);
-    assert_eq!(Page::open_in(&page.browser, "").state.view.ui.tour, None);
-}
-
-#[test]
 fn saved_panels_open_on_a_plain_visit_only() {
     let mut page = Page::open("");
     page.act(UiAction::OpenPanel(Panel::Log));
@@ -164,16 +153,6 @@ fn playback_loops_as_the_address_or_the_marks_say() {
     }
     page.act(Navigation::Toggle);
     assert_loops(&mut page, 100_000, 150_000);
-}
-
-#[test]
-fn seeking_dismisses_a_stop_of_the_tour() {
-    let stop = |page: &Page| page.state.view.ui.tour.and_then(|it| it.stop);
-    let mut page = Page::open("");
-    page.settle();
-    assert!(stop(&page).is_some());
-    page.act(Navigation::Seek(Time(900_000)));
-    assert!(stop(&page).is_none() && page.state.view.caption.is_some());
 }
 
 #[test]

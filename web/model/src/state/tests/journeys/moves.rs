@@ -96,7 +96,8 @@ impl Dice {
             (0 | 1, Some(lesson)) => CourseAction::Open(CoursePage::Step(lesson, self.below(5))),
             (2, Some(lesson)) => CourseAction::Open(CoursePage::Introduction(lesson)),
             (0, _) => CourseAction::Find(
-                self.pick(&["pbft", "one-service", "lab-echo"]).into(),
+                self.pick(&["pbft", "one-service", "lab-echo", "tour"])
+                    .into(),
                 self.below(2),
             ),
             (1 | 3, _) => CourseAction::OpenLink(assignment(HOMEWORK, self.pick(&[1, 4])).into()),
@@ -114,6 +115,9 @@ impl Dice {
             .and_then(|it| it.step())
             .map(|it| &it.task);
         match (self.below(10), task) {
+            (0..=3, _) if ui.screen().is_some() => {
+                Change::Study(CourseAction::Try(self.below(8))).into()
+            }
             (0 | 1, Some(Task::Choice(_))) => {
                 Change::Study(CourseAction::Choose(self.below(2))).into()
             }

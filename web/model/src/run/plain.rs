@@ -1,0 +1,328 @@
+//! The plain stage: two rows of cards, which tell how the run's first decision comes about.
+
+use super::colours::request_at;
+use super::present::{Actor, Present};
+use quorumscope_core::analysis::operations::Operations;
+use quorumscope_core::course::lesson::Detail;
+use quorumscope_core::engine::fault::behaviours::SILENT;
+use quorumscope_core::engine::model::protocol::{Label, NodeId, Op};
+use quorumscope_core::engine::model::stage::Hue;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::text::template::capital;
+use quorumscope_core::engine::trace::{Event, EventKind};
+use quorumscope_core::engine::world::World;
+use quorumscope_core::t;
+
+/// The first decision is looked for among this many events.
+const MAX_EVENTS: usize = 5_000;
+
+/// A request, as it is shown.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Request {
+    /// Its display name.
+    pub name: String,
+    /// Its colour.
+    pub hue: Hue,
+}
+
+impl Request {
+    fn named(name: String, present: &Present) -> Self {
+        let hue = request_at(&name, present).map_or(Hue::SLATE, |it| it.1);
+        Self { name, hue }
+    }
+
+    fn of(op: Op, world: &dyn World, present: &Present) -> Self {
+        Self::named(Operations::of(world).compact(&op.to_string()), present)
+    }
+
+    /// The first request of the client with this index.
+    #[must_use]
+    pub fn of_client(index: usize, world: &dyn World, present: &Present) -> Self {
+        let client = NodeId((present.servers() + index) as u16);
+        Self::of(Op::plain(client, 1, false), world, present)
+    }
+
+    /// Whether its shape is round, so that two requests differ in more than colour.
+    #[must_use]
+    pub fn is_round(&self) -> bool {
+        self.hue == Hue::ORANGE
+    }
+}
+
+/// The votes that a server holds for the request that it has voted for.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Votes {
+    /// That request; `None` before any proposal.
+    pub request: Option<Request>,
+    /// The voters in order of arrival, up to a quorum, and whether each is Byzantine.
+    pub voters: Vec<(NodeId, bool)>,
+    /// The size of a quorum.
+    pub needed: usize,
+}
+
+/// For how long a timer has run, and its length. Both are zero until it is set.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub struct Timer {
+    /// The milliseconds until now, or until it was stopped.
+    pub passed_ms: f64,
+    /// The milliseconds after which it expires.
+    pub length_ms: f64,
+}
+
+impl Timer {
+    fn of(node: NodeId, world: &dyn World, present: &Present) -> Option<Self> {
+        let mut own = past(world).filter(|event| event.node == node);
+        let (name, from, until) = own.find_map(|event| match event.what {
+            EventKind::TimerSet { timer, until } => Some((timer, event.at, until)),
+            _ => None,
+        })?;
+        let stop =
+            own.find(|it| matches!(it.what, EventKind::TimerCancelled { timer } if timer == name));
+        let end = stop.map_or(present.now, |event| event.at).min(until);
+        Some(Self {
+            passed_ms: end.since(from).ms(),
+            length_ms: until.since(from).ms(),
+        })
+    }
+
+    /// The time that has passed, such as `400 of 1000 ms`; `None` until it is set.
+    #[must_use]
+    pub fn text(&self) -> Option<String> {
+        let [passed, length] = [self.passed_ms, self.length_ms].map(|it| it as u64);
+        (length > 0).then(|| t!("{passed} of {length} ms", passed, length))
+    }
+}
+
+/// The card of a node.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Card {
+    /// The node.
+    pub node: NodeId,
+    /// Its name.
+    pub name: String,
+    /// Its role in the run, such as `leader`; may be empty.
+    pub role: &'static str,
+    /// Whether it is Byzantine.
+    pub is_traitor: bool,
+    /// Whether it is down.
+    pub is_down: bool,
+    /// Its votes, if they are shown.
+    pub votes: Option<Votes>,
+    /// Its first timer, if that is shown.
+    pub timer: Option<Timer>,
+    /// The request that it executed first.
+    pub executed: Option<Request>,
+    /// Its state while it has executed nothing; may be empty.
+    pub state: &'static str,
+}
+
+impl Card {
+    /// All that it shows, for a screen reader.
+    #[must_use]
+    pub fn spoken(&self, present: &Present) -> String {
+        let mut parts = vec![self.name.clone(), self.role.into(), self.state.into()];
+        if let Some(votes) = &self.votes
+            && let Some(request) = &votes.request
+        {
+            let voters = votes.voters.iter().map(|it| present.membership.name(it.0));
+            parts.push(t!(
+                "{held} of {needed} votes for {request}: {voters}",
+                held = votes.voters.len(),
+                needed = votes.needed,
+                request = request.name,
+                voters = voters.collect::<Vec<_>>().join(", ")
+            ));
+        }
+        parts.extend(self.timer.and_then(|it| it.text()));
+        let executed = self.executed.as_ref();
+        parts.extend(executed.map(|it| t!("has recorded {request}", request = it.name)));
+        parts.retain(|part| !part.is_empty());
+        parts.join(". ")
+    }
+}
+
+/// A proposal or a vote, as it left or reached a node.
+struct Statement {
+    at: NodeId,
+    from: NodeId,
+    label: Label,
+    value: u64,
+}
+
+fn past(world: &dyn World) -> impl Iterator<Item = &Event> {
+    let first = world.event_log().events.iter().take(MAX_EVENTS);
+    first.take_while(|event| event.id < world.events())
+}
+
+/// The proposals and votes so far, in order.
+fn statements(world: &dyn World) -> impl Iterator<Item = Statement> {
+    let (log, values) = (world.event_log(), world.scenario().spec.extensions().values);
+    past(world).filter_map(move |event| {
+        let (from, kind, label) = match event.what {
+            EventKind::Sent { kind, label, .. } => (event.node, kind, label),
+            EventKind::Delivered(it) => (it.from, it.kind, it.label),
+            _ => return None,
+        };
+        Some(Statement {
+            at: event.node,
+            from,
+            label,
+            value: (values?.stated)(log, kind, label)?,
+        })
+    })
+}
+
+fn votes(node: NodeId, world: &dyn World, present: &Present) -> Option<Votes> {
+    let (scenario, mut votes) = (world.scenario(), Votes::default());
+    let values = scenario.spec.extensions().values?;
+    votes.needed = scenario.quorums()?.quorum as usize;
+    let own = statements(world).find(|it| it.at == node && it.from == node);
+    let Some(first) = own.or_else(|| statements(world).find(|it| it.at == node)) else {
+        return Some(votes);
+    };
+    let matches =
+        |it: &Statement| it.value == first.value && it.label.sequence == first.label.sequence;
+    for it in statements(world).filter(|it| it.at == node && matches(it)) {
+        let voter = (it.from, is_traitor(it.from, scenario));
+        if !votes.voters.contains(&voter) && votes.voters.len() < votes.needed {
+            votes.voters.push(voter);
+        }
+    }
+    let name = (values.name)(world, first.value).1.full;
+    votes.request = Some(Request::named(name, present));
+    Some(votes)
+}
+
+fn is_traitor(node: NodeId, scenario: &Scenario) -> bool {
+    scenario.script.iter().any(|it| it.corrupts(node).is_some())
+}
+
+/// The nodes of the upper and of the lower row. Above are the clients that have names, or else the
+/// traitors, or else the first server. Below are the other servers.
+fn rows(scenario: &Scenario) -> [Vec<NodeId>; 2] {
+    let clients = (scenario.servers()..scenario.total_nodes()).map(NodeId);
+    let named = clients.filter(|it| scenario.cast.explicit_name(*it).is_some());
+    let servers = (0..scenario.servers()).map(NodeId);
+    let traitors = servers.clone().filter(|it| is_traitor(*it, scenario));
+    let candidates = [named.collect(), traitors.collect(), vec![NodeId(0)]];
+    let upper = candidates.into_iter().find(|it: &Vec<_>| !it.is_empty());
+    let upper = upper.unwrap_or_default();
+    let lower = servers.filter(|it| !upper.contains(it)).collect();
+    [upper, lower]
+}
+
+/// A node's name and its role. A traitor that `is_marked` has that word as the one or the other.
+fn titles(actor: &Actor, is_marked: bool, world: &dyn World) -> (String, &'static str) {
+    let (scenario, summary) = (world.scenario(), actor.summary);
+    let is_named = scenario.cast.explicit_name(actor.id).is_some();
+    let has_led = || {
+        statements(world)
+            .next()
+            .is_some_and(|it| it.from == actor.id)
+    };
+    let mut own = scenario
+        .script
+        .iter()
+        .filter(|it| it.corrupts(actor.id).is_some());
+    let role = match (summary.leads, is_marked && is_named) {
+        _ if actor.client || scenario.servers() == 1 => "",
+        (true, true) => t!("leader and traitor"),
+        (false, true) => t!("traitor"),
+        _ if own.any(|it| it.args.name("behaviour") == Some(SILENT.name)) => t!("silent"),
+        (true, _) => t!("leader"),
+        _ if has_led() => t!("former leader"),
+        _ => "",
+    };
+    match is_marked && !is_named {
+        true => (capital(t!("traitor")), role),
+        false => (capital(&scenario.cast.name(actor.id)), role),
+    }
+}
+
+/// The two rows of cards. Before the run `has_begun`, they show no progress.
+#[must_use]
+pub fn cards(
+    world: &dyn World,
+    present: &Present,
+    details: &[Detail],
+    has_begun: bool,
+) -> [Vec<Card>; 2] {
+    let [upper, lower] = rows(world.scenario());
+    let card = |&node: &NodeId| {
+        let actor = &present.actors[node.index()];
+        let (status, is_traitor) = (actor.status, is_traitor(node, world.scenario()));
+        let shows = |detail| details.contains(&detail) && !is_traitor && !actor.client;
+        let (name, role) = titles(
+            actor,
+            is_traitor && details.contains(&Detail::Traitors),
+            world,
+        );
+        let executed = world.executed(node);
+        let executed = executed.iter().find_map(|it| it.ops.first().copied());
+        let executed = executed.filter(|_| has_begun && !is_traitor);
+        let timer = (shows(Detail::Timer) && lower.contains(&node)).then(|| {
+            Timer::of(node, world, present)
+                .filter(|_| has_begun)
+                .unwrap_or_default()
+        });
+        let has_expired =
+            timer.is_some_and(|it| it.length_ms > 0.0 && it.passed_ms >= it.length_ms);
+        Card {
+            node,
+            name,
+            role,
+            is_traitor,
+            is_down: !status.up,
+            votes: shows(Detail::Votes)
+                .then(|| votes(node, world, present))
+                .flatten(),
+            timer,
+            executed: executed.map(|op| Request::of(op, world, present)),
+            state: match executed {
+                _ if !status.up => t!("crashed"),
+                Some(_) => "",
+                _ if is_traitor || actor.client && !has_begun => "",
+                _ if !has_begun => t!("no record"),
+                _ if actor.client && actor.summary.done > 0 => t!("got an answer"),
+                _ if has_expired => t!("time is up"),
+                None => t!("waiting"),
+            },
+        }
+    };
+    [&upper, &lower].map(|row| row.iter().map(card).collect())
+}
+
+/// A message in flight.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Flight {
+    /// Its sender and its recipient.
+    pub ends: [NodeId; 2],
+    /// The part of its way that it has covered, from 0 to 1.
+    pub progress: f32,
+    /// The request that it is about, if any.
+    pub request: Option<Request>,
+}
+
+/// The messages in flight at `micros`, without routine ones and those about later decisions.
+#[must_use]
+pub fn flights(world: &dyn World, present: &Present, micros: u64) -> Vec<Flight> {
+    let first = statements(world).next().map(|it| it.label.sequence);
+    let (log, values) = (world.event_log(), present.spec.extensions().values);
+    let mut shown = Vec::new();
+    for (index, flight) in present.flights.iter().enumerate() {
+        let it = &flight.transit;
+        let states = values.and_then(|values| (values.stated)(log, it.kind, it.label));
+        let is_later = states.is_some() && Some(it.label.sequence) != first;
+        if is_later || present.board.labels.get(index).is_some_and(|it| it.faint) {
+            continue;
+        }
+        let length = flight.lands.since(it.sent).0.max(1);
+        let request = Operations::of(world).carried(it);
+        shown.push(Flight {
+            ends: [it.from, it.to],
+            progress: (micros.saturating_sub(it.sent.0) as f32 / length as f32).min(1.0),
+            request: request.map(|op| Request::of(op, world, present)),
+        });
+    }
+    shown
+}

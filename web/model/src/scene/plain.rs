@@ -1,0 +1,90 @@
+//! Draws the links and the messages of the plain stage, between cards that the page lays out.
+
+use super::measure::width;
+use super::{Ink, Scene, Seg};
+use crate::geometry::{Point, Rect, at};
+use crate::run::plain::{Flight, Request};
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::model::stage::Hue;
+
+/// Messages on their way down carry their request's name if at most this many are in flight.
+const MAX_NAMED: usize = 6;
+const TEXT_SIZE: f32 = 14.0;
+
+/// A quadratic Bézier curve.
+struct Curve([Point; 3]);
+
+impl Curve {
+    /// The way between two cards: between the rows, or else in an arc below their row.
+    fn between(from: Rect, to: Rect, height: f32) -> Self {
+        let foot = |card: Rect| at(card.center().x, card.bottom());
+        if from.y >= to.bottom() {
+            let Self([a, b, c]) = Self::between(to, from, height);
+            return Self([c, b, a]);
+        }
+        let start = foot(from);
+        if to.y >= from.bottom() {
+            let end = at(to.center().x, to.y);
+            return Self([start, at(end.x, start.y + (end.y - start.y) * 0.25), end]);
+        }
+        let (end, room) = (foot(to), 2.0 * (height - start.y - 8.0));
+        let depth = (20.0 + (end.x - start.x).abs() * 0.25).min(room);
+        Self([start, start.lerp(end, 0.5).offset(0.0, depth), end])
+    }
+
+    fn at(&self, part: f32) -> Point {
+        let [a, b, c] = self.0;
+        a.lerp(b, part).lerp(b.lerp(c, part), part)
+    }
+
+    fn draw(&self, scene: &mut Scene) {
+        let [a, b, c] = self.0;
+        let segs = vec![Seg::Move(a), Seg::Quad(b, c)];
+        scene.path(segs, None, Some((Ink::Edge, 1.0))).faded(0.5);
+    }
+}
+
+/// Draws the picture behind the `cards`, on a stage of this height. The cards of the lower row are
+/// joined too if they `confer`.
+#[must_use]
+pub fn draw(cards: &[(NodeId, Rect)], flights: &[Flight], height: f32, confer: bool) -> Scene {
+    let (mut scene, mut messages) = (Scene::default(), Scene::default());
+    let is_lower = |card: &Rect| cards.iter().any(|it| card.y >= it.1.bottom());
+    for (node, one) in cards {
+        for (peer, other) in cards.iter().filter(|it| is_lower(&it.1)) {
+            if !is_lower(one) || confer && node < peer {
+                Curve::between(*one, *other, height).draw(&mut scene);
+            }
+        }
+    }
+    let card = |node| Some(cards.iter().find(|it| it.0 == node)?.1);
+    let visible = flights
+        .iter()
+        .filter_map(|it| Some((it, card(it.ends[0])?, card(it.ends[1])?)));
+    let visible: Vec<_> = visible.collect();
+    for (flight, from, to) in &visible {
+        let curve = Curve::between(*from, *to, height);
+        let (middle, request) = (curve.at(flight.progress), flight.request.as_ref());
+        let hue = request.map_or(Hue::SLATE, |it| it.hue).0;
+        let name = request.filter(|_| visible.len() <= MAX_NAMED && to.y >= from.bottom());
+        let size = name.map_or((13.0, 13.0), |it| {
+            (width(&it.name, TEXT_SIZE, true) + 18.0, 26.0)
+        });
+        let corner = match request.is_none_or(Request::is_round) {
+            true => size.1,
+            false => 3.0,
+        };
+        let bounds = Rect::from_center(middle, size);
+        messages.rounded_rect(
+            bounds,
+            corner,
+            Some(Ink::Kind(hue)),
+            Some((Ink::Paper, 1.0)),
+        );
+        if let Some(request) = name {
+            messages.bold(middle, &request.name, TEXT_SIZE, Ink::OnKind(hue));
+        }
+    }
+    scene.append(&mut messages);
+    scene
+}

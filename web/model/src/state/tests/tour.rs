@@ -1,0 +1,185 @@
+//! The tour: every choice that a visitor has, and the ways in and out.
+
+use super::*;
+use crate::run::plain::{self, Card, Request};
+use crate::study::{CourseAction, CoursePage, Phase, Section};
+use crate::ui::Panel;
+use quorumscope_core::export::link;
+
+impl Page {
+    /// Plays a choice at normal speed, and returns the text of its result.
+    fn try_choice(&mut self, choice: usize) -> String {
+        self.act(Change::Study(CourseAction::Try(choice)));
+        // Ten seconds, since playback counts at most 60 ms for a frame.
+        for _ in 0..167 {
+            self.frame();
+        }
+        let study = self.study();
+        assert!(
+            matches!(study.phase, Phase::Explained(_)),
+            "{:?}",
+            study.phase
+        );
+        let outcome = study.runs.attempt.as_ref().unwrap();
+        assert_eq!(self.now(), outcome.stop);
+        let text = study.step().unwrap().result_text(outcome.result);
+        text.plain(&outcome.figures)
+    }
+
+    fn cards(&self) -> [Vec<Card>; 2] {
+        let view = &self.state.view;
+        let details = &view.ui.screen().unwrap().details;
+        (view.reader).with_world(|it| plain::cards(it, &view.present, details, true))
+    }
+
+    /// For each correct server: its votes, how many of them are traitors', and what it executed.
+    fn tallies(&self) -> Vec<(usize, usize, String)> {
+        let tally = |card: &Card| {
+            let voters = card.votes.as_ref().map_or(&[][..], |it| &it.voters);
+            let executed = card.executed.as_ref().map_or("", |it| &it.name);
+            let traitors = voters.iter().filter(|it| it.1).count();
+            (voters.len(), traitors, executed.into())
+        };
+        self.cards()[1].iter().map(tally).collect()
+    }
+}
+
+fn screen(number: usize) -> Page {
+    let mut page = Page::open(&format!("?tour&step={number}"));
+    page.settle();
+    let ignored = link::warnings(&page.browser.address(), page.state.view.scenario.spec);
+    assert_eq!(ignored, [""; 0]);
+    page
+}
+
+#[test]
+fn one_server_answers_unless_it_crashes() {
+    let mut page = screen(1);
+    assert!(page.try_choice(0).contains("has recorded"));
+    assert_eq!(page.cards()[0][0].state, "got an answer");
+    assert_eq!(page.tallies(), [(0, 0, "pay A".into())]);
+    assert!(page.try_choice(1).starts_with("No answer"));
+    assert_eq!(page.cards().map(|it| it[0].state), ["waiting", "crashed"]);
+}
+
+#[test]
+fn each_lie_has_the_result_that_its_text_states() {
+    for (step, traitors, quorum) in [(2, 1, 0), (3, 1, 3), (4, 2, 3)] {
+        let (mut page, correct) = (screen(step), 4 - traitors);
+        for choice in 0..1 << correct {
+            let text = page.try_choice(choice);
+            let view = &page.state.view;
+            let told = (0..correct).map(|bit| {
+                let request = |it: &_| Request::of_client(choice >> bit & 1, it, &view.present);
+                view.reader.with_world(request).name
+            });
+            let told: Vec<_> = told.collect();
+            let is_lie = told.iter().any(|it| *it != told[0]);
+            let expected = told.iter().map(|name| {
+                let votes = traitors + told.iter().filter(|it| *it == name).count();
+                let executed = if votes >= quorum { name } else { "" };
+                (votes.min(quorum), traitors.min(quorum), executed.into())
+            });
+            let expected: Vec<(_, _, String)> = expected.collect();
+            let mut found = page.tallies();
+            // Without a lie there are votes to spare, so the accomplice's may come too late.
+            for it in found.iter_mut().filter(|it| !is_lie && it.1 == 1) {
+                it.1 = traitors;
+            }
+            assert_eq!(found, expected, "screen {step}, choice {choice}");
+            let is_paid = |name| expected.iter().any(|it| it.2 == name);
+            let is_twice = is_paid("pay A") && is_paid("pay B");
+            assert_eq!(text.contains("pent twice"), is_twice, "{text}");
+            assert_eq!(is_twice, is_lie && step != 3);
+            assert_eq!(text.contains("Tell them different things"), !is_lie);
+        }
+    }
+}
+
+#[test]
+fn five_replicas_stall_six_fork_and_seven_survive() {
+    let mut page = screen(5);
+    let (a, b) = ("pay A", "pay B");
+    for (choice, words, quorum, expected) in [
+        (0, "Five are too few", 4, &[(3, 0, ""); 3][..]),
+        (
+            1,
+            "Six are too few",
+            4,
+            &[(4, 2, a), (4, 2, a), (4, 2, b), (4, 2, b)],
+        ),
+        (
+            2,
+            "Seven work",
+            5,
+            &[(5, 2, a), (5, 2, a), (5, 2, a), (4, 2, ""), (4, 2, "")],
+        ),
+    ] {
+        assert!(page.try_choice(choice).contains(words));
+        let expected = expected.iter().map(|it| (it.0, it.1, it.2.to_owned()));
+        assert_eq!(page.tallies(), Vec::from_iter(expected));
+        assert_eq!(page.cards()[1][0].votes.as_ref().unwrap().needed, quorum);
+    }
+}
+
+#[test]
+fn only_the_highest_latency_replaces_the_leader() {
+    let mut page = screen(6);
+    for (choice, roles) in [["leader", ""], ["leader", ""], ["former leader", "leader"]]
+        .iter()
+        .enumerate()
+    {
+        assert_eq!(page.try_choice(choice).contains("replaced"), choice == 2);
+        assert_eq!(page.cards().map(|it| it[0].role), *roles);
+        let waited = format!("{} of 1000 ms", [400, 800, 1000][choice]);
+        assert_eq!(page.cards()[1][2].timer.unwrap().text(), Some(waited));
+    }
+}
+
+#[test]
+fn the_last_screen_is_the_full_page_and_back_returns_to_the_tour() {
+    let mut page = screen(6);
+    page.try_choice(2);
+    page.learn(CourseAction::Open(CoursePage::Step(0, 6)));
+    for page in [&page, &page.reload(), &screen(7), &screen(99)] {
+        let view = &page.state.view;
+        assert_eq!(view.ui.shown_panel(), Some(Panel::Overview));
+        assert!(view.scenario.title().contains("pBFT"));
+        assert_eq!((view.scenario.servers(), page.faults()), (7, 2));
+    }
+    assert!(page.go(-1));
+    assert_eq!(page.study().page, CoursePage::Step(0, 5));
+    assert!(matches!(page.study().phase, Phase::Explained(_)));
+}
+
+#[test]
+fn the_tour_leaves_no_trace_in_the_course() {
+    course::SAVED.take();
+    let mut page = Page::open("?tour&keyword=ds27");
+    page.try_choice(0);
+    assert!(page.browser.address().ends_with("?tour&step=1"));
+    assert!(course::SAVED.with_borrow(BTreeMap::is_empty));
+    page.learn(CourseAction::GoTo(Section::Course));
+    assert!(!page.study().is_tour());
+}
+
+#[test]
+fn a_frame_stays_in_the_tour_and_reduced_motion_goes_straight_to_the_result() {
+    let mut page = Page::open("?tour&step=7&embed=1&motion=0");
+    page.learn(CourseAction::Try(0));
+    for _ in 0..3 {
+        assert!(!page.state.playback.playing);
+        page.frame();
+    }
+    assert!(matches!(page.study().phase, Phase::Explained(_)));
+}
+
+#[test]
+fn a_choice_may_come_before_the_runs_are_evaluated_or_during_another() {
+    let mut page = Page::open_in(&Browser::slow(), "?tour&step=5");
+    page.learn(CourseAction::Try(0));
+    page.learn(CourseAction::Try(1));
+    page.settle();
+    assert_eq!(page.study().runs.attempt.as_ref().unwrap().result, Some(2));
+    assert_eq!(page.state.view.scenario.servers(), 6);
+}

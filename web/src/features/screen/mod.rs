@@ -1,0 +1,172 @@
+//! A lesson's step in the plain layout: a text, a plain stage and the step's own controls.
+
+mod controls;
+mod painter;
+mod stage;
+
+use crate::browser::theme::Theme;
+use crate::browser::{app, window};
+use crate::features::{Feature, Slot};
+use crate::widgets::lesson::prose::{Images, prose};
+use crate::widgets::{PageContext, home_link};
+use gloo_events::EventListener;
+use quorumscope_core::course::lesson::{Figures, Lesson, Screen, Step};
+use quorumscope_core::t;
+use quorumscope_model::action::{Change, External};
+use quorumscope_model::state::State;
+use quorumscope_model::study::{CourseAction, CoursePage, Phase, Section, Study};
+use std::rc::Rc;
+use web_sys::HtmlElement;
+use yew::prelude::*;
+
+pub(super) struct Entry;
+
+impl Feature for Entry {
+    fn style(&self) -> &'static str {
+        include_str!("style.css")
+    }
+
+    fn view(&self, slot: Slot, context: &PageContext) -> Option<Html> {
+        let page = Page::of(context).filter(|_| slot == Slot::Screen)?;
+        Some(html! { <OneScreen key={Rc::clone(&page.study.link)} ..context.clone() /> })
+    }
+
+    fn paint(&self, state: &mut State, theme: &Rc<Theme>) {
+        painter::paint(state, theme);
+    }
+}
+
+/// The open screen, and its place in its lesson.
+struct Page<'a> {
+    context: &'a PageContext,
+    study: &'a Study,
+    lesson: &'a Lesson,
+    step: &'a Step,
+    screen: &'a Screen,
+    /// The indices of the lesson and of the step.
+    place: (usize, usize),
+}
+
+impl<'a> Page<'a> {
+    fn of(context: &'a PageContext) -> Option<Self> {
+        let (screen, study) = (
+            context.view.ui.screen()?,
+            context.view.ui.place.study.as_ref()?,
+        );
+        let CoursePage::Step(lesson, step) = study.page else {
+            return None;
+        };
+        Some(Self {
+            context,
+            study,
+            lesson: &study.curriculum.lessons[lesson].lesson,
+            step: study.step()?,
+            screen,
+            place: (lesson, step),
+        })
+    }
+
+    fn act<E: 'static>(&self, action: CourseAction) -> Callback<E> {
+        self.context.on(Change::Study(action))
+    }
+
+    fn open<E: 'static>(&self, step: usize) -> Callback<E> {
+        self.act(CourseAction::Open(CoursePage::Step(self.place.0, step)))
+    }
+
+    const fn has_result(&self) -> bool {
+        matches!(self.study.phase, Phase::Explained(_))
+    }
+
+    /// A dot for each step, and the way out.
+    fn bar(&self) -> Html {
+        let steps = &self.lesson.steps;
+        let dot = |(index, step): (usize, &Rc<Step>)| {
+            let (number, all) = (index + 1, steps.len());
+            let label = t!(
+                "Step {number} of {all}: {title}",
+                number,
+                all,
+                title = step.title
+            );
+            let current = (index == self.place.1).then_some("step");
+            let class = (index < self.place.1).then_some("past");
+            html! { <li><button type="button" {class} aria-label={label} aria-current={current} onclick={self.open(index)}></button></li> }
+        };
+        let mut later = steps.iter().enumerate().skip(self.place.1);
+        let skip = match later.find(|it| it.1.screen().is_none()) {
+            _ if self.study.is_tour() => self.act(CourseAction::GoTo(Section::Explore)),
+            found => self.open(found.map_or(steps.len(), |it| it.0)),
+        };
+        html! {
+            <div class="screen-bar">
+                <ol aria-label={t!("Steps")}>{ for steps.iter().enumerate().map(dot) }</ol>
+                if self.context.view.ui.mode.embed && self.study.is_tour() {
+                    { home_link(&self.context.view.place_link) }
+                } else {
+                    <button type="button" class="button bare" onclick={skip}>{ t!("Skip") }</button>
+                }
+            </div>
+        }
+    }
+
+    /// The question, or the text of the result once the run has come to it.
+    fn text(&self) -> Html {
+        let (runs, none) = (&self.study.runs, Figures::default());
+        if let Some(problem) = &runs.problem {
+            return html! { <p>{ problem.to_string() }</p> };
+        }
+        let file = self.study.curriculum.lessons[self.place.0].file.as_deref();
+        let images = Images::of(self.study.own.as_ref(), file);
+        let attempt = runs.attempt.as_deref().filter(|_| self.has_result());
+        let result = attempt.map(|it| (self.step.result_text(it.result), &it.figures));
+        match result.filter(|it| !it.0.is_empty()) {
+            Some((text, figures)) => {
+                html! { <div key="result">{ prose(&text, figures, &images) }</div> }
+            }
+            None => {
+                let figures = runs.outcome.as_deref().map_or(&none, |it| &it.figures);
+                html! { <div key="question">{ prose(&self.step.question, figures, &images) }</div> }
+            }
+        }
+    }
+}
+
+/// One step. Its text takes the focus, and is read out again when the result replaces it.
+#[component]
+fn OneScreen(context: &PageContext) -> Html {
+    let text = use_node_ref();
+    use_effect_with((), {
+        let text = text.clone();
+        move |()| {
+            // A frame must not take the focus from its host page.
+            let is_in_use = window::document().is_some_and(|it| it.has_focus() == Ok(true));
+            if let Some(text) = text.cast::<HtmlElement>().filter(|_| is_in_use) {
+                drop(text.focus());
+            }
+            let repaint = |_: &Event| app::send(External::Repaint);
+            let listener = web_sys::window().map(|it| EventListener::new(&it, "resize", repaint));
+            move || drop(listener)
+        }
+    });
+    let Some(page) = Page::of(context) else {
+        return Html::default();
+    };
+    let is_busy = matches!(page.study.phase, Phase::Evaluating(_) | Phase::Running(_));
+    let state = match page.study.phase {
+        _ if is_busy => "playing",
+        Phase::Open => "open",
+        _ => "result",
+    };
+    html! {
+        <main class="screen" data-state={state} lang={page.lesson.language.clone()}>
+            { page.bar() }
+            <div ref={text} class="screen-text" tabindex="-1">
+                <h1 class={(!page.screen.opens_full_page).then_some("visually-hidden")}>{ &page.step.title }</h1>
+                <div aria-live="polite" aria-atomic="true">{ page.text() }</div>
+            </div>
+            { stage::stage(&page, is_busy) }
+            { controls::controls(&page) }
+        </main>
+    }
+}

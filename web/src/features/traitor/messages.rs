@@ -1,0 +1,90 @@
+//! The copies of a Byzantine node's held message, as buttons on their links.
+
+use crate::widgets::PageContext;
+use crate::widgets::tell::tell;
+use quorumscope_core::t;
+use quorumscope_model::action::UiAction;
+use quorumscope_model::geometry::Rect;
+use quorumscope_model::run::intercepted::first;
+use quorumscope_model::scene::node_button::on_links;
+use quorumscope_model::text::hundredths;
+use quorumscope_model::view::View;
+use yew::prelude::*;
+
+/// The room for a button, in CSS pixels at the default text size.
+const BUTTON: (f32, f32) = (92.0, 48.0);
+
+/// What each recipient is to get; at first, the genuine message.
+pub(super) fn chosen(view: &View) -> Vec<&'static str> {
+    let pending = first(view.pending_choices());
+    let id = pending.first().map(|held| held.transit.message);
+    // Another run may hold a message with the same number.
+    let fits = |choices: &[&'static str]| {
+        let mut pairs = pending.iter().zip(choices);
+        choices.len() == pending.len() && pairs.all(|(held, it)| held.choices.contains(it))
+    };
+    match &view.ui.tools.told {
+        Some((about, choices)) if Some(*about) == id && fits(choices) => choices.clone(),
+        _ => vec!["genuine"; pending.len()],
+    }
+}
+
+/// A button for each recipient, with that recipient's short name. It steps through the choices.
+fn buttons(context: &PageContext) -> Vec<(String, Html)> {
+    let view = &context.view;
+    let (pending, chosen) = (first(view.pending_choices()), chosen(view));
+    let button = |index: usize| {
+        let (held, now, mut next) = (&pending[index], chosen[index], chosen.clone());
+        let mut later = held.choices.iter().skip_while(|it| **it != now).skip(1);
+        next[index] = later
+            .next()
+            .or(held.choices.first())
+            .copied()
+            .unwrap_or(now);
+        let class = match now {
+            "genuine" => "genuine",
+            "withhold" => "withheld",
+            _ => "forged",
+        };
+        let onclick = context.on(UiAction::Tell((pending[0].transit.message, next)));
+        let (to, content) = (
+            held.transit.to,
+            view.scenario.spec.title_of(now).unwrap_or(now),
+        );
+        let button = tell(&view.name(to), t(content), class.into(), onclick);
+        (view.present.membership.short(to), button)
+    };
+    (0..pending.len()).map(button).collect()
+}
+
+/// Where the buttons lie on the stage, if it has room for them.
+fn places(view: &View) -> Option<Vec<Rect>> {
+    let pending = first(view.pending_choices());
+    let from = pending.first()?.transit.from;
+    let to: Vec<_> = pending.iter().map(|held| held.transit.to).collect();
+    let zoom = view.ui.viewport.scale / view.ui.viewport.text_scale;
+    let size = (BUTTON.0 / zoom, BUTTON.1 / zoom);
+    on_links(from, &to, size, &view.layout()).filter(|_| !view.ui.mode.hidden.contains(&"stage"))
+}
+
+/// The buttons on the stage, for the pointer. The keyboard and screen readers have [`in_row`].
+pub(super) fn on_stage(context: &PageContext) -> Option<Html> {
+    let (view, places) = (&context.view, places(&context.view)?);
+    let placed = |((name, mut button), place): ((String, Html), Rect)| {
+        if let Html::VTag(tag) = &mut button {
+            std::rc::Rc::make_mut(tag).add_attribute("tabindex", "-1");
+        }
+        let middle = [place.center().x, place.center().y];
+        let [x, y] = middle.map(|it| hundredths(it * view.ui.viewport.scale));
+        html! { <div style={format!("left:{x}px;top:{y}px")} data-to={name}>{ button }</div> }
+    };
+    let all = buttons(context).into_iter().zip(places).map(placed);
+    Some(html! { <div class="told" aria-hidden="true">{ for all }</div> })
+}
+
+/// The same buttons in a row. While the stage has them, the row appears only with the focus.
+pub(super) fn in_row(context: &PageContext) -> Html {
+    let class = classes!("told", places(&context.view).map(|_| "spare"));
+    let named = |(name, button)| html! { <div data-to={name}>{ button }</div> };
+    html! { <div {class}>{ for buttons(context).into_iter().map(named) }</div> }
+}

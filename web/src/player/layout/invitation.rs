@@ -1,0 +1,21 @@
+//! What is at stake, and the way into the tour. `index.html` has the same until the player loads.
+
+use crate::widgets::PageContext;
+use quorumscope_core::systems::LISTED;
+use quorumscope_core::t;
+use quorumscope_model::action::commands;
+use yew::prelude::*;
+
+/// The invitation beside or above the first system's run, on a visit by the bare address.
+pub(crate) fn invitation(context: &PageContext) -> Html {
+    let (view, tour) = (&context.view, commands::tour(&context.view));
+    let is_first = view.scenario.spec.name == LISTED[0].name && !view.has_commentary();
+    html! {
+        if view.ui.mode.is_bare && view.ui.place.study.is_none() && is_first {
+            <section class="invitation" aria-label={t!("Tour")}>
+                <p>{ t!("If a server lies, the same coin can be spent twice.") }</p>
+                <button type="button" class="button strong" onclick={context.on_all(tour.actions)}>{ t(tour.title) }</button>
+            </section>
+        }
+    }
+}

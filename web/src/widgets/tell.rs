@@ -1,0 +1,15 @@
+//! The message that a traitor is about to send to one recipient. Each press changes it.
+
+use quorumscope_core::t;
+use yew::prelude::*;
+
+/// The button, which shows what the `recipient` is to get.
+pub(crate) fn tell(
+    recipient: &str,
+    content: &str,
+    class: Classes,
+    onclick: Callback<MouseEvent>,
+) -> Html {
+    let label = t!("{recipient} gets: {content}", recipient, content);
+    html! { <button type="button" class={classes!("tell", class)} aria-label={label} aria-live="polite" {onclick}>{ content }</button> }
+}
