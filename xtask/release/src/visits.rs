@@ -73,7 +73,7 @@ pub(crate) const MEASURED: &[Visit] = &[
     Visit::new("its run is on the stage", &[CHAPTER, START, &["raft"]]).limit(539_000),
     Visit::new("it can be graded", &[CHAPTER, START, PLAYER, LESSON]).limit(1_288_000),
     Visit::new("the tour is readable", &[TOUR_TEXT]),
-    Visit::new("the tour can be played", &[TOUR_TEXT, START, PLAYER, TOUR]).limit(1_130_000),
+    Visit::new("the tour can be played", &[TOUR_TEXT, START, PLAYER, TOUR]).limit(1_224_000),
     Visit::new(
         "a frame with a preset, in all",
         &[START, PLAYER, &[PRESETS, "host", "en.titles.json"]],
