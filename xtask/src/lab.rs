@@ -1,5 +1,5 @@
-//! Builds the files that only the system `own` loads: the JavaScript engine, its polyfills and the
-//! code editor.
+//! Builds the files that are made from npm's packages: the JavaScript engine, its polyfills and the
+//! code editor, which only the system `own` loads, and the land of the world map.
 
 use crate::{project, site, tools};
 use anyhow::Result;
@@ -12,7 +12,9 @@ pub const ENGINE: &str = "quickjs.wasm";
 pub const POLYFILLS: &str = "polyfills.txt";
 /// The file of the code editor.
 pub const EDITOR: &str = "editor.js";
-/// The file with the licences of all three.
+/// The file with the outlines of the land.
+pub const LAND: &str = "land.bin";
+/// The file with the licences of all four.
 pub const LICENCES: &str = "lab-licences.txt";
 /// The copyright notices that the engine's package omits.
 const NOTICE: &str = include_str!("../quickjs-notice.txt");
@@ -33,20 +35,32 @@ pub fn engine() -> Result<(Vec<site::File>, String)> {
     Ok((files, licences))
 }
 
-/// Writes the four files into `folder`.
+/// The file of the land, and its licence notice.
+pub fn land() -> Result<(site::File, String)> {
+    tools::npm_packages()?;
+    let (shell, file) = (project::shell()?, project::target().join(LAND));
+    let licence = cmd!(shell, "node xtask/src/land.mjs {file}").read()?;
+    Ok(((LAND.into(), shell.read_binary_file(file)?), licence))
+}
+
+/// Writes the five files into `folder`.
 pub fn build(folder: &Path) -> Result<()> {
     tools::npm_packages()?;
     let (mut files, licences) = engine()?;
     let (shell, editor) = (project::shell()?, folder.join(EDITOR));
     let bundled = cmd!(shell, "node xtask/src/bundle.mjs {editor}").read()?;
-    files.push((LICENCES.into(), format!("{licences}\n{bundled}\n").into()));
+    let (land, notice) = land()?;
+    let all = format!("{licences}\n{bundled}\n\n{notice}\n");
+    files.extend([land, (LICENCES.into(), all.into())]);
     site::save(&files, folder)
 }
 
 /// Like [`build`], but only warns if npm's packages cannot be installed.
 pub fn build_if_possible(folder: &Path) -> Result<()> {
     if let Err(error) = tools::npm_packages() {
-        eprintln!("warning: the labs are left out of the page, because {error}");
+        eprintln!(
+            "warning: the labs and the land of the map are left out of the page, because {error}"
+        );
         return Ok(());
     }
     build(folder)

@@ -86,6 +86,7 @@ pub fn write(
             ".schema.json",
             lab::POLYFILLS,
             lab::EDITOR,
+            lab::LAND,
             lab::LICENCES,
             LICENCES,
         ]

@@ -12,18 +12,19 @@ use std::path::Path;
 use xtask::boot::{self, Source};
 use xtask::module::{self, Glue, Profile, Variant};
 use xtask::site::{self, Asset};
-use xtask::{policy, project, words};
+use xtask::{lab, policy, project, words};
 
 /// Builds the file; `home` is the URL of the hosted page, which share links point to.
 pub(crate) fn page(variant: Variant, home: Option<&str>, profile: Profile) -> Result<String> {
     let built = module::page(variant, profile)?;
+    let (land, notice) = lab::land()?;
     let parts = Parts {
         home: home.map(str::to_owned),
         icon: read(&project::root().join("static/icon.svg"))?,
         page: Part::bind(&built.page, "page", profile)?,
         worker: Part::bind(&built.worker, "worker", profile)?,
-        licences: licences::of_page()?,
-        words: words::catalogues()?,
+        licences: format!("{}\n{notice}\n", licences::of_page()?),
+        words: [words::catalogues()?, vec![land]].concat(),
     };
     policy::seal(&assemble(&site::source()?, &parts)?)
 }
@@ -35,7 +36,7 @@ struct Parts {
     licences: String,
     page: Part,
     worker: Part,
-    /// The translation catalogues.
+    /// The translation catalogues, and the land.
     words: Vec<site::File>,
 }
 
