@@ -162,11 +162,11 @@ test('between places, each node says where it is, and is moved', async () => {
   await page.getByText('Region of each node').click();
   const place = page.getByLabel('Replica 1', { exact: true });
   await page.getByText('33 ms from replica 0').waitFor();
-  assert.equal(await place.locator('option:checked').innerText(), 'oregon');
+  assert.equal(await place.locator('option:checked').innerText(), 'Oregon');
   await accessible(page, '.side');
-  await place.selectOption('ireland');
+  await place.selectOption('Ireland');
   await page.getByText('33 ms from replica 0').waitFor({ state: 'hidden' });
-  assert.equal(await place.locator('option:checked').innerText(), 'ireland');
+  assert.equal(await place.locator('option:checked').innerText(), 'Ireland');
 });
 
 test('a form shows what it will do, whatever is left out', async () => {

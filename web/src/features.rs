@@ -4,6 +4,7 @@
 mod interface;
 pub(crate) mod loader;
 
+mod atlas;
 mod audit;
 mod authoring;
 mod bound_map;
@@ -77,6 +78,7 @@ loader::table! {
     logs:           Ahead,    MAIN,     [If(|it| it.ui.bottom.panel.has(BottomPanel::Table))];
     outcome:        Ahead,    MAIN,     [If(State::needs_outcome)];
     conflicts:      Ahead,    MAIN,     [If(State::may_show_conflict), If(draws_other_instants)];
+    atlas:          Ahead,    MAIN,     [If(State::has_regions)];
     compare:        Ahead,    GLOSSARY, [Panel(Panel::Comparison), If(State::has_comparison)];
     editing:        Ahead,    MAIN,     [Action(Action::edits_run), If(State::shows_editing_tools)];
     captions:       Ahead,    MAIN,     [Always];

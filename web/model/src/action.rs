@@ -131,6 +131,8 @@ pub enum Change {
     System(Rc<str>),
     /// Adds a script action at the current instant.
     Inject(serde_json::Value),
+    /// Adds several, as one change.
+    InjectAll(Vec<serde_json::Value>),
     /// Runs a one-click experiment.
     Experiment(&'static Experiment),
     /// Partitions the network into two groups.
@@ -285,7 +287,7 @@ pub enum External {
     SystemLoaded,
     /// A feature has loaded, or has failed to.
     FeaturesChanged,
-    /// A feature's canvas has a new size.
+    /// A canvas must be painted again, although the run has not changed.
     Repaint,
 }
 
@@ -376,7 +378,8 @@ mod tests {
             Change::Revise(_) => Some(Change::Experiment(&RECOVERIES[0])),
             Change::Experiment(_) => Some(Change::System("pbft".into())),
             Change::System(_) => Some(Change::Inject(Value::Null)),
-            Change::Inject(_) => Some(Change::Partition([vec![0], vec![1]])),
+            Change::Inject(_) => Some(Change::InjectAll(Vec::new())),
+            Change::InjectAll(_) => Some(Change::Partition([vec![0], vec![1]])),
             Change::Partition(_) => Some(Change::Dictate(Vec::new())),
             Change::Dictate(_) => Some(Change::DropFault("crash", None)),
             Change::DropFault(..) => Some(Change::ApplyFault(Vec::new())),

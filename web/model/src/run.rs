@@ -24,6 +24,7 @@ pub mod phases;
 pub mod plain;
 pub mod playback;
 pub mod present;
+pub mod regions;
 pub mod repeats;
 pub mod request;
 pub mod session;

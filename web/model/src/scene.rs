@@ -2,6 +2,8 @@
 //!
 //! A scene is a pure function of the run's state and the time; painting is separate.
 
+pub mod atlas;
+
 pub mod chart;
 
 pub mod cut;

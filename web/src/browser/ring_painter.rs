@@ -4,11 +4,13 @@ use crate::browser::canvas::SceneCanvas;
 use crate::browser::theme::Theme;
 use quorumscope_core::engine::model::membership::Membership;
 use quorumscope_core::engine::model::stage::Arrangement;
+use quorumscope_core::engine::network::latency::Regions;
 use quorumscope_model::run::present::Present;
-use quorumscope_model::scene::Scene;
 use quorumscope_model::scene::layout::{Layout, SizeRequest, zoom};
 use quorumscope_model::scene::stage::draw_stage;
 use quorumscope_model::scene::stage_view::StageView;
+use quorumscope_model::scene::{Scene, atlas};
+use std::rc::Rc;
 use web_sys::HtmlCanvasElement;
 
 /// The stage's canvas and the cached node layout.
@@ -19,9 +21,16 @@ pub(crate) struct RingPainter {
     layout: Option<CachedLayout>,
 }
 
-/// A node layout with its cache key: stage size, system, membership, card sizes and arrangement.
+/// A node layout with its cache key: stage size, system, membership, card sizes, regions and
+/// arrangement.
 type CachedLayout = (
-    ((f32, f32), &'static str, Membership, Vec<SizeRequest>),
+    (
+        (f32, f32),
+        &'static str,
+        Membership,
+        Vec<SizeRequest>,
+        Option<Rc<Regions>>,
+    ),
     Arrangement,
     Layout,
 );
@@ -43,7 +52,8 @@ impl RingPainter {
         let scale = theme.scale * zoom(canvas.size(theme.scale), &present.membership);
         let (size, arrangement) = (canvas.size(scale), &present.board.arrangement);
         let cards = SizeRequest::of(&present.board);
-        let key = (size, present.spec.name, present.membership, cards);
+        let regions = atlas::shown_regions(present).cloned();
+        let key = (size, present.spec.name, present.membership, cards, regions);
         let is_current = |layout: &CachedLayout| layout.0 == key && layout.1 == *arrangement;
         // The key does not cover the positions that an illustration asks for.
         if present.board.illustration.is_some() || !self.layout.as_ref().is_some_and(is_current) {

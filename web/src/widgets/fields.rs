@@ -1,6 +1,7 @@
 //! The fields that edit a scenario, in the main settings and in the Settings panel.
 
 pub(crate) mod byzantine;
+pub(crate) mod distance;
 pub(crate) mod forecast;
 pub(crate) mod lists;
 pub(crate) mod parameters;

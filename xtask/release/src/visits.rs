@@ -83,6 +83,9 @@ pub(crate) const MEASURED: &[Visit] = &[
     Visit::new("a QR code", &[&["share"]])
         .after(&[START, PLAYER, FIRST_SCREEN])
         .limit(35_200),
+    Visit::new("the world map", &[&["atlas", lab::LAND]])
+        .after(&[START, PLAYER, FIRST_SCREEN])
+        .limit(40_000),
     Visit::new("the worker", &[&["worker.js", WORKER]]),
     Visit::new("the JavaScript engine of labs", &[&[lab::ENGINE]]).limit(322_000),
     Visit::new("the modules of Node.js", &[&[lab::POLYFILLS]]).limit(36_300),

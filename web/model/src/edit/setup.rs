@@ -5,6 +5,7 @@ mod fields;
 pub mod latency;
 mod loss;
 mod message_signature;
+pub mod regions;
 mod size;
 pub(crate) mod transfer;
 

@@ -2,6 +2,7 @@
 
 use crate::run::conflict::Fact;
 use crate::run::present::Present;
+use crate::scene::atlas;
 use quorumscope_core::engine::model::membership::Place;
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::text::template::{Fields, say};
@@ -110,6 +111,8 @@ fn describe_layout(present: &Present) -> String {
     let parts = parts.map(|(role, nodes)| {
         let nodes = role.counted(nodes.len() as u16);
         match role.place {
+            // Each node's own label names its region.
+            _ if atlas::shown_regions(present).is_some() => nodes,
             Place::Ring => t!("{nodes} in a ring", nodes),
             Place::Centre => t!("{nodes} in the middle", nodes),
             Place::Tier(_) => t!("{nodes} in a row", nodes),

@@ -12,6 +12,7 @@ use quorumscope_core::engine::model::stage::{
     Arrangement, Card, Cell, Headline, Hue, MessageLabel, Row, Text, Tone,
 };
 use quorumscope_core::engine::network::LinkFaultKind;
+use quorumscope_core::engine::network::latency::{Latency, Regions};
 use quorumscope_core::engine::world::World;
 use quorumscope_core::t;
 use std::rc::Rc;
@@ -100,18 +101,20 @@ pub struct Board {
     pub conflict: Option<Conflict>,
     /// Whether what no node can observe must be left out of the illustration.
     pub is_concealed: bool,
+    /// The regions of the nodes, if the latency is by region.
+    pub regions: Option<Rc<Regions>>,
 }
 
 impl Board {
     /// Builds the board for `present`.
     pub(super) fn of(world: &dyn World, present: &Present, active: ActiveNodes) -> Self {
         let (visuals, illustrate) = (world.visuals(), present.spec.extensions().illustration);
-        let mut arrangement = visuals.arrangement();
-        let shares = |node: &NodeId| {
-            let mut slots = arrangement.slots();
-            slots.any(|slot| slot.nodes.len() > 1 && slot.nodes.contains(node))
+        let regions = match &world.scenario().latency {
+            Latency::Regions(regions) => Some(Rc::clone(regions)),
+            _ => None,
         };
-        if active.selected.iter().flatten().any(shares) {
+        let mut arrangement = visuals.arrangement();
+        if needs_own_cards(&arrangement, active, regions.as_deref()) {
             arrangement.ungroup();
         }
         if active.viewpoint.is_none() && illustrate.is_none() {
@@ -138,6 +141,7 @@ impl Board {
             conflict: Conflict::of(world, present),
             illustration: illustrate.map(|it| Rc::new(it(world, active.selected[0]))),
             node_panel: Panel::of(world, present, active.viewpoint.or(active.selected[0])),
+            regions,
             ..Self::default()
         };
         if arrangement.slots().count() <= MAX_CARDS {
@@ -231,6 +235,20 @@ impl Board {
         own.map(|own| own.1)
             .or(expanded.map(|expanded| &expanded.1))
     }
+}
+
+/// Whether a card is shared by a selected node, or by nodes of different regions.
+fn needs_own_cards(
+    arrangement: &Arrangement,
+    active: ActiveNodes,
+    regions: Option<&Regions>,
+) -> bool {
+    let region = |node: &NodeId| regions.map(|it| it.region_of(*node));
+    let mut shared = arrangement.slots().filter(|slot| slot.nodes.len() > 1);
+    shared.any(|slot| {
+        let is_apart = |node| region(node) != region(&slot.nodes[0]);
+        (slot.nodes.iter()).any(|node| active.selected.contains(&Some(*node)) || is_apart(node))
+    })
 }
 
 /// Replaces the card's full and short titles with the node's custom name. A title that already

@@ -2,6 +2,7 @@
 
 mod cards;
 pub(super) mod dots;
+pub(super) mod regions;
 mod ring;
 mod tiers;
 
@@ -9,6 +10,7 @@ pub(super) use cards::GROWTH;
 pub use cards::SizeRequest;
 pub use dots::{shape, zoom};
 
+use super::atlas::{self, Atlas};
 use super::{headline, illustration, node_panel};
 use crate::geometry::{Point, Rect, at, rect};
 use crate::run::present::Present;
@@ -93,6 +95,8 @@ pub struct Layout {
     pub panel: Option<Rect>,
     /// The area of the panel that shows what one node knows, at the right or below.
     pub node_panel: Option<Rect>,
+    /// The regions, if the nodes stand in theirs.
+    pub atlas: Option<Atlas>,
 }
 
 impl Layout {
@@ -131,6 +135,9 @@ impl Layout {
         if let Some((panel, place)) = panel.zip(place) {
             layout.node_panel = Some(place.panel);
             panel.arrange(&mut layout);
+        }
+        if let Some(painter) = atlas::painter(present) {
+            painter.place(present, area, &mut layout);
         }
         layout
     }
@@ -179,6 +186,7 @@ impl Layout {
             flow: Flow::Ring,
             panel: None,
             node_panel: None,
+            atlas: None,
         }
     }
 

@@ -4,8 +4,8 @@ use super::layout::{Layout, NAME_RADIUS};
 use super::stage_view::StageView;
 use super::token::{self, is_free};
 use super::{
-    Align, Ink, Mark, Scene, card, conflict, cut, headline, illustration, label, links, node,
-    node_panel, traffic,
+    Align, Ink, Mark, Scene, atlas, card, conflict, cut, headline, illustration, label, links,
+    node, node_panel, traffic,
 };
 use crate::geometry::{Rect, Stroke};
 use crate::run::present::Present;
@@ -30,8 +30,11 @@ pub fn draw_stage(present: &Present, layout: &Layout, view: &StageView<'_>) -> S
     card::draw_frames(&mut scene, layout);
     let texts = scene.marks.iter().chain(&top.marks);
     let mut taken: Vec<Rect> = texts.filter_map(Mark::text_bounds).collect();
-    let drawn = draw_nodes([&mut scene, &mut top], present, (layout, view), &mut taken);
     let mut front = Scene::default();
+    if let Some(painter) = atlas::painter(present) {
+        painter.draw([&mut scene, &mut front], layout, &mut taken);
+    }
+    let drawn = draw_nodes([&mut scene, &mut top], present, (layout, view), &mut taken);
     if let Some(painter) = conflict::painter().filter(|_| view.viewpoint.is_none()) {
         painter.causes(
             [&mut scene, &mut top, &mut front],

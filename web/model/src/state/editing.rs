@@ -56,6 +56,7 @@ impl State {
                 self.ui.tools.partitioning = false;
                 self.inject(&[entry]);
             }
+            Change::InjectAll(entries) => self.inject(&entries),
             Change::Experiment(experiment) => self.run_experiment(experiment),
             Change::DropFault(fault, position) => self.drop_fault(fault, position),
             Change::Partition(sides) => self.inject(&[cut::partition_action(&sides)]),

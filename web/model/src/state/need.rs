@@ -53,6 +53,14 @@ impl State {
         self.ui.offers(Panel::Overview) && !self.awaits_lesson() || self.ui.mode.has_sliders
     }
 
+    /// Whether a run on the stage has regions.
+    #[must_use]
+    pub fn has_regions(&self) -> bool {
+        let mut compared = self.view.compared_runs();
+        self.view.present.board.regions.is_some()
+            || compared.any(|it| it.present.board.regions.is_some())
+    }
+
     /// Whether the side panel may suggest a next step.
     #[must_use]
     pub fn shows_suggestion(&self) -> bool {

@@ -2,7 +2,8 @@
 
 use super::pictures::next_target;
 use super::{Effect, State};
-use crate::action::{Action, Change, Navigation};
+use crate::action::{Action, Change, Edit, Navigation};
+use crate::edit::setup::regions::moved;
 use crate::geometry::{Point, Stroke, at};
 use crate::gesture::Gesture;
 use crate::scene::cut;
@@ -56,7 +57,8 @@ impl State {
         true
     }
 
-    /// Starts a drag: from a node it selects a link, and elsewhere it draws a partition.
+    /// Starts a drag. From a node it selects a link or moves the node to another region; elsewhere it
+    /// draws a partition.
     fn begin_stroke(&mut self, picture: Picture, is_touch: bool, point: Point) {
         // Touch scrolls the page unless the partition tool is on.
         let allowed = !self.ui.mode.embed
@@ -84,7 +86,9 @@ impl State {
         let stroke = *stroke;
         self.ui.tools.stroke = None;
         if stroke.from_node {
-            self.select_link(stroke);
+            if self.move_to_region(stroke).is_none() {
+                self.select_link(stroke);
+            }
             return true;
         }
         // No partition reaches a service.
@@ -96,6 +100,19 @@ impl State {
             self.dispatch(Action::Change(Change::Partition(sides)));
         }
         true
+    }
+
+    /// Moves the dragged node, if the drag ends in another region but on no node.
+    fn move_to_region(&mut self, stroke: Stroke) -> Option<()> {
+        let layout = self.view.layout();
+        let atlas = layout.atlas.as_ref()?;
+        let (from, to) = (atlas.region_at(stroke.from)?, atlas.region_at(stroke.to)?);
+        let moves = from != to && layout.node_at(stroke.to).is_none();
+        let node = NodeId(layout.node_at(stroke.from).filter(|_| moves)?.0 as u16);
+        self.dispatch(Action::Edit(Edit::standalone(move |it| {
+            moved(it, node, to)
+        })));
+        Some(())
     }
 
     /// Selects the link between the ends of a drag, and opens its context menu.

@@ -1,6 +1,8 @@
 //! A system's three main settings, with the condition that its algorithm requires of them, such as
 //! n ≥ 3f + 1.
 
+mod distance;
+
 use crate::browser::icons::icon;
 use crate::features::{Feature, Slot};
 use crate::widgets::fields::parameters::{Control, ParameterGroup, control};
@@ -53,7 +55,7 @@ fn primary_settings(context: &PageContext) -> Html {
             occasion.map(|text| html! { <p class="occasion" role="status">{ text }</p> });
         let timeouts = (field == Field::Latency).then(|| timeout_line(scenario));
         Some(
-            html! { <div key={format!("{} {}", spec.name, field.name(spec))}>{ input }{ bound.map(|it| bound_line(context, it)) }{ behaviour }{ occasion }{ timeouts }</div> },
+            html! { <div key={format!("{} {}", spec.name, field.name(spec))}>{ input }{ bound.map(|it| bound_line(context, it)) }{ behaviour }{ occasion }{ timeouts }{ (field == Field::Latency).then(|| distance::choice(context, compact)) }</div> },
         )
     };
     html! {

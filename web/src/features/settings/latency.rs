@@ -1,6 +1,7 @@
 //! The latency settings: the model, its parameters and a plot of its distribution.
 
 use super::regions::region_fields;
+use crate::widgets::fields::distance::distance;
 use crate::widgets::fields::{edit, ms, plot};
 use crate::widgets::{Choice, NumberField, PageContext};
 use quorumscope_core::engine::base::time::Span;
@@ -36,6 +37,7 @@ pub(super) fn latency_fields(context: &PageContext) -> Html {
     html! {
         <>
             <Choice key="model" id="latency-model" label={t!("Latency")} {options} value={name(latency)} change={choose} {leave} />
+            <Choice key="distance" ..distance(context) />
             <div key="numbers">{ numbers(context, latency) }</div>
             <div key="sketch">{ density_plot(latency) }</div>
             <div key="places">{ region_fields(context, latency) }</div>

@@ -7,6 +7,8 @@ use quorumscope_core::engine::network::latency::{Latency, Regions};
 use quorumscope_core::engine::text::language::numeral;
 use quorumscope_core::t;
 use quorumscope_model::action::UiAction;
+use quorumscope_model::edit::setup::regions::moved;
+use quorumscope_model::run::regions::title;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -23,7 +25,7 @@ pub(super) fn region_fields(context: &PageContext, latency: &Latency) -> Html {
         .places
         .iter()
         .enumerate()
-        .map(|(at, name)| (at.to_string().into(), t(name).to_string().into()))
+        .map(|(at, name)| (at.to_string().into(), title(name).into()))
         .collect();
     let last = scenario.servers() + scenario.clients();
     let rows = (0..scenario.servers().min(MAX_ROWS))
@@ -48,11 +50,7 @@ fn row(
 ) -> Html {
     let id = format!("place-{}", node.0);
     let change = edit(context, &id, move |scenario, region: &String| {
-        let mut changed = scenario.clone();
-        if let (Latency::Regions(regions), Ok(region)) = (&mut changed.latency, region.parse()) {
-            Rc::make_mut(regions).assign(node, region);
-        }
-        changed
+        moved(scenario, node, region.parse().unwrap_or(usize::MAX))
     });
     let membership = &context.view.scenario.cast;
     let delay = numeral(&regions.one_way_latency(NodeId(0), node).ms().to_string());

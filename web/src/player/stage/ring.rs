@@ -7,6 +7,7 @@ use quorumscope_core::t;
 use quorumscope_model::action::{Action, Pointer, UiAction};
 use quorumscope_model::narration::stage::{describe, headline};
 use quorumscope_model::run::present::Actor;
+use quorumscope_model::run::regions;
 use quorumscope_model::scene::cut;
 use quorumscope_model::text::hundredths;
 use quorumscope_model::ui::Target;
@@ -129,7 +130,7 @@ fn summary_label(view: &View, actor: &Actor, lag: u64) -> String {
     parts.join(", ")
 }
 
-/// Short labels for a node's faults, its lag, and its part in a conflict.
+/// Short labels for a node's faults, its lag, its part in a conflict, and its region.
 fn states(view: &View, actor: &Actor, lag: u64) -> Vec<String> {
     let (condition, all_seen) = (actor.status, view.ui.selection.viewpoint.is_none());
     let suspicions = suspicion_count(view, actor);
@@ -152,10 +153,12 @@ fn states(view: &View, actor: &Actor, lag: u64) -> Vec<String> {
     let active = all.iter().filter(|(on, _)| *on);
     let conflict = view.present.board.conflict.as_ref().filter(|_| all_seen);
     let part = conflict.and_then(|it| it.spoken(actor.id, &view.present.membership));
+    let regions = view.present.board.regions.as_deref();
     active
         .map(|(_, label)| (*label).to_owned())
         .chain(side)
         .chain(part)
+        .chain(regions.and_then(|it| regions::title_of(it, actor.id)))
         .collect()
 }
 

@@ -91,7 +91,7 @@ impl Field {
             .into_iter()
             .any(|field| match field {
                 Self::Byzantine => matches!(id, "traitors" | "behaviour"),
-                Self::Latency => id == "mean-latency",
+                Self::Latency => matches!(id, "mean-latency" | "distance"),
                 Self::Count(_) if id == "nodes" => true,
                 _ => id == field.name(scenario.spec),
             })

@@ -5,19 +5,25 @@ use crate::browser::icons::icon;
 use crate::widgets::{PageContext, inspect};
 use quorumscope_core::engine::fault::{Family, Fault};
 use quorumscope_core::engine::model::knob::ParameterType;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::network::latency::Regions;
 use quorumscope_core::t;
-use quorumscope_model::action::{Change, UiAction};
+use quorumscope_model::action::{Action, Change, Edit, UiAction};
 use quorumscope_model::edit::applicable::{ApplicableFault, applicable, common};
 use quorumscope_model::edit::forms::{Draft, entry, labels};
 use quorumscope_model::edit::setup::Field;
+use quorumscope_model::edit::setup::regions::{moved, neighbours, to_each};
+use quorumscope_model::run::regions::{title, title_of};
 use quorumscope_model::text::capital;
-use quorumscope_model::ui::PageRegion;
+use quorumscope_model::ui::{PageRegion, Target};
 use yew::prelude::*;
 
 /// The page that the menu opens with.
 pub(super) const FIRST: &str = "";
 /// The page with all faults; any other page has the name of its fault.
 const MORE: &str = "more";
+/// The page with the regions to which a node can move.
+const REGIONS: &str = "regions";
 
 /// Renders the menu's pages.
 pub(super) struct Pages<'a> {
@@ -58,6 +64,7 @@ impl Pages<'_> {
         match all.iter().find(|offer| offer.fault.name == page) {
             Some(offer) => self.variants(offer),
             None if page == MORE => self.more(&all),
+            None if page == REGIONS => self.destinations().unwrap_or_default(),
             None => self.first(&all),
         }
     }
@@ -88,7 +95,56 @@ impl Pages<'_> {
         if view.fault_target().is_some() {
             others.push(item(t!("Inspect"), "", inspect(self.context)));
         }
-        html! { <>{ group(t!("Common faults"), "", frequent) }{ group("", "", others) }</> }
+        html! { <>{ group(t!("Common faults"), "", frequent) }{ self.region() }{ group("", "", others) }</> }
+    }
+
+    /// The selected node, and the regions of the run.
+    fn placed(&self) -> Option<(NodeId, &Regions)> {
+        let view = &self.context.view;
+        match view.fault_target()? {
+            Target::Node(node) if node.0 < view.scenario.total_nodes() => {
+                Some((node, view.present.board.regions.as_deref()?))
+            }
+            _ => None,
+        }
+    }
+
+    /// Moves the selected node, or lets its whole region fail or return.
+    fn region(&self) -> Option<Html> {
+        let (view, (node, regions)) = (&self.context.view, self.placed()?);
+        let mut items = Vec::from_iter(
+            (regions.places.len() > 1).then(|| self.opens(REGIONS, t!("Move to another region"))),
+        );
+        let servers = neighbours(&view.scenario, node).into_iter();
+        let (up, down): (Vec<_>, Vec<_>) =
+            servers.partition(|it| view.present.actors[it.index()].status.up);
+        for (title, action, nodes) in [
+            (t!("Crash all its servers"), "crash", up),
+            (t!("Restart all its servers"), "restart", down),
+        ] {
+            if !nodes.is_empty() && view.is_global_view() {
+                let onclick = self.context.on(Change::InjectAll(to_each(action, &nodes)));
+                items.push(item(title, "", onclick));
+            }
+        }
+        let heading = t!("Region: {name}", name = title_of(regions, node)?);
+        Some(group(&heading, "", items))
+    }
+
+    fn destinations(&self) -> Option<Html> {
+        let (node, regions) = self.placed()?;
+        let others = regions
+            .places
+            .iter()
+            .enumerate()
+            .filter(|it| it.0 != regions.region_of(node));
+        let items = others.map(|(region, name)| {
+            let edit = Edit::standalone(move |it| moved(it, node, region));
+            item(&title(name), "", self.context.on(Action::Edit(edit)))
+        });
+        Some(
+            html! { <>{ self.back(FIRST) }{ group(t!("Move to another region"), "", items.collect()) }</> },
+        )
     }
 
     fn more(&self, all: &[ApplicableFault]) -> Html {

@@ -1,0 +1,107 @@
+//! Edits of the regions: how far apart the nodes are, where one is, and the failure of a region.
+
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::network::latency::Latency;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::text;
+use serde_json::{Value, json};
+use std::rc::Rc;
+
+/// A choice of distance: its title, and the regions over which it spreads the nodes in turn.
+pub type Spread = (&'static str, &'static [&'static str]);
+
+/// The choices. The first has no regions, and stands for every other latency model.
+pub const SPREADS: [Spread; 4] = [
+    (text!("No regions"), &[]),
+    (text!("One data centre"), &["frankfurt"]),
+    (text!("One continent"), &["frankfurt", "ireland"]),
+    (
+        text!("The world"),
+        &[
+            "virginia",
+            "oregon",
+            "ireland",
+            "sydney",
+            "frankfurt",
+            "tokyo",
+            "sao-paulo",
+            "mumbai",
+        ],
+    ),
+];
+
+/// The index of the choice that has a scenario's regions, if one has.
+#[must_use]
+pub fn spread_of(scenario: &Scenario) -> Option<usize> {
+    match &scenario.latency {
+        Latency::Regions(regions) => SPREADS.iter().position(|it| regions.places == it.1),
+        _ => Some(0),
+    }
+}
+
+/// The scenario with the regions of a choice, or with its system's own latency for the first.
+#[must_use]
+pub fn with_spread(scenario: &Scenario, (_, places): Spread) -> Scenario {
+    let jitter = if places.len() > 2 { 2.0 } else { 0.2 };
+    let latency = json!({ "model": "regions", "places": places, "jitter_ms": jitter });
+    let document = json!({ "protocol": scenario.spec.name, "latency": latency });
+    let parsed = Scenario::from_value(&document).ok();
+    Scenario {
+        latency: parsed
+            .unwrap_or_else(|| Scenario::of(scenario.spec))
+            .latency,
+        ..scenario.clone()
+    }
+}
+
+/// The scenario with a node in the region with this index.
+#[must_use]
+pub fn moved(scenario: &Scenario, node: NodeId, region: usize) -> Scenario {
+    let mut changed = scenario.clone();
+    if let Latency::Regions(regions) = &mut changed.latency
+        && region < regions.places.len()
+    {
+        Rc::make_mut(regions).assign(node, region as u16);
+    }
+    changed
+}
+
+/// The servers in a node's region.
+#[must_use]
+pub fn neighbours(scenario: &Scenario, node: NodeId) -> Vec<NodeId> {
+    let Latency::Regions(regions) = &scenario.latency else {
+        return Vec::new();
+    };
+    let servers = (0..scenario.servers()).map(NodeId);
+    servers
+        .filter(|it| regions.region_of(*it) == regions.region_of(node))
+        .collect()
+}
+
+/// The script entries that apply an action, such as `crash`, to each of some nodes.
+#[must_use]
+pub fn to_each(action: &str, nodes: &[NodeId]) -> Vec<Value> {
+    let entry = |node: &NodeId| json!({ "do": action, "node": node.0 });
+    nodes.iter().map(entry).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::check;
+    use super::super::latency::mean;
+    use super::*;
+    use quorumscope_core::systems;
+
+    #[test]
+    fn every_system_takes_every_spread_and_each_is_slower_than_the_last() {
+        for spec in systems::known() {
+            let all = SPREADS.map(|it| with_spread(&Scenario::of(spec), it));
+            for (index, scenario) in all.iter().enumerate() {
+                assert!(check(scenario).is_ok(), "{}", spec.name);
+                assert_eq!(spread_of(scenario), Some(index), "{}", spec.name);
+            }
+            assert!(all[1..].is_sorted_by(|a, b| mean(&a.latency) < mean(&b.latency)));
+            assert_eq!(with_spread(&all[3], SPREADS[0]), Scenario::of(spec));
+        }
+    }
+}

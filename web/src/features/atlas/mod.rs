@@ -1,0 +1,48 @@
+//! Regions on the stage, and the land of the world map, which is fetched when it is first shown.
+
+use crate::browser::theme::Theme;
+use crate::browser::{app, loader, tasks};
+use crate::features::Feature;
+use js_sys::Uint8Array;
+use quorumscope_model::action::External;
+use quorumscope_model::scene::atlas;
+use quorumscope_model::state::{Controller, State};
+use std::cell::Cell;
+use std::rc::Rc;
+use wasm_bindgen_futures::JsFuture;
+
+/// The file that `xtask/src/land.mjs` writes.
+const LAND: &str = "land.bin";
+
+thread_local! {
+    static IS_REQUESTED: Cell<bool> = const { Cell::new(false) };
+}
+
+pub(super) struct Entry;
+
+impl Controller for Entry {
+    fn start(&self, _: &mut State) {
+        atlas::install();
+    }
+}
+
+impl Feature for Entry {
+    fn controller(&self) -> Option<&'static dyn Controller> {
+        Some(&Self)
+    }
+
+    fn paint(&self, state: &mut State, _: &Rc<Theme>) {
+        let mut others = state.view.compared_runs();
+        let is_shown = atlas::needs_land(&state.track.present)
+            || others.any(|it| atlas::needs_land(&it.present));
+        if is_shown && !IS_REQUESTED.replace(true) {
+            tasks::spawn(async {
+                // Without the land, the pins still show where the regions are.
+                if let Ok(bytes) = JsFuture::from(loader::load_file(LAND)).await {
+                    atlas::set_land(&Uint8Array::new(&bytes).to_vec());
+                    app::send(External::Repaint);
+                }
+            });
+        }
+    }
+}

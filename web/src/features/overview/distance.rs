@@ -1,0 +1,41 @@
+//! The way from the latency to the world map. It appears when the latency has been changed.
+
+use super::list;
+use crate::widgets::PageContext;
+use crate::widgets::fields::distance::distance;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::t;
+use quorumscope_model::edit::setup::regions::spread_of;
+use std::cell::Cell;
+use yew::prelude::*;
+
+/// The choice of distance, for a service with clients. A compact row has it only with regions.
+pub(super) fn choice(context: &PageContext, compact: bool) -> Html {
+    let (scenario, board) = (&context.view.scenario, &context.view.present.board);
+    let has_regions = board.regions.is_some();
+    let has_room = board.illustration.is_none() && !compact;
+    let is_changed = || scenario.latency != Scenario::of(scenario.spec).latency;
+    let is_due = has_regions || (has_room && scenario.clients() > 0 && is_changed());
+    html! {
+        <>
+            <Once {is_due}>{ list(&distance(context)) }</Once>
+            if has_regions && has_room && spread_of(scenario) != Some(1) {
+                <p class="occasion">{ t!("To move a node, drag it to a region's pin or name.") }</p>
+            }
+        </>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct OnceProps {
+    is_due: bool,
+    children: Html,
+}
+
+/// Shows its children from the first time that they are due, so that they never vanish under the focus.
+#[component]
+fn Once(props: &OnceProps) -> Html {
+    let was_due = use_memo((), |()| Cell::new(false));
+    was_due.set(was_due.get() || props.is_due);
+    html! { if was_due.get() { { props.children.clone() } } }
+}

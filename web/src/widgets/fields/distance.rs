@@ -1,0 +1,29 @@
+//! The choice of how far apart the nodes are, which leads to the world map.
+
+use super::edit;
+use crate::widgets::{ChoiceProps, PageContext};
+use quorumscope_core::t;
+use quorumscope_model::action::UiAction;
+use quorumscope_model::edit::setup::regions::{SPREADS, spread_of, with_spread};
+use yew::prelude::*;
+
+/// The list of distances. A scenario's own regions are one more entry.
+pub(crate) fn distance(context: &PageContext) -> ChoiceProps {
+    let (id, chosen) = ("distance", spread_of(&context.view.scenario));
+    let titles = SPREADS.iter().map(|it| t(it.0));
+    let titles = titles.chain(chosen.is_none().then(|| t!("Other regions")));
+    let options = titles.enumerate();
+    let options = options.map(|(index, title)| (AttrValue::from(index.to_string()), title.into()));
+    let change = edit(context, id, |scenario, index: &String| {
+        let spread = index.parse().ok().and_then(|it: usize| SPREADS.get(it));
+        spread.map_or_else(|| scenario.clone(), |it| with_spread(scenario, *it))
+    });
+    yew::props!(ChoiceProps {
+        id,
+        label: t!("Distance"),
+        options: options.collect::<std::rc::Rc<[_]>>(),
+        value: chosen.unwrap_or(SPREADS.len()).to_string(),
+        change,
+        leave: context.on(UiAction::LeaveField)
+    })
+}
