@@ -23,14 +23,18 @@ fn every_choice_of_the_tour_has_the_result_that_it_claims() {
 
 #[test]
 fn each_text_of_the_tour_is_short() {
+    let (none, mut count) = (Figures::default(), 0);
     for step in &tour().steps {
-        let results = (0..6).map(|it| step.result_text(Some(it)));
-        let results = results.filter(|it| it.nodes().len() < step.explanation.nodes().len());
-        for text in results.chain([step.question.clone()]) {
-            let text = text.plain(&Figures::default());
+        // An index without a result gives the whole explanation.
+        let whole = step.explanation.plain(&none);
+        let results = (0..6).map(|it| step.result_text(Some(it)).plain(&none));
+        let results = results.filter(|it| *it != whole);
+        for text in results.chain([step.question.plain(&none)]) {
             assert!(text.split(' ').count() <= 28, "{text}");
+            count += 1;
         }
     }
+    assert_eq!(count, 7 + 13, "the questions and the results");
 }
 
 #[test]
