@@ -3,6 +3,8 @@
 //! It reads a [`World`](crate::engine::world::World) and never changes a trace. Systems build their
 //! metrics, charts, presets and lessons from the types here.
 
+#[doc(hidden)]
+pub use quorumscope_engine::analysis::load;
 #[doc(inline)]
 pub use quorumscope_engine::analysis::{
     budget, causality, cuts, forecast, logical_time, operations, space_time, stays,

@@ -1,11 +1,15 @@
 //! `quorumscope compare`: the measured cost of one decision, and of a failed leader, in each system.
 
+mod costs;
+
 use super::limits::{Exceeded, Limits};
 use super::runner::Runner;
 use super::{Outcome, print};
+use costs::Costs;
 use quorumscope_core::analysis::failover::FailoverCost;
 use quorumscope_core::engine::model::decision::{Cost, DELAY};
 use quorumscope_core::engine::model::spec::Spec;
+use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::systems::{self, declared};
 use std::io::{self, Write};
 use std::process::ExitCode;
@@ -22,13 +26,15 @@ pub(crate) struct Args {
     #[arg(long)]
     csv: bool,
     #[command(flatten)]
+    costs: Costs,
+    #[command(flatten)]
     limits: Limits,
 }
 
 /// The fields of one system at one cluster size, in the order of `HEAD`.
-type Row = [String; 8];
+type Row = [String; 11];
 
-const HEAD: [&str; 8] = [
+const HEAD: [&str; 11] = [
     "system",
     "n",
     "messages",
@@ -37,7 +43,13 @@ const HEAD: [&str; 8] = [
     "failover ms",
     "failover messages",
     "timeouts",
+    "responses/s",
+    "bytes",
+    "failover bytes",
 ];
+
+/// How many of these columns every comparison has.
+const BASIC: usize = 8;
 
 impl Args {
     pub(super) fn perform(self, allocated: fn() -> usize) -> Outcome {
@@ -48,46 +60,65 @@ impl Args {
         let mut rows = vec![HEAD.map(String::from)];
         for spec in self.chosen_systems()? {
             for nodes in &self.nodes {
-                match row(spec, *nodes, runner) {
+                match row(spec, *nodes, self.costs, runner) {
                     Ok(row) => rows.extend(row),
                     Err(exceeded) => return Ok(exceeded.exit()),
                 }
             }
         }
+        let columns = match self.costs.counts_bytes() {
+            true => HEAD.len(),
+            false => BASIC + usize::from(self.costs.is_given()),
+        };
         print(|out| match self.csv {
-            true => (rows.iter()).try_for_each(|row| writeln!(out, "{}", row.join(","))),
-            false => write_table(out, &rows),
+            true => (rows.iter()).try_for_each(|row| writeln!(out, "{}", row[..columns].join(","))),
+            false => write_table(out, &rows, columns, self.costs),
         })?;
         Ok(ExitCode::SUCCESS)
     }
 
-    /// The systems of `--systems` in the given order, or else all that define a decision.
+    /// The systems of `--systems` in the given order, or else all that define a decision and take
+    /// the flags.
     fn chosen_systems(&self) -> Result<Vec<&'static Spec>, String> {
         let mut all = systems::known();
         all.retain(|spec| spec.decision.is_some());
         if self.systems.is_empty() {
+            self.costs.check(systems::first())?;
+            all.retain(|spec| self.costs.check(spec).is_ok());
             return Ok(all);
         }
         let find = |name: &String| {
             let found = all.iter().find(|spec| spec.name == name.trim());
-            found.copied().ok_or_else(|| {
+            let spec = found.copied().ok_or_else(|| {
                 let names = Vec::from_iter(all.iter().map(|spec| spec.name)).join(", ");
                 format!("--systems: {name:?} is not one of {names}")
-            })
+            })?;
+            self.costs.check(spec).map(|()| spec)
         };
         self.systems.iter().map(find).collect()
     }
 }
 
 /// Measures a system, if it supports this cluster size.
-fn row(spec: &Spec, nodes: u16, runner: Runner) -> Result<Option<Row>, Exceeded> {
+fn row(spec: &Spec, nodes: u16, costs: Costs, runner: Runner) -> Result<Option<Row>, Exceeded> {
     let runs = spec.decision.and_then(|it| Some((it, it.runs(nodes)?)));
     let Some((decision, [with, without])) = runs else {
         return Ok(None);
     };
-    let cost = Cost::between(&*runner.run(&with)?, &*runner.run(&without)?);
+    // The flags were checked against this system.
+    let run = |it: &Scenario| runner.run(costs.applied(it.canonical()).as_ref().unwrap_or(it));
+    let (with, without) = (run(&with)?, run(&without)?);
+    let cost = Cost::between(&*with, &*without);
+    let bytes = with
+        .bytes_sent()
+        .zip(without.bytes_sent())
+        .map(|(with, without)| with.saturating_sub(without));
+    let throughput = match costs.is_given() {
+        true => costs.throughput(spec, nodes, runner)?,
+        false => None,
+    };
     let failover = match declared::failover(spec.name) {
-        Some(failover) => failover.cost(spec, nodes, |scenario| runner.run(scenario))?,
+        Some(failover) => failover.cost(spec, nodes, run)?,
         None => None,
     };
     let [time, messages, timeouts] = failover.as_ref().map(failover_fields).unwrap_or_default();
@@ -96,14 +127,19 @@ fn row(spec: &Spec, nodes: u16, runner: Runner) -> Result<Option<Row>, Exceeded>
         nodes.to_string(),
         cost.messages.to_string(),
         (decision.messages)(nodes).to_string(),
-        cost.delays.to_string(),
+        ((cost.delays * 100.0).round() / 100.0).to_string(),
         time,
         messages,
         timeouts,
+        throughput.map(|it| format!("{it:.1}")).unwrap_or_default(),
+        bytes.map(|it| it.to_string()).unwrap_or_default(),
+        failover
+            .and_then(|it| Some(it.bytes?.to_string()))
+            .unwrap_or_default(),
     ]))
 }
 
-/// The last three fields of a row.
+/// The three fields of a row about failover.
 fn failover_fields(cost: &FailoverCost) -> [String; 3] {
     let timeouts = (cost.timeouts.iter()).map(|(name, span)| format!("{name}={}", span.ms()));
     [
@@ -114,21 +150,27 @@ fn failover_fields(cost: &FailoverCost) -> [String; 3] {
 }
 
 /// Writes the rows as a table, and below it each system's timeouts.
-fn write_table(out: &mut dyn Write, rows: &[Row]) -> io::Result<()> {
+fn write_table(out: &mut dyn Write, rows: &[Row], columns: usize, costs: Costs) -> io::Result<()> {
     let mut notes = Vec::new();
-    for [system, n, messages, formula, delays, time, more, _] in rows {
+    for row @ [system, n, messages, formula, delays, time, more, ..] in rows {
+        let priced = String::from_iter(
+            (BASIC..columns).map(|it| format!("{:>1$}", row[it], HEAD[it].len().max(10) + 2)),
+        );
         let decision = format!("{system:12}{n:>5}{messages:>10}{formula:>12}{delays:>8}");
         writeln!(
             out,
             "{}",
-            format!("{decision}{time:>13}{more:>19}").trim_end()
+            format!("{decision}{time:>13}{more:>19}{priced}").trim_end()
         )?;
     }
-    for [system, .., timeouts] in &rows[1..] {
+    for [system, .., timeouts, _, _, _] in &rows[1..] {
         let note = format!("{system:12}{timeouts}");
         if !timeouts.is_empty() && !notes.contains(&note) {
             notes.push(note);
         }
+    }
+    if costs.is_given() {
+        writeln!(out, "\n{}", costs.method())?;
     }
     if !notes.is_empty() {
         writeln!(

@@ -145,6 +145,8 @@ pub(super) struct Exceeded {
     /// The amount of the resource used by the first `done` (a fraction) of the run.
     pub(super) used: u64,
     pub(super) done: f64,
+    /// A sentence about a server whose queue has grown long.
+    pub(super) overload: Option<String>,
 }
 
 /// How it became known that a run exceeds a limit.
@@ -198,6 +200,7 @@ impl fmt::Display for Exceeded {
             }
         }
         let advice = resource.advice(self.enough());
-        write!(f, "; raise it with {advice}, or make the scenario smaller")
+        write!(f, "; raise it with {advice}, or make the scenario smaller")?;
+        self.overload.iter().try_for_each(|it| write!(f, ". {it}"))
     }
 }

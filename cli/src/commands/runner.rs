@@ -5,6 +5,7 @@ use super::progress::Progress;
 use indicatif::HumanCount;
 use quorumscope_core::analysis::budget::{history_bytes, recorded_bytes};
 use quorumscope_core::analysis::forecast::{Measure, beyond, requests};
+use quorumscope_core::analysis::load;
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::model::stage::duration;
@@ -129,7 +130,11 @@ impl Runner {
                     how_far(world.as_ref()).0
                 }
             };
-            self.check(world.scenario(), world.now(), events, done)?;
+            self.check(world.scenario(), world.now(), events, done)
+                .map_err(|exceeded| Exceeded {
+                    overload: load::overload(&*world),
+                    ..exceeded
+                })?;
             if ended {
                 return Ok(world);
             }
@@ -177,6 +182,7 @@ impl Runner {
             finding,
             used,
             done,
+            overload: None,
         }
     }
 }

@@ -176,6 +176,10 @@ impl Args {
         });
         drop(progress);
         remarks.warn();
+        let caveat = sweep.metrics().iter().find_map(|it| sweep.caveat(it));
+        if let Some(caveat) = caveat.filter(|_| !self.metric.is_empty()) {
+            style::warn(&format!("{caveat} Set processing_ms."));
+        }
         if interrupt::requested() {
             style::warn(&format!("interrupted after {done} of {all} runs"));
         }

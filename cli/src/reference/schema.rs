@@ -12,6 +12,7 @@ use super::knobs::default_value;
 use quorumscope_core::engine::model::knob::Parameter;
 use quorumscope_core::engine::model::membership::Role;
 use quorumscope_core::engine::model::spec::Spec;
+use quorumscope_core::engine::model::workload::has_sizes;
 use quorumscope_core::engine::scenario::{Scenario, TOP_LEVEL_FIELDS};
 use quorumscope_core::engine::text::language::t;
 use quorumscope_core::systems;
@@ -107,6 +108,7 @@ fn system(spec: &'static Spec, definitions: &mut Definitions) -> Value {
         "clients": shorthand("clients", false),
         "quorum": quorum.unwrap_or(Value::Bool(false)),
         "code": spec.is_programmable(),
+        "bandwidth_mbit": has_sizes(spec.workload),
         "settings": settings,
         "workload": workload,
         "script": { "type": "array", "items": script::action(spec, definitions) },

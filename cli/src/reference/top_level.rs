@@ -1,7 +1,7 @@
 //! The top-level fields of a scenario. A test compares them with the scenario reader.
 
 /// The fields that authors write, with their descriptions.
-pub(crate) const MAIN_FIELDS: [(&str, &str); 15] = [
+pub(crate) const MAIN_FIELDS: [(&str, &str); 17] = [
     ("protocol", "The system to simulate."),
     ("title", "A title for the run."),
     ("description", "What the run shows."),
@@ -28,6 +28,15 @@ pub(crate) const MAIN_FIELDS: [(&str, &str); 15] = [
         "Whether channels are FIFO: from one node to another, a message arrives at the later of its \
          own time and its predecessor's arrival. A lost message delays nothing. Default: false, \
          unless the system needs such channels.",
+    ),
+    (
+        "processing_ms",
+        "How long a server takes to handle one received message. Others queue meanwhile. Default: 0.",
+    ),
+    (
+        "bandwidth_mbit",
+        "The bandwidth of a server's uplink in Mbit/s, in systems whose workload has `request_bytes`. \
+         It sends one copy of a message at a time. Default: unlimited.",
     ),
     ("workload", "The requests that clients issue."),
     ("settings", "The system's parameters, such as timeouts."),

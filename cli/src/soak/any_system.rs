@@ -52,6 +52,19 @@ pub(super) fn scenario(spec: &'static Spec, seed: u64) -> Scenario {
         }
     }
     put("workload", "requests", rng.random_range(1..=20).into());
+    if seed % 4 == 3 {
+        let mut rng = SeededRng::seed_from_u64(!seed);
+        put(
+            "",
+            "processing_ms",
+            pick(&mut rng, &[0.0, 0.1, 1.0, 5.0, 40.0]).into(),
+        );
+        put(
+            "",
+            "bandwidth_mbit",
+            pick(&mut rng, &[0.1, 1.0, 100.0]).into(),
+        );
+    }
     if seed % 5 == 4 {
         scenario.set_fifo(!scenario.is_fifo());
     }

@@ -10,6 +10,7 @@ use quorumscope_engine::model::protocol::{
     AuthenticatedSender, Claim, DiskState, Input, NodeContext, NodeDetails, NodeSummary, Op, Out,
     Protocol, Rule,
 };
+use quorumscope_engine::shared::identities::{Identity, Sequential};
 
 /// The messages, timer and rules through which a [`Client`] takes part in a protocol.
 pub trait Replicated: Protocol {
@@ -47,28 +48,6 @@ impl Client {
             quorums: context.quorums,
             timeout,
             session: Session::default(),
-        }
-    }
-
-    /// Handles one input.
-    #[inline]
-    pub fn step<P: Replicated>(&mut self, input: &Input<'_, P>, out: &mut Out<P>) {
-        match *input {
-            Input::Request(op) => {
-                self.session.submit(op);
-                self.send_next(out);
-            }
-            Input::Message { from, msg } => match P::reply_in(msg) {
-                Some((op, result)) if self.session.awaits(op) => self.on_reply(from, result, out),
-                _ => {}
-            },
-            Input::Start if self.session.has_sent() => {}
-            Input::Start | Input::Timer(_) => {
-                if let Some(op) = self.session.retry() {
-                    self.send(op, P::RESEND_REQUEST, out);
-                }
-            }
-            _ => {}
         }
     }
 
@@ -117,16 +96,47 @@ impl Client {
             ..*self
         }
     }
+}
 
-    /// What its card and reports show.
-    #[must_use]
-    pub fn summary(&self) -> NodeSummary {
+impl<P: Replicated> Sequential<P> for Client {
+    const TIMER: P::Timer = P::RETRY;
+
+    fn answered_by(msg: &P::Msg) -> Option<Op> {
+        Some(P::reply_in(msg)?.0)
+    }
+
+    #[inline]
+    fn handle(&mut self, input: Input<'_, P>, out: &mut Out<P>) {
+        match input {
+            Input::Request(op) => {
+                self.session.submit(op);
+                self.send_next(out);
+            }
+            Input::Message { from, msg } => match P::reply_in(msg) {
+                Some((op, result)) if self.session.awaits(op) => self.on_reply(from, result, out),
+                _ => {}
+            },
+            Input::Start if self.session.has_sent() => {}
+            Input::Start | Input::Timer(_) => {
+                if let Some(op) = self.session.retry() {
+                    self.send(op, P::RESEND_REQUEST, out);
+                }
+            }
+            _ => {}
+        }
+    }
+}
+
+impl Identity for Client {
+    fn current(&self) -> Option<Op> {
+        self.session.current()
+    }
+
+    fn summary(&self) -> NodeSummary {
         self.session.summary(self.quorums.weak())
     }
 
-    /// What its inspector shows.
-    #[must_use]
-    pub fn details(&self) -> NodeDetails {
+    fn details(&self) -> NodeDetails {
         self.session.details(self.summary(), self.membership)
     }
 }

@@ -2,8 +2,7 @@
 
 use crate::request::{Batch, op_digest};
 use quorumscope_engine::base::rng::mix;
-use quorumscope_engine::model::membership::Membership;
-use quorumscope_engine::model::protocol::{Op, Results};
+use quorumscope_engine::model::protocol::{NodeContext, Op, Results};
 
 /// The stored reply to a client's last executed request.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -19,28 +18,36 @@ pub struct LastReply {
 pub struct Service {
     /// A hash chain of the executed writes.
     pub state: u64,
-    /// The stored reply of each client.
+    /// The stored reply of each identity of each client.
     pub last_replies: Vec<LastReply>,
     /// The number of servers, which is the first client's ID.
     servers: u32,
+    /// The number of identities of a client.
+    concurrency: usize,
 }
 
 impl Service {
-    /// The initial state in a cluster with this many servers.
+    /// The initial state.
     #[must_use]
-    pub fn new(servers: u32, membership: Membership) -> Self {
+    pub fn new<S>(context: &NodeContext<S>) -> Self {
+        let concurrency = usize::from(context.concurrency());
         Self {
             state: 0,
-            last_replies: vec![LastReply::default(); membership.clients().into()],
-            servers,
+            last_replies: vec![
+                LastReply::default();
+                usize::from(context.cast.clients()) * concurrency
+            ],
+            servers: context.quorums.n,
+            concurrency,
         }
     }
 
-    /// The index of a request's client in `last_replies`; `None` if it is no client.
+    /// The index of a request's client identity in `last_replies`; `None` if it is no client.
     #[inline]
     #[must_use]
     pub fn client_index(&self, op: Op) -> Option<usize> {
-        let index = u32::from(op.client.0).checked_sub(self.servers)? as usize;
+        let client = u32::from(op.client.0).checked_sub(self.servers)? as usize;
+        let index = client * self.concurrency + usize::from(op.identity());
         (index < self.last_replies.len()).then_some(index)
     }
 
@@ -67,7 +74,7 @@ impl Service {
         let is_new = |(index, op): (usize, &Op)| {
             let mut earlier = batch[..index].iter();
             self.is_unexecuted(*op)
-                && earlier.all(|old| old.client != op.client || old.number < op.number)
+                && earlier.all(|old| old.session() != op.session() || old.number < op.number)
         };
         if batch.iter().enumerate().all(is_new) {
             return batch.clone();
@@ -111,14 +118,17 @@ pub const fn next_state(state: u64, op: Op) -> u64 {
     }
 }
 
-/// Appends a request to a server's pending ones, in place of its client's older ones. Returns
+/// Appends a request to a server's pending ones, in place of its session's older ones. Returns
 /// false if it is there already.
 #[inline]
 pub fn enqueue(pending: &mut Vec<Op>, op: Op) -> bool {
-    if pending.contains(&op) {
-        return false;
+    let session = op.session();
+    if pending.iter().any(|old| old.session() == session) {
+        if pending.contains(&op) {
+            return false;
+        }
+        pending.retain(|old| old.session() != session || old.number > op.number);
     }
-    pending.retain(|old| old.client != op.client || old.number > op.number);
     pending.push(op);
     true
 }

@@ -3,9 +3,23 @@
 
 use quorumscope_engine::fault::Behaviour;
 use quorumscope_engine::fault::behaviours::{PER_MILLE, TO, rule};
-use quorumscope_engine::model::knob::NodeFilter;
+use quorumscope_engine::model::knob::{NodeFilter, Parameter};
 use quorumscope_engine::model::protocol::{About, Kind};
+use quorumscope_engine::model::workload::{
+    ARRIVALS, CONCURRENCY, GAP, RATE, READS, REQUEST_BYTES, REQUESTS,
+};
 use quorumscope_engine::network::ByzantineAct;
+
+/// The workload settings.
+pub const WORKLOAD: &[Parameter] = &[
+    REQUESTS,
+    GAP,
+    READS,
+    ARRIVALS,
+    RATE,
+    CONCURRENCY,
+    REQUEST_BYTES,
+];
 
 /// A message kind. Its title is given without and with its indefinite article:
 /// `("REQUEST", "a REQUEST")`.

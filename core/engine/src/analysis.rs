@@ -6,6 +6,7 @@ pub mod budget;
 pub mod causality;
 pub mod cuts;
 pub mod forecast;
+pub mod load;
 pub mod logical_time;
 pub mod no_effect;
 pub mod operations;

@@ -14,6 +14,8 @@ pub mod programmable;
 pub mod protocol;
 pub mod removable;
 pub(crate) mod reserved;
+#[doc(hidden)]
+pub mod sizes;
 pub mod spec;
 pub mod stage;
 pub mod voters;

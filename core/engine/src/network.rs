@@ -26,6 +26,7 @@ pub use byzantine::{ByzantineAct, ByzantinePlan, ByzantineRule};
 pub use links::{Impairment, LinkEffect, LinkFaultKind, LinkRule, Tail};
 pub use node_action::{MessagePattern, NodeAction, Tampering};
 pub use partitions::Partition;
+pub(crate) use queues::Backlog;
 pub use queues::{Queue, QueueAt};
 use rules::Rules;
 use unused::Unused;
@@ -167,10 +168,10 @@ impl Network {
         self.buffers
     }
 
-    /// Keeps [`Self::buffers`] true after the last buffer fault ends, so that new arrivals can be
-    /// ordered behind buffered messages.
+    /// Keeps [`Self::buffers`] true without a buffer fault, so that arrivals can wait for a
+    /// processor, or behind buffered messages.
     pub(crate) const fn keep_buffers(&mut self) {
-        self.keeps_buffers = true;
+        (self.keeps_buffers, self.buffers) = (true, true);
     }
 
     /// Adds a link rule.

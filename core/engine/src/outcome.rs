@@ -4,6 +4,7 @@
 //! replayed for longer, with longer timeouts, and without each fault and changed setting. These
 //! replays have a budget in events, so the result is the same on every machine.
 
+mod bottleneck;
 mod causes;
 mod deciding;
 mod diagnosis;
@@ -39,6 +40,7 @@ use crate::registry::linked::registry;
 use crate::scenario::Scenario;
 use crate::world::{World, open};
 use crate::{t, text};
+use bottleneck::Bottleneck;
 use causes::{Causes, Inquiry};
 #[doc(hidden)]
 pub use deciding::deciding_event;
@@ -141,6 +143,7 @@ pub struct Outcome {
     causes: Vec<Cause>,
     remedy: Vec<Cause>,
     is_confirmed: bool,
+    bottleneck: Option<Bottleneck>,
 }
 
 impl Outcome {
@@ -194,7 +197,22 @@ impl Outcome {
             causes,
             remedy: found.remedy,
             is_confirmed,
+            bottleneck: None,
         }
+    }
+
+    /// Adds what limits the throughput. In a run without faults, that is the main reason.
+    fn with_bottleneck(mut self, bottleneck: Option<Bottleneck>) -> Self {
+        if let Some(Bottleneck { says, .. }) = &bottleneck {
+            let Reason { fact, cause, .. } = &mut self.reason;
+            match self.kind {
+                OutcomeKind::Normal => {
+                    (self.brief, *cause) = (joined(&[fact, says]), joined(&[says, cause]));
+                }
+                _ => *cause = joined(&[cause, says]),
+            }
+        }
+        Self { bottleneck, ..self }
     }
 
     /// The faults and settings that a violation, a stall or failed requests need.
@@ -266,6 +284,9 @@ impl Outcome {
         let causes = Value::from_iter(self.causes.iter().map(Cause::to_value));
         let mut value = json!({ "kind": self.kind.name(), "says": self.says(),
             "causes": causes, "confirmed": self.is_confirmed });
+        if let Some(bottleneck) = &self.bottleneck {
+            value["bottleneck"] = bottleneck.to_value();
+        }
         if let Some(quorums) = self.quorums() {
             value["quorums"] = json!(quorums);
         }
@@ -337,7 +358,8 @@ async fn without_violation(world: &dyn World, explainer: &Explainer) -> Option<O
     ) {
         reason.details = joined(&[&reason.details, &naming::other_faults(world, &causes)]);
     }
-    Some(Outcome::new(kind, reason, scenario, causes, trials))
+    let outcome = Outcome::new(kind, reason, scenario, causes, trials);
+    Some(outcome.with_bottleneck(bottleneck::of(world).await))
 }
 
 /// Only the kind of an ended run's outcome, which is cheaper than [`of`].

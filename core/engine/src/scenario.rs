@@ -11,6 +11,8 @@
 //! | `quorum` | the votes that decide, 1 to n, in place of those of theory; a setting, for systems that have it | `null` |
 //! | `latency` | how long messages take: see `network/latency/document.rs` | uniform, 20 to 60 ms |
 //! | `fifo` | whether each channel delivers in the order of sending | as the system says; mostly `false` |
+//! | `processing_ms` | how long a server takes to handle one received message | 0 |
+//! | `bandwidth_mbit` | the bandwidth of a server's uplink, in systems whose messages have sizes | unlimited |
 //! | `workload` | what is asked: those parameters of `model/workload.rs` that the system takes | as the parameters say |
 //! | `settings` | what may be set about the system: its parameters, which `quorumscope describe` prints | as the parameters say |
 //! | `code` | the program of the system `own`: see [`code`] | an echo server |
@@ -43,6 +45,8 @@ use serde_json::Value;
 mod action;
 pub mod code;
 mod commentary;
+#[doc(hidden)]
+pub mod costs;
 mod fifo;
 mod key_value;
 mod names;

@@ -5,6 +5,7 @@ pub mod deadlines;
 pub mod decisions;
 pub mod deduplication;
 pub mod disk;
+pub mod identities;
 pub mod kinds;
 pub mod leader_search;
 pub mod liveness;

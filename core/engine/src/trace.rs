@@ -7,8 +7,11 @@
 pub mod annotation;
 pub mod event_log;
 pub mod stats;
+pub(crate) mod waits;
 
 pub use crate::network::drop_reason::DropReason;
+#[doc(hidden)]
+pub use waits::Waits;
 
 use crate::base::time::Time;
 use crate::model::membership::{Membership, Role};

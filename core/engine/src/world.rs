@@ -79,6 +79,34 @@ pub struct NodeStatus {
     pub waits: Option<(Time, Time)>,
 }
 
+/// A part of a server that handles one message at a time.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Device {
+    /// Handles received messages, each for the scenario's `processing_ms`.
+    Processor,
+    /// Sends copies of messages, at the scenario's `bandwidth_mbit`.
+    Uplink,
+}
+
+impl Device {
+    /// Both devices.
+    pub const ALL: [Self; 2] = [Self::Processor, Self::Uplink];
+}
+
+/// The load of one server's [`Device`].
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Usage {
+    /// The messages that wait for it, and the one in service.
+    pub queued: u32,
+    /// How long they keep it busy.
+    pub backlog: Span,
+    /// The share of the time in which it was busy. Pauses without an open request do not count.
+    pub utilization: f64,
+}
+
 /// The complete state of a run at an instant; small enough to keep many, and cheap to clone.
 #[derive(Clone)]
 pub struct Snapshot {

@@ -27,9 +27,11 @@ pub use values::{MAX_VALUES, MOST_VALUES, written};
 use quorumscope_engine::base::json::{Field, MAX_WHOLE, quoted};
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::declarations::metric::{Metric, Unit};
+use quorumscope_engine::declarations::metric::{THROUGHPUT, throughput_caveat};
 use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::registry::metrics_of;
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::scenario::costs::PROCESSING;
 use quorumscope_engine::{t, text};
 use serde_json::{Value, json};
 
@@ -193,6 +195,18 @@ impl Sweep {
     #[must_use]
     pub fn title(&self) -> Option<&str> {
         Some(self.title.as_str()).filter(|it| !it.is_empty())
+    }
+
+    /// What must be said beside a metric's values, if processing is free in all runs.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn caveat(&self, metric: &Metric) -> Option<&'static str> {
+        let is_varied = self
+            .varied
+            .iter()
+            .any(|it| it.field.standard_path() == PROCESSING);
+        let applies = metric.name == THROUGHPUT.name && !is_varied;
+        applies.then(|| throughput_caveat(self.cell(0).as_ref().unwrap_or(&self.scenario)))?
     }
 
     /// The scenario that is varied.

@@ -6,7 +6,7 @@ use serde_json::{Map, Value};
 use std::fmt::Write;
 
 /// The order of a document's fields; any other field follows them.
-const DOCUMENT: [&str; 18] = [
+const DOCUMENT: [&str; 20] = [
     "title",
     "description",
     "protocol",
@@ -19,6 +19,8 @@ const DOCUMENT: [&str; 18] = [
     "quorum",
     "latency",
     "fifo",
+    "processing_ms",
+    "bandwidth_mbit",
     "workload",
     "settings",
     "until_ms",

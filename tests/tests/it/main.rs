@@ -12,6 +12,7 @@ mod captions;
 mod cases;
 mod citations;
 mod corpus;
+mod costs;
 mod counterexamples;
 mod course;
 mod damaged_links;

@@ -11,7 +11,7 @@ use crate::commands::style::{BAD, CAUTION, FAINT, PLAIN, QUOTED, STRONG};
 use crate::reference;
 use quorumscope_core::analysis::metric::{
     ANSWERED, ASKED, LATENCY_MEAN, LATENCY_P50, LATENCY_P90, LATENCY_P99, MESSAGES_PER_ANSWER,
-    Metric, STALE, THROUGHPUT, Unit,
+    Metric, STALE, THROUGHPUT, Unit, throughput_caveat,
 };
 use quorumscope_core::analysis::outcome;
 use quorumscope_core::analysis::preset::Preset;
@@ -154,7 +154,7 @@ fn add_timeline(sheet: &mut Sheet, (mut entries, all): (Vec<Entry>, usize), by_u
 fn add_outcome(sheet: &mut Sheet, world: &dyn World) {
     if let Some(outcome) = outcome::of(world) {
         let text = format!("{}. {}", outcome.title(), outcome.says());
-        sheet.row((STRONG, "Outcome  "), (PLAIN, &text), 8);
+        sheet.row((STRONG, "Outcome  "), (PLAIN, &text), 10);
     }
 }
 
@@ -176,7 +176,21 @@ fn metrics(world: &dyn World) -> String {
             unit.shown(value),
             unit.sign()
         );
-        Some((importance(metric, value), place, text))
+        if metric.name != THROUGHPUT.name {
+            return Some((importance(metric, value), place, text));
+        }
+        let scenario = world.scenario();
+        let is_subject = scenario.has_message_costs() || scenario.concurrency() > 1;
+        let note = throughput_caveat(scenario).map_or("", |_| " (processing is free)");
+        Some((
+            if is_subject {
+                0
+            } else {
+                importance(metric, value)
+            },
+            place,
+            text + note,
+        ))
     });
     let mut measured: Vec<_> = measured.collect();
     measured.sort();

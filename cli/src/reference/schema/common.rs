@@ -12,7 +12,7 @@ use quorumscope_core::engine::model::spec::Spec;
 use quorumscope_core::engine::network::latency::KNOWN_REGIONS;
 use quorumscope_core::engine::scenario::code::Code;
 use quorumscope_core::engine::scenario::{
-    Commentary, MAX_NAME_CHARACTERS, Note, Scenario, VERSION,
+    Commentary, MAX_NAME_CHARACTERS, Note, Scenario, VERSION, costs,
 };
 use quorumscope_core::engine::text::language::t;
 use serde_json::{Value, json};
@@ -35,6 +35,13 @@ pub(super) fn top_level(specs: &[&'static Spec]) -> Properties {
             }
             "latency" => defaulted(latency()),
             "fifo" => json!({ "type": "boolean" }),
+            costs::PROCESSING => {
+                nullable(json!({ "type": "number", "minimum": 0, "maximum": costs::MAX }))
+            }
+            costs::BANDWIDTH => {
+                let limited = json!({ "type": "number", "minimum": 0.001, "maximum": costs::MAX });
+                json!({ "anyOf": [limited, { "enum": ["unlimited", null] }] })
+            }
             "script" => json!({ "type": "array", "maxItems": MAX_ACTIONS }),
             "until_ms" => defaulted(ms()),
             "title" => text(0, Commentary::MAX_TITLE_CHARACTERS),

@@ -8,7 +8,7 @@
 use crate::base::time::{Span, Time};
 use crate::model::knob::{self, Value};
 use crate::model::membership::Membership;
-use crate::model::workload::{ARRIVALS, RATE, REQUESTS};
+use crate::model::workload::{ARRIVALS, CONCURRENCY, RATE, REQUESTS};
 use crate::scenario::Scenario;
 use crate::trace::event_log::RequestRecord;
 use crate::world::{World, issued_requests, open};
@@ -122,7 +122,7 @@ fn by_pilot(scenario: &Scenario, measure: Measure) -> u64 {
 fn total(scenario: &Scenario, cost: Cost) -> Forecast {
     let whole = i128::from(scenario.until.0);
     let number = |name| scenario.workload.number(name).unwrap_or(0);
-    let clients = i128::from(scenario.clients());
+    let clients = i128::from(scenario.clients()) * i128::from(scenario.concurrency());
     let asked = i128::from(requests(scenario));
     let (operations, at_once) = match scenario.workload.name(ARRIVALS.name) {
         None | Some("closed") => (clients * (whole / cost.period.max(1) + 1), clients),
@@ -253,6 +253,7 @@ fn single_client(scenario: &Scenario, mut membership: Membership) -> Scenario {
     let spec = scenario.spec;
     let asked = Some(Value::Number(OPERATIONS as i64 + 1));
     let workload = knob::with(spec.workload, &scenario.workload, REQUESTS.name, asked);
+    let workload = knob::with(spec.workload, &workload, CONCURRENCY.name, None);
     Scenario {
         cast: membership,
         workload: knob::with(spec.workload, &workload, ARRIVALS.name, None),

@@ -72,7 +72,7 @@ pub struct FaultAssumptions {
     pub disturbed: bool,
     /// Whether the script has requested a membership change.
     pub changed: bool,
-    /// The upper bound on message latency without faults; `None` if it is unbounded.
+    /// The upper bound on message latency without faults, queues included; `None` if it is unbounded.
     #[doc(alias = "max_latency")]
     pub slowest: Option<Span>,
     /// How many servers have a clock that has drifted or was set.
@@ -141,7 +141,10 @@ impl FaultAssumptions {
                 let mut parameters = action.fault.knobs.iter();
                 parameters.any(|parameter| parameter.takes == ParameterType::Members)
             }),
-            slowest: scenario.latency.upper_bound(),
+            slowest: scenario
+                .latency
+                .upper_bound()
+                .map(|it| it + world.queueing().0),
             adrift: faulty_clocks,
             left: correct.len() as u32,
             together: largest_connected(world, &correct),
@@ -181,7 +184,10 @@ impl FaultAssumptions {
             gone: 0,
             disturbed: false,
             changed: false,
-            slowest: scenario.latency.upper_bound(),
+            slowest: scenario
+                .latency
+                .upper_bound()
+                .map(|it| it + scenario.processing()),
             adrift: 0,
             left: available,
             together: available,
@@ -204,7 +210,7 @@ impl FaultAssumptions {
     pub fn guarantee(&self, property: &Property) -> Guarantee {
         match self.broken {
             Some(why) => Guarantee::Never(t(why).into()),
-            None => (property.given)(self),
+            None => self.allowing_for_overload(property),
         }
     }
 

@@ -24,6 +24,8 @@ pub struct FailoverCost {
     pub time: Span,
     /// The additional messages; negative if the dead node saves more than its replacement takes.
     pub messages: i64,
+    /// The additional bytes, if the runs have a bandwidth.
+    pub bytes: Option<i64>,
     /// The timeouts that the cost depends on, with their values in the runs.
     pub timeouts: Vec<(&'static str, Span)>,
 }
@@ -82,19 +84,27 @@ impl Failover {
         };
         let both = until_response(&with, &finish)?.zip(until_response(&without, &finish)?);
         let value = |name: &&'static str| Some((*name, with.settings.span(name)?));
-        Ok(both.map(|((late, many), (soon, few))| FailoverCost {
-            time: late.since(soon),
-            messages: many.cast_signed() - few.cast_signed(),
-            timeouts: self.timeouts.iter().filter_map(value).collect(),
-        }))
+        Ok(
+            both.map(|((late, many, large), (soon, few, small))| FailoverCost {
+                bytes: large
+                    .zip(small)
+                    .map(|(large, small)| large.cast_signed() - small.cast_signed()),
+                time: late.since(soon),
+                messages: many.cast_signed() - few.cast_signed(),
+                timeouts: self.timeouts.iter().filter_map(value).collect(),
+            }),
+        )
     }
 }
 
-/// The time of the first response, if there is one, and the number of messages sent until then.
+/// A time, and the messages and bytes that were sent until then.
+type Traffic = (Time, u64, Option<u64>);
+
+/// The traffic until the first response, if there is one.
 fn until_response<E>(
     scenario: &Scenario,
     finish: &impl Fn(&Scenario) -> Result<Box<dyn World>, E>,
-) -> Result<Option<(Time, u64)>, E> {
+) -> Result<Option<Traffic>, E> {
     let world = finish(scenario)?;
     let requests = world.event_log().asked.iter().flatten();
     let Some(until) = requests.filter_map(|it| Some(it.answered?.0)).min() else {
@@ -104,5 +114,10 @@ fn until_response<E>(
         until,
         ..scenario.clone()
     };
-    Ok(Some((until, finish(&shortened)?.stats().total_sent())))
+    let world = finish(&shortened)?;
+    Ok(Some((
+        until,
+        world.stats().total_sent(),
+        world.bytes_sent(),
+    )))
 }

@@ -3,11 +3,14 @@
 //! This module has the general metrics. A system lists those that apply to it, and its own, in its
 //! [`System`](crate::registry::System). Reports, exports and the page iterate over that list.
 
+use crate::analysis::load::busiest;
 use crate::audit;
 use crate::base::sorted::ascending;
 use crate::base::time::{Span, Time};
 use crate::check::consistency::{of_run, stale};
-use crate::world::World;
+use crate::scenario::Scenario;
+use crate::t;
+use crate::world::{Device, World};
 #[allow(deprecated)]
 pub use crate::world::{asked, issued_requests};
 use std::fmt::{self, Debug};
@@ -138,6 +141,53 @@ pub const THROUGHPUT: Metric = Metric {
     measure: |world| {
         let seconds = world.now().ms() / 1000.0;
         (seconds > 0.0).then(|| response_times(world).count() as f64 / seconds)
+    },
+};
+
+/// What must be said beside the throughput of a scenario whose servers do all their work at once.
+#[doc(hidden)]
+#[must_use]
+pub fn throughput_caveat(scenario: &Scenario) -> Option<&'static str> {
+    let is_free = scenario.processing() == Span::ZERO && !scenario.spec.uses.work;
+    is_free.then(|| match scenario.bandwidth_kbit() {
+        Some(_) => t!("Processing is free here: messages cost only bandwidth."),
+        None => t!("Processing is free here, so more messages cost no throughput."),
+    })
+}
+
+/// The utilization of the busiest processor.
+#[doc(hidden)]
+pub const PROCESSOR_UTILIZATION: Metric = Metric {
+    name: "processor_utilization",
+    title: "Processor utilization",
+    says: "The share of the time with an open request in which the busiest server was handling \
+        messages. It needs a processing time.",
+    unit: Unit::Share,
+    measure: |world| Some(busiest(world, Device::Processor)?.1.utilization),
+};
+
+/// The utilization of the busiest uplink.
+#[doc(hidden)]
+pub const UPLINK_UTILIZATION: Metric = Metric {
+    name: "uplink_utilization",
+    title: "Uplink utilization",
+    says: "The share of the time with an open request in which the busiest uplink was sending. It \
+        needs a limited bandwidth.",
+    unit: Unit::Share,
+    measure: |world| Some(busiest(world, Device::Uplink)?.1.utilization),
+};
+
+/// Bytes sent per response.
+#[doc(hidden)]
+pub const BYTES_PER_ANSWER: Metric = Metric {
+    name: "bytes_per_answer",
+    title: "Bytes per response",
+    says: "All bytes that servers have sent, signatures included, divided by the number of accepted \
+        responses. It needs a limited bandwidth.",
+    unit: Unit::Count,
+    measure: |world| {
+        let (bytes, answers) = (world.bytes_sent()?, response_times(world).count());
+        (answers > 0).then(|| bytes as f64 / answers as f64)
     },
 };
 

@@ -1,5 +1,6 @@
 //! What a setting, an action's argument or a removable rule needs in order to have an effect.
 
+use crate::fault::Family;
 use crate::model::knob::Value;
 use crate::scenario::Scenario;
 use crate::{t, text};
@@ -43,10 +44,31 @@ pub enum Condition {
     Never(&'static str),
 }
 
+/// What an input needs that only changes the sizes of messages.
+pub const LIMITED_BANDWIDTH: &[Condition] = &[Condition::When(
+    |it| it.bandwidth_kbit().is_some(),
+    text!("No effect: sizes matter only if bandwidth_mbit limits the uplinks."),
+)];
+
 /// The needs of every workload that has the field in their condition.
 pub(super) const OF_WORKLOADS: &[Need] = &[
     need(&["gap_ms"], &[Condition::Is("arrivals", &["closed"])]),
     need(&["zipf_per_mille"], &[Condition::AtLeast("keys", 2)]),
+    need(&["request_bytes"], LIMITED_BANDWIDTH),
+    need(
+        &["concurrency"],
+        &[Condition::When(
+            |it| {
+                let scripted = it
+                    .script
+                    .iter()
+                    .filter(|it| it.fault.family == Family::Control);
+                it.workload.number("requests").unwrap_or(0) + scripted.count() as i64
+                    >= it.concurrency().into()
+            },
+            text!("A client has fewer requests than it may have in flight: raise requests."),
+        )],
+    ),
 ];
 
 /// The needs of a scripted request, whose arguments replace what the workload would draw.

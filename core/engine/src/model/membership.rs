@@ -135,6 +135,10 @@ pub struct Membership {
     pub(crate) service_names: &'static str,
     /// The scenario's names for the requests m1, m2 and so on, one per line.
     request_names: &'static str,
+    /// The time in which a server handles one message, in microseconds.
+    pub(crate) processing: u32,
+    /// The bandwidth of a server's uplink in kbit/s; 0 if it is unlimited.
+    pub(crate) bandwidth: u32,
 }
 
 impl PartialEq for Membership {
@@ -142,6 +146,7 @@ impl PartialEq for Membership {
         self.counts == other.counts
             && self.names == other.names
             && self.request_names == other.request_names
+            && (self.processing, self.bandwidth) == (other.processing, other.bandwidth)
     }
 }
 
@@ -156,6 +161,8 @@ impl Membership {
         default_names: "",
         service_names: "",
         request_names: "",
+        processing: 0,
+        bandwidth: 0,
     };
 
     #[doc(hidden)]
@@ -204,6 +211,8 @@ impl Membership {
         }
         let resized = Self {
             request_names: self.request_names,
+            processing: self.processing,
+            bandwidth: self.bandwidth,
             ..Self::of(self.roles, counts)
         };
         if self.names.is_empty() {

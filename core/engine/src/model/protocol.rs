@@ -13,6 +13,7 @@ use crate::base::time::{Span, Time};
 use crate::model::extensions::Extensions;
 use crate::model::knob::Args;
 use crate::model::membership::Membership;
+use crate::model::sizes::{HEADER, Sizes};
 use crate::model::spec::Spec;
 use crate::model::stage::{Observer, Staging};
 use serde::Serialize;
@@ -74,7 +75,8 @@ pub struct Op {
     #[serde(skip)]
     pub work: Span,
     /// Random bits fixed per operation. To make a random choice for it, mix them with a value that
-    /// identifies the choice.
+    /// identifies the choice. If clients have several requests in flight, it numbers the client's
+    /// identity instead.
     #[serde(skip)]
     #[doc(alias = "random_bits")]
     pub ticket: u64,
@@ -106,6 +108,24 @@ impl Op {
             variant: 0,
             unverified_by: 0,
         }
+    }
+
+    /// Which of its client's identities issues it; 0 unless the workload has a `concurrency`.
+    ///
+    /// A new field would break struct literals, so it is stored as a ticket too small to be random.
+    #[doc(hidden)]
+    #[inline]
+    #[must_use]
+    pub fn identity(&self) -> u16 {
+        u16::try_from(self.ticket).unwrap_or(0)
+    }
+
+    /// The key of its client and identity. A session has one request outstanding at a time.
+    #[doc(hidden)]
+    #[inline]
+    #[must_use]
+    pub fn session(&self) -> u32 {
+        u32::from(self.client.0) << 16 | u32::from(self.identity())
     }
 
     /// Whether `node` can authenticate the request as its client's.
@@ -236,6 +256,11 @@ pub trait Message: Clone + Debug + 'static {
     #[doc(alias = "client")]
     fn asker(&self) -> Option<NodeId> {
         None
+    }
+    /// Its size in bytes, in a system whose workload has `request_bytes`.
+    #[doc(hidden)]
+    fn size(&self, _sizes: &Sizes) -> u64 {
+        HEADER
     }
     /// The operations that its label's digest stands for, if it carries them.
     fn value(&self) -> Option<&Rc<[Op]>> {

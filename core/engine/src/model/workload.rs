@@ -129,6 +129,42 @@ pub const SLOW_PER_MILLE: Parameter = Parameter::setting(
     DefaultValue::Number(10),
 );
 
+/// The size of a request.
+#[doc(hidden)]
+pub const REQUEST_BYTES: Parameter = Parameter::setting(
+    "request_bytes",
+    "Request size",
+    "The bytes of one request. A proposal carries its requests, so they occupy the leader's uplink.",
+    ParameterType::Number {
+        min: 0,
+        max: 100_000_000,
+    },
+    DefaultValue::Number(0),
+);
+
+/// How many requests a client may have in flight. A system that takes it uses
+/// [`Identities`](crate::shared::identities::Identities) as its client.
+#[doc(hidden)]
+pub const CONCURRENCY: Parameter = Parameter::setting(
+    "concurrency",
+    "Requests in flight",
+    "How many requests a client may have outstanding at once, each under its own client identity.",
+    ParameterType::Number { min: 1, max: 1000 },
+    DefaultValue::Number(1),
+);
+
+/// Whether a system with these workload settings gives its messages sizes.
+#[doc(hidden)]
+#[must_use]
+pub const fn has_sizes(workload: &[Parameter]) -> bool {
+    match workload {
+        [] => false,
+        [first, rest @ ..] => {
+            first.name.eq_ignore_ascii_case(REQUEST_BYTES.name) || has_sizes(rest)
+        }
+    }
+}
+
 /// The workload settings of a system whose operations are plain reads and writes.
 pub const PLAIN: &[Parameter] = &[REQUESTS, GAP, READS, ARRIVALS, RATE];
 

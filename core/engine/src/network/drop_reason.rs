@@ -8,7 +8,7 @@ use serde::Serialize;
 pub enum DropReason {
     /// The recipient is down, or was while the message was in flight.
     Crashed,
-    /// The sender is silenced.
+    /// The sender is silenced, or crashed while the message waited for its uplink.
     Silent,
     /// A partition or a failed link separates sender and recipient.
     Partition,

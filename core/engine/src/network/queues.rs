@@ -1,4 +1,4 @@
-//! Finite router queues and receive buffers: tail drop under load, rather than random loss.
+//! Queues of messages. Finite router queues and receive buffers drop under load, not at random.
 
 use crate::base::time::{Span, Time};
 use crate::model::protocol::NodeId;
@@ -14,6 +14,25 @@ pub enum QueueAt {
     Entrance,
 }
 
+/// The work that one server has accepted, and does first come, first served.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub(crate) struct Backlog {
+    idle_at: Time,
+}
+
+impl Backlog {
+    /// How long it stays busy from `now`.
+    pub(crate) fn left(self, now: Time) -> Span {
+        self.idle_at.since(now)
+    }
+
+    /// Accepts work at `now`, and returns when that is done.
+    pub(crate) fn add(&mut self, now: Time, work: Span) -> Time {
+        self.idle_at = self.idle_at.max(now) + work;
+        self.idle_at
+    }
+}
+
 /// A single-server FIFO queue with a constant service time.
 ///
 /// The service time is fixed, so the queue length follows from the time when the server becomes
@@ -25,7 +44,7 @@ pub struct Queue {
     node: NodeId,
     service: Span,
     capacity: u64,
-    idle_at: Time,
+    backlog: Backlog,
 }
 
 impl Queue {
@@ -38,7 +57,9 @@ impl Queue {
             node,
             service,
             capacity,
-            idle_at: Time::ZERO,
+            backlog: Backlog {
+                idle_at: Time::ZERO,
+            },
         }
     }
 
@@ -49,7 +70,7 @@ impl Queue {
 
     /// Its length at `now`, and its capacity.
     pub(super) fn occupancy(&self, now: Time) -> (u64, u64) {
-        let inside = self.idle_at.since(now).0.div_ceil(self.service.0.max(1));
+        let inside = self.backlog.left(now).0.div_ceil(self.service.0.max(1));
         (inside.min(self.capacity), self.capacity)
     }
 
@@ -59,7 +80,14 @@ impl Queue {
         if inside >= capacity {
             return None;
         }
-        self.idle_at = self.idle_at.max(now) + Span(self.service.0.max(1));
-        Some(self.idle_at)
+        Some(self.backlog.add(now, Span(self.service.0.max(1))))
+    }
+}
+
+impl super::Network {
+    /// How long the last packet in a node's router queue stays there from `now`.
+    pub(crate) fn router_wait(&self, node: NodeId, now: Time) -> Span {
+        let last = self.queues.iter().rfind(|it| it.is_at(node, QueueAt::Exit));
+        last.map_or(Span::ZERO, |it| it.backlog.left(now))
     }
 }

@@ -1,9 +1,10 @@
 //! The inputs of a scenario that can be the cause of an outcome, and the scenario without them.
 
 use crate::fault::{Family, FaultInjection};
-use crate::model::workload::RATE;
+use crate::model::workload::{CONCURRENCY, RATE, REQUEST_BYTES};
 use crate::network::latency::Latency;
 use crate::scenario::Scenario;
+use crate::scenario::costs::{BANDWIDTH, PROCESSING};
 use crate::scenario::resize::resized;
 use serde_json::{Value, json};
 
@@ -82,7 +83,10 @@ pub(super) fn continues(action: &FaultInjection, earlier: &FaultInjection) -> bo
 /// those that only give a failure its occasion, such as more requests or more nodes.
 pub(super) fn settings(scenario: &Scenario) -> [Vec<Factor>; 2] {
     let (document, mut groups) = (scenario.canonical(), [Vec::new(), Vec::new()]);
-    let plain = ["latency", "quorum", "fifo", "nodes", "clients", "until_ms"].into_iter();
+    let plain = [
+        "latency", "quorum", "fifo", PROCESSING, BANDWIDTH, "nodes", "clients", "until_ms",
+    ]
+    .into_iter();
     let mut paths = Vec::from_iter(
         plain
             .filter(|it| document.get(it).is_some())
@@ -104,7 +108,9 @@ fn is_occasion(scenario: &Scenario, path: &str) -> bool {
             || !(1..scenario.spec.roles[role].usual).contains(&scenario.cast.count(role));
     }
     match path.split_once('.') {
-        Some(("workload", name)) => name != RATE.name,
+        Some(("workload", name)) => {
+            ![RATE.name, REQUEST_BYTES.name, CONCURRENCY.name].contains(&name)
+        }
         // A time for each node, like a low latency, serves to arrange the order of events.
         Some((_, name)) => name.ends_with("_ms") && !scenario.settings.numbers(name).is_empty(),
         None if path == "latency" => scenario

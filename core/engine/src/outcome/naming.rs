@@ -11,6 +11,7 @@ use crate::model::protocol::NodeId;
 use crate::model::stage::duration;
 use crate::model::{removable, workload};
 use crate::network::latency::Latency;
+use crate::scenario::costs;
 use crate::scenario::{Scenario, write_value};
 use crate::t;
 use crate::text::language::decimal;
@@ -190,6 +191,11 @@ fn setting(scenario: &Scenario, path: &str) -> String {
             end = duration(*max)
         ),
         ("latency", _) => t!("the latency model").into(),
+        (costs::PROCESSING, _) => t!(
+            "the processing time of {time}",
+            time = scenario.processing().to_string()
+        ),
+        (costs::BANDWIDTH, _) => t!("the limited bandwidth").into(),
         ("until_ms", _) => t!("the time limit").into(),
         ("fifo", _) if scenario.is_fifo() => t!("FIFO channels").into(),
         ("fifo", _) => t!("channels that are not FIFO").into(),

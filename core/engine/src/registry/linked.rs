@@ -29,6 +29,8 @@ pub struct Registry {
     pub openings: Table<Opening>,
     pub comparables: Table<Comparable>,
     pub families: Table<Option<&'static str>>,
+    /// Whether its messages have sizes.
+    pub has_sizes: Table<bool>,
     pub explainers: Table<Option<&'static Explainer>>,
     /// Empty in the page, which loads the auditor on demand.
     pub accountability: Table<Option<&'static Accountability>>,
@@ -97,6 +99,7 @@ macro_rules! define_registry {
                 openings: &[$(($system::SPEC.name, $system::EXTRAS.opening)),*],
                 comparables: &[$(($system::SPEC.name, $system::EXTRAS.comparable)),*],
                 families: &[$(($system::SPEC.name, $system::EXTRAS.family)),*],
+                has_sizes: &[$(($system::SPEC.name, $crate::model::workload::has_sizes($system::SPEC.workload))),*],
                 explainers: &[$(($linked::SPEC.name, $linked::EXTRAS.explainer)),*],
                 accountability: match linked::loads_lazily($built_in) {
                     true => &[],

@@ -2,7 +2,7 @@
 
 use super::action::{ParseContext, read_action};
 use super::parameter::read_value;
-use super::{Commentary, Scenario, VERSION, code, latency, names, removed_rule, seed};
+use super::{Commentary, Scenario, VERSION, code, costs, latency, names, removed_rule, seed};
 use crate::audit;
 use crate::base::json::{Field, MAX_WHOLE, Object, quoted};
 use crate::base::problem::Problem;
@@ -18,13 +18,15 @@ use serde_json::Value;
 
 /// All top-level fields.
 pub const TOP_LEVEL_FIELDS: &[&str] = &{
-    let mut all = [code::FIELD; FIELDS.len() + 2];
+    let mut all = [code::FIELD; FIELDS.len() + 4];
     all[FIELDS.len() + 1] = names::REQUESTS;
+    all[FIELDS.len() + 2] = costs::PROCESSING;
+    all[FIELDS.len() + 3] = costs::BANDWIDTH;
     all.split_at_mut(FIELDS.len()).0.copy_from_slice(&FIELDS);
     all
 };
 
-/// The top-level fields except `code` and `request_names`. `$schema` is for editors, and is ignored.
+/// The first of [`TOP_LEVEL_FIELDS`]; its length is part of its type. `$schema` is for editors, and is ignored.
 #[doc(hidden)]
 pub const FIELDS: [&str; 18] = [
     "version",
@@ -56,6 +58,7 @@ pub(super) fn scenario(document: &Value) -> Result<Scenario, Problem> {
     version(&from)?;
     from.only(TOP_LEVEL_FIELDS)?;
     let spec = from.or("protocol", registry::first(), |f| system(&f))?;
+    costs::check_support(document, spec)?;
     let defaults = Scenario::of(spec);
     let named = names::read(&from, membership(&from, spec)?)?;
     let mut context = ParseContext {
@@ -78,6 +81,7 @@ pub(super) fn scenario(document: &Value) -> Result<Scenario, Problem> {
         #[cfg(feature = "flaws")]
         flaw: None,
     };
+    costs::read(&mut scenario, &from)?;
     code::read(&mut scenario, &document[code::FIELD])?;
     scenario.derive_timeouts(|name| document["settings"][name].is_null());
     scenario.derive_workload(document, None);

@@ -11,10 +11,7 @@ impl Scenario {
         let derive = self.spec.extensions().default_timeout;
         // The percentile is costly, and few settings need it.
         derive(name, &self.settings, Span::ZERO)?;
-        let delay = self
-            .latency
-            .upper_bound()
-            .unwrap_or_else(|| self.latency.p999());
+        let delay = self.max_delay().unwrap_or_else(|| self.p999_delay());
         derive(name, &self.settings, delay).map(|it| Value::Span(it.min(Span::MAX)))
     }
 

@@ -2,7 +2,7 @@
 
 use super::parameter::write_value;
 use super::read::{AT_TOP, short_form};
-use super::{Scenario, VERSION, action_to_value, latency, names};
+use super::{Scenario, VERSION, action_to_value, costs, latency, names};
 use crate::base::json::ms;
 use crate::base::time::Time;
 use crate::fault::FaultInjection;
@@ -84,6 +84,7 @@ pub(super) fn scenario(of: &Scenario, brief: bool) -> Value {
     if let Some(system) = of.spec.extensions().programmable {
         (system.write_code)(of, brief, &mut to.fields);
     }
+    costs::write(of, &mut to.fields);
     names::write(&of.cast, &mut to.fields);
     of.write_commentary(&mut to.fields);
     to.done()

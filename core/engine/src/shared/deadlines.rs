@@ -64,6 +64,14 @@ impl<K: Ord + Copy> Deadlines<K> {
         Some(key)
     }
 
+    /// Like [`Self::arm`], but the timer never expires for a cancelled deadline.
+    pub fn arm_exactly<P: Protocol>(&mut self, now: i64, timer: P::Timer, out: &mut Out<P>) {
+        if self.all.first().is_some() && self.awaited().is_none() {
+            self.armed = None;
+        }
+        self.arm(now, timer, out);
+    }
+
     /// Sets `timer` for the next deadline. A timer that is set for an earlier, cancelled deadline
     /// is left to expire.
     pub fn arm<P: Protocol>(&mut self, now: i64, timer: P::Timer, out: &mut Out<P>) {

@@ -30,7 +30,7 @@ impl Deadline {
             effect(action) == Some(FaultEffect::Delay) || queues || duplicates && scenario.is_fifo()
         });
         Self {
-            bound: (scenario.latency.upper_bound()).map(|it| timers + it.times(delays)),
+            bound: scenario.max_delay().map(|it| timers + it.times(delays)),
             first_delay: late.map(|it| it.at).min().unwrap_or(Time::NEVER),
             last_change: Time::ZERO,
             is_quiet: true,

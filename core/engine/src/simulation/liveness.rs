@@ -9,6 +9,7 @@ use crate::check::property::Reachability;
 use crate::model::knob::ParameterType;
 use crate::model::protocol::NodeId;
 use crate::network::Network;
+use crate::network::latency::Latency;
 use crate::simulation::nodes::state::NodeState;
 use std::ops::Range;
 
@@ -62,7 +63,7 @@ impl Run {
         } = &self.state;
         // On a FIFO channel, a late message delays others after its fault has ended.
         let backlog = channels.as_ref().map_or(Span::ZERO, |it| it.longest);
-        let within = self.response_bound.ok_or(Unbounded::Timing)? + backlog;
+        let within = self.bound_with_queues()? + backlog;
         let servers = self.scenario.servers();
         let mut since = self.quorate_since(nodes, &|_| true)?;
         if self.state.nodes[servers.into()..].iter().any(|it| it.stale) {
@@ -86,6 +87,25 @@ impl Run {
             within,
             cut_off,
         })
+    }
+
+    /// The system's bound if every message waited as long as the longest so far, and a request
+    /// waited for all the others that its client has in flight.
+    fn bound_with_queues(&self) -> Result<Span, Unbounded> {
+        let mut bound = self.response_bound.ok_or(Unbounded::Timing)?;
+        if self.queueing_delay() > Span::ZERO {
+            let mut slower = self.scenario.clone();
+            let latency = slower
+                .latency
+                .upper_bound()
+                .unwrap_or_else(|| slower.latency.p999());
+            slower.latency = Latency::Constant((latency + self.queueing_delay()).min(Span::MAX));
+            bound = (slower.spec.answers_within)(&slower).ok_or(Unbounded::Queues)?;
+        }
+        Ok(bound
+            .times(self.concurrency.into())
+            .min(Span::MAX)
+            .max(bound))
     }
 
     /// Since when enough of the servers that pass a test have worked. Where membership changes, each

@@ -5,4 +5,5 @@ pub(super) mod deliver;
 pub(super) mod envelopes;
 pub(super) mod fifo;
 pub(super) mod links;
+pub(super) mod queueing;
 pub(super) mod send;

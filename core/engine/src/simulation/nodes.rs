@@ -17,6 +17,7 @@ use crate::model::knob::Args;
 use crate::model::protocol::{
     Command, DiskState, Facts, Label, NodeDetails, NodeId, NodeSummary, Op, ScriptedEvent,
 };
+use crate::model::sizes::Sizes;
 use crate::model::stage::Visuals;
 use crate::trace::EventId;
 use serde_json::Value;
@@ -68,6 +69,9 @@ pub(super) trait Bodies {
 
     /// A corrupted version of a body; `None` if the result could not pass for a message.
     fn garbled(&mut self, body: u32, bits: u64) -> Option<Body>;
+
+    /// A body's size in bytes.
+    fn size(&self, body: u32, sizes: &Sizes) -> u64;
 
     /// A body as the protocol's message.
     fn message(&self, body: u32) -> &dyn std::any::Any;

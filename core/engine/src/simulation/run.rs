@@ -5,6 +5,7 @@ use super::item::{Item, Multicast};
 use super::messages::envelopes::Envelopes;
 use super::messages::fifo::Channels;
 use super::messages::links::Links;
+use super::messages::queueing::Queues;
 use super::nodes::Nodes;
 use super::nodes::machines::Machines;
 use super::nodes::state::{HotState, NodeState};
@@ -22,7 +23,7 @@ use crate::model::knob::NodeFilter;
 use crate::model::programmable::MAX_KINDS;
 use crate::model::protocol::{Moment, NodeId};
 use crate::model::spec::Spec;
-use crate::model::workload::Workload;
+use crate::model::workload::{Arrivals, Workload};
 use crate::network::Network;
 use crate::registry;
 use crate::scenario::Scenario;
@@ -47,6 +48,10 @@ pub(super) struct Run {
     pub(super) recording: bool,
     /// Whether the run is recorded or audited, so that the hot paths test one flag for both.
     pub(super) is_observed: bool,
+    /// Whether each copy of a multicast is sent by itself: on FIFO channels, or through an uplink.
+    pub(super) sends_singly: bool,
+    /// How many requests a client may have in flight.
+    pub(super) concurrency: u16,
     pub(super) latency_rng: Rng,
     /// The source of the nodes' own random draws.
     node_rng: Rng,
@@ -80,6 +85,8 @@ pub(super) struct State {
     pub(super) links: Links,
     /// `None` unless channels are FIFO.
     pub(super) channels: Option<Box<Channels>>,
+    /// The servers' processors and uplinks; `None` if messages cost nothing.
+    pub(super) servers: Option<Box<Queues>>,
     pub(super) network: Network,
     pub(super) held: Vec<Held>,
     /// The messages that user-controlled Byzantine nodes hold until the user decides.
@@ -140,6 +147,8 @@ impl Run {
             surviving: Vec::new(),
             recording: false,
             is_observed: false,
+            sends_singly: scenario.is_fifo() || scenario.bandwidth_kbit().is_some(),
+            concurrency: scenario.concurrency(),
             latency_rng: Rng::new(scenario.seed, Stream::Latency),
             node_rng: Rng::new(scenario.seed, Stream::Nodes),
             workload,
@@ -333,6 +342,9 @@ impl State {
             (spec, kinds) = ((system.without_kinds)(spec), MAX_KINDS);
             network.first_spared = NodeId(n);
         }
+        if scenario.processing() > Span::ZERO {
+            network.keep_buffers();
+        }
         let mut state = Self {
             now: Time::ZERO,
             spec,
@@ -348,6 +360,9 @@ impl State {
             envelopes: Envelopes::default(),
             links: Links::new(total.into(), scenario.cast.count(0)),
             channels: (scenario.is_fifo()).then(|| Box::new(Channels::new(total.into()))),
+            servers: scenario
+                .has_message_costs()
+                .then(|| Box::new(Queues::new(scenario))),
             network,
             held: Vec::new(),
             awaited: Vec::new(),
@@ -365,9 +380,15 @@ impl State {
             state.push(Time::ZERO, Item::Start(NodeId(id)).packed(), 1);
         }
         if workload.requests > 0 {
+            let at_once = match workload.arrivals {
+                Arrivals::Closed(_) => workload.requests.min(scenario.concurrency().into()),
+                _ => 1,
+            };
             for (index, client) in (0..).zip(scenario.cast.matching(NodeFilter::Asking)) {
                 let at = Time::ZERO + workload.first(client, index);
-                state.push(at, Item::Request(client).packed(), 1);
+                for _ in 0..at_once {
+                    state.push(at, Item::Request(client).packed(), 1);
+                }
             }
         }
         state
@@ -414,6 +435,7 @@ impl State {
             + self.envelopes.bytes()
             + self.timers.bytes()
             + self.links.bytes()
+            + self.servers.as_ref().map_or(0, |it| it.bytes())
             + self.channels.as_ref().map_or(0, |it| it.bytes())
     }
 }

@@ -131,6 +131,7 @@ impl Run {
 
     /// Tells the checkers which faults are in effect from now on.
     pub(super) fn notify_checkers(&mut self, nodes: &dyn Nodes) {
+        let is_overloaded = self.is_overloaded();
         let State {
             now,
             nodes: states,
@@ -149,7 +150,9 @@ impl Run {
             .map(|(node, _)| nodes.summary(node).work);
         let change = EnvironmentChange {
             now: *now,
-            quiet: (honest || self.scenario.spec.is_programmable()) && network.quiet(),
+            quiet: (honest || self.scenario.spec.is_programmable())
+                && network.quiet()
+                && !is_overloaded,
             down: &down.map(|(node, _)| node).collect::<Vec<_>>(),
             work: Span(work.map(|span| span.0).sum()),
         };
@@ -397,6 +400,7 @@ impl Run {
         self.state.live -= self.state.timers.stop_all(node, 0);
         nodes.timers_stopped(node);
         self.drop_work(node);
+        self.drop_queued_messages(node);
     }
 
     /// Restarts a node from the state on its disk; a running node crashes first. With
@@ -427,7 +431,7 @@ impl Run {
         let missed = std::mem::take(&mut state.missed);
         self.annotate((node, 0), Annotation::Up);
         self.step_all(nodes, node, &StepInput::Start, event);
-        if missed {
+        for _ in 0..missed {
             self.schedule(self.state.now, Item::Request(node));
         }
     }

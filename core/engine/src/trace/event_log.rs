@@ -13,6 +13,7 @@ use crate::model::key_value::WrittenValue;
 use crate::model::protocol::{NodeId, Op};
 use crate::t;
 use crate::trace::annotation::TimedAnnotation;
+use crate::trace::waits::Stays;
 use crate::trace::{Event, EventId, NO_CAUSE, event_index};
 use litemap::LiteMap;
 use std::rc::Rc;
@@ -44,6 +45,18 @@ pub struct RequestRecord {
     pub answered: Option<(Time, u64)>,
     /// When it gave up without a result, if it did, and whether it used a fallback.
     pub failed: Option<(Time, bool)>,
+}
+
+impl RequestRecord {
+    /// When it leaves a client that has one request in flight for each identity, given all of that
+    /// client's requests: not before the response to the previous one, if that has any.
+    pub(crate) fn sent_after(&self, all: &[Self]) -> Time {
+        let mut earlier = all[..self.op.number as usize - 1].iter();
+        let previous = earlier.rfind(|it| it.op.identity() == self.op.identity());
+        previous
+            .and_then(|it| it.answered)
+            .map_or(self.at, |(at, _)| at.max(self.at))
+    }
 }
 
 #[doc(hidden)]
@@ -181,6 +194,8 @@ pub struct EventLog {
     pub(crate) written: LiteMap<(NodeId, u32), WrittenValue>,
     /// The positive numbers that scripted writes use, ascending; auto-numbered writes skip them.
     pub(crate) reserved: Vec<u64>,
+    /// The waits of the recorded messages.
+    pub(super) stays: Stays,
 }
 
 /// The prefix of one replica's execution log that exists at a given time.
@@ -255,6 +270,7 @@ impl EventLog {
             idle: LiteMap::new(),
             warnings: LiteMap::new(),
             written: LiteMap::new(),
+            stays: Stays::default(),
             reserved: Vec::new(),
         }
     }
@@ -274,6 +290,8 @@ impl EventLog {
         let past = &self.events[..event_index(&self.events, events)];
         debug_assert!(past.last().is_none_or(|last| last.at <= now));
         debug_assert!(self.worked.is_sorted() && self.history.is_sorted_by_key(|entry| entry.at));
+        let mut stays = self.stays.clone();
+        stays.retain(|key, _| key.0 < events);
         let mut events = Vec::with_capacity(self.capacity_for(past.len()));
         events.extend_from_slice(past);
         let executed = self.executed.iter().zip(executed);
@@ -316,6 +334,7 @@ impl EventLog {
             idle: no_effect,
             warnings,
             written,
+            stays,
             reserved: Vec::new(),
         }
     }
@@ -405,6 +424,7 @@ impl EventLog {
         let held = self.events.len();
         if apart {
             self.events.clear();
+            self.stays = Stays::default();
         } else if held >= self.max_events {
             self.evict();
         } else {
@@ -429,6 +449,8 @@ impl EventLog {
         /// How many operations count as recent, over all clients.
         const RECENT: usize = 20_000;
         self.events.drain(..self.events.len().div_ceil(2));
+        let first = self.events.first().map_or(0, |it| it.id);
+        self.stays.retain(|key, _| key.0 >= first);
         let requests = &self.asked;
         let clients = requests.iter().filter(|list| !list.is_empty()).count();
         let recent = |op: &Op| {

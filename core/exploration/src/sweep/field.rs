@@ -7,6 +7,8 @@ use quorumscope_engine::base::json::{clipped, closest, quoted};
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::declarations::chart::step;
 use quorumscope_engine::model::knob::{Parameter, ParameterType};
+use quorumscope_engine::model::workload::has_sizes;
+use quorumscope_engine::scenario::costs::{BANDWIDTH, PROCESSING};
 use quorumscope_engine::scenario::{Scenario, write_value};
 use quorumscope_engine::t;
 use serde_json::Value;
@@ -77,7 +79,13 @@ impl SweepField {
         if self.parameter == Some(LinkParameter::Loss) {
             return "%";
         }
-        let units = [("ms", "ms"), ("per_mille", "‰"), ("per_s", "/s")];
+        let units = [
+            ("ms", "ms"),
+            ("per_mille", "‰"),
+            ("per_s", "/s"),
+            ("mbit", "Mbit/s"),
+            ("bytes", "B"),
+        ];
         let name = last(&self.document_path);
         let has = |end: &str| name == end || name.ends_with(&format!("_{end}"));
         units.iter().find(|(end, _)| has(end)).map_or("", |it| it.1)
@@ -136,6 +144,7 @@ pub fn fields(scenario: &Scenario) -> Vec<SweepField> {
     }
     let (title, both) = (t!("FIFO channels").into(), "false,true".into());
     all.push(SweepField::new("fifo".into(), title, &Value::Null, both));
+    all.extend(costs(scenario, &document));
     let actions = document["script"].as_array().into_iter().flatten();
     for (index, action) in actions.enumerate() {
         let mut values = action.as_object().cloned().unwrap_or_default();
@@ -169,6 +178,24 @@ pub fn fields(scenario: &Scenario) -> Vec<SweepField> {
         }
     }
     all.push(protocol::field(scenario));
+    all
+}
+
+/// The processing time, and the bandwidth if messages have sizes.
+fn costs(scenario: &Scenario, document: &Value) -> Vec<SweepField> {
+    let field = |path: &str, title: &str, value: &Value, range: &str| {
+        SweepField::new(path.into(), title.into(), value, range.into())
+    };
+    let time = scenario.processing().ms().into();
+    let mut all = vec![field(PROCESSING, t!("Processing time"), &time, "0..2:0.1")];
+    if has_sizes(scenario.spec.workload) {
+        all.push(field(
+            BANDWIDTH,
+            t!("Uplink bandwidth"),
+            &document[BANDWIDTH],
+            "1,2,5,10,25,50,100",
+        ));
+    }
     all
 }
 
@@ -232,7 +259,11 @@ fn setting(scenario: &Scenario, group: &str, parameter: &Parameter) -> Option<Sw
         }
         ParameterType::Number { min, max } => {
             let twice = value.as_i64().unwrap_or(0).saturating_mul(2);
-            let reach = if name.ends_with("per_s") { 200 } else { 10 };
+            let reach = match name {
+                _ if name.ends_with("per_s") => 200,
+                _ if name.ends_with("bytes") => 2001,
+                _ => 10,
+            };
             integer_range(min, twice.max(min + reach - 1).min(max))
         }
         ParameterType::Votes => {

@@ -88,7 +88,13 @@ impl Results {
                     (form.formula)(&scenario),
                 ))
             };
-            Ok(forms.iter().filter_map(predict).collect())
+            // The formulas assume free messages, and one request in flight for each client.
+            let applies = !scenario.has_message_costs() && scenario.concurrency() == 1;
+            Ok(forms
+                .iter()
+                .filter(|_| applies)
+                .filter_map(predict)
+                .collect())
         };
         Ok(Self {
             sweep: sweep.clone(),

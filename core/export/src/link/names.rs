@@ -20,7 +20,10 @@ const APPENDED: &str = "_*,*clid,*_id,*braid,utm_*,mc_*,mkt_*,mtm_*,pk_*,gad_*,h
     download,wrap,verifier,wmode";
 
 /// Aliases for general query parameters, taken from the UI's wording: (alias, parameter).
-const SYNONYMS: [(&str, &str); 7] = [
+const SYNONYMS: [(&str, &str); 10] = [
+    ("processing", "processing_ms"),
+    ("processing_time", "processing_ms"),
+    ("bandwidth", "bandwidth_mbit"),
     ("until_ms", "until"),
     ("traitors", "f"),
     ("byzantine", "f"),

@@ -29,6 +29,7 @@ type Edit<'a> = dyn Fn(&mut Value, &str) -> Result<(), String> + 'a;
 /// | `seed` | a number or any text, as in the document |
 /// | `latency` | `40`: constant; `20..60`: uniform |
 /// | `fifo` | `true` or `false` |
+/// | `processing_ms`, `bandwidth_mbit`, `concurrency`, `request_bytes` | as in the document |
 /// | `requests`, `gap`, `until` | as in the document, times in ms |
 /// | `timeout` | the first timeout among the system's settings, in ms |
 /// | `loss` | per cent of all messages |
@@ -36,7 +37,7 @@ type Edit<'a> = dyn Fn(&mut Value, &str) -> Result<(), String> + 'a;
 /// | `behaviour` | what they do; `silent` if left out |
 ///
 /// After these, each parameter of the system and of its workload by its own name, such as `batch`.
-pub(super) const PARAMETERS: [(&str, &Edit<'static>); 16] = [
+pub(super) const PARAMETERS: [(&str, &Edit<'static>); 20] = [
     ("preset", &|to, text| preset(to, text)),
     ("protocol", &|to, text| protocol(to, text)),
     ("n", &|to, text| set(to, "/nodes", number(text, "")?)),
@@ -53,6 +54,22 @@ pub(super) const PARAMETERS: [(&str, &Edit<'static>); 16] = [
             "/fifo",
             values::flag(text).map_or(text.into(), Value::Bool),
         )
+    }),
+    ("processing_ms", &|to, text| {
+        set(to, "/processing_ms", number(text, "ms")?)
+    }),
+    ("bandwidth_mbit", &|to, text| {
+        set(
+            to,
+            "/bandwidth_mbit",
+            number(text, "").unwrap_or_else(|_| text.into()),
+        )
+    }),
+    ("concurrency", &|to, text| {
+        set(to, "/workload/concurrency", number(text, "")?)
+    }),
+    ("request_bytes", &|to, text| {
+        set(to, "/workload/request_bytes", number(text, "")?)
     }),
     ("requests", &|to, text| {
         set(to, "/workload/requests", number(text, "")?)
@@ -89,13 +106,12 @@ pub fn read_query(pairs: &[(String, String)]) -> (Scenario, Vec<Problem>) {
             reading.apply_roles();
         }
     }
-    let spec = reading.scenario.spec;
-    for (object, parameter) in parameters(spec).filter(|(_, parameter)| !is_general(parameter.name))
-    {
-        reading.apply(parameter.name, &|to, text| {
-            let pointer = format!("/{object}/{}", parameter.name);
-            set(to, &pointer, values::read(parameter, spec, text)?)
-        });
+    let earlier = reading.notices.len();
+    reading.apply_settings();
+    // A value may be valid only with a later one, as a minimum above the default maximum is.
+    if reading.notices.len() > earlier {
+        reading.notices.truncate(earlier);
+        reading.apply_settings();
     }
     (reading.scenario, reading.notices)
 }
@@ -129,6 +145,10 @@ pub fn field_of(name: &str, spec: &'static Spec) -> Option<(&'static str, &'stat
         "clients" => Some(("", "clients")),
         "quorum" => Some(("", "quorum")),
         "until" => Some(("", "until_ms")),
+        "processing_ms" => Some(("", "processing_ms")),
+        "bandwidth_mbit" => Some(("", "bandwidth_mbit")),
+        "concurrency" => Some(("workload", "concurrency")),
+        "request_bytes" => Some(("workload", "request_bytes")),
         _ => (parameters(spec).map(|(section, it)| (section, it.name)))
             .find(|it| is_meant(it.1))
             .or(role.map(|it| ("cast", it.plural))),
@@ -183,6 +203,19 @@ impl<'a> Reading<'a> {
                     false => set(to, &format!("/cast/{}", role.plural), number(text, "")?),
                 },
             );
+        }
+    }
+
+    /// Applies the parameters of the system and of its workload.
+    fn apply_settings(&mut self) {
+        let spec = self.scenario.spec;
+        for (object, parameter) in
+            parameters(spec).filter(|(_, parameter)| !is_general(parameter.name))
+        {
+            self.apply(parameter.name, &|to, text| {
+                let pointer = format!("/{object}/{}", parameter.name);
+                set(to, &pointer, values::read(parameter, spec, text)?)
+            });
         }
     }
 

@@ -35,7 +35,8 @@ pub(super) fn top() -> Fields {
         "protocol" => Type::Name(registry::names()),
         "seed" => Type::Seed,
         "fifo" => Type::Flag,
-        "version" | "nodes" | "clients" | "quorum" | "until_ms" => Type::Number,
+        "version" | "nodes" | "clients" | "quorum" | "until_ms" | "processing_ms"
+        | "bandwidth_mbit" => Type::Number,
         "$schema" | "title" | "description" | "names" | "request_names" | "code" => Type::Text,
         _ => Type::Section,
     };

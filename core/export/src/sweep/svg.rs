@@ -202,6 +202,9 @@ impl<'a> Figure<'a> {
             canvas.heading(self.sweep.title().unwrap_or(&system), 16.0);
             canvas.heading(&heading, 12.0);
         }
+        if let Some(caveat) = self.sweep.caveat(self.metric) {
+            canvas.heading(caveat, 12.0);
+        }
     }
 
     /// Adds the legend entries of the marks that occur, and says if runs are missing.

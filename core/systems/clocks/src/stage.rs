@@ -149,7 +149,7 @@ fn headline(run: &Run<'_>) -> Headline {
     let mode = settings(run).mode;
     let wrong = (0..run.membership().total()).any(|node| out_of_bounds(run, NodeId(node)));
     let (skew, worst) = skew_and_offset(run.world);
-    let skew_exceeded = match (mode, run.world.scenario().latency.upper_bound()) {
+    let skew_exceeded = match (mode, run.world.scenario().max_delay()) {
         // The coordinator misreads each clock by half a message delay at most.
         (Mode::Berkeley, Some(longest)) => skew > longest,
         _ => wrong && skew > Span::ZERO,

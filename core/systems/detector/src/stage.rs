@@ -148,7 +148,7 @@ fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel {
 
 /// The label of a heartbeat in flight: faint, or a warning once it exceeds the maximum latency.
 fn heartbeat(run: &Run<'_>, transit: &Transit) -> MessageLabel {
-    let longest = run.world.scenario().latency.upper_bound();
+    let longest = run.world.scenario().max_delay();
     if longest.is_none_or(|longest| run.now().since(transit.sent) <= longest) {
         return MessageLabel::faint(t!("heartbeat"));
     }

@@ -7,6 +7,7 @@ use quorumscope_engine::base::json::object::object;
 use quorumscope_engine::model::protocol::{
     Label, Message, NodeId, Op, Voters, op_names, value_name,
 };
+use quorumscope_engine::model::sizes::{SIGNED, Sizes};
 use serde_json::Value;
 use std::rc::Rc;
 
@@ -130,6 +131,20 @@ impl Message for Msg {
                 ..view_label(view)
             },
         }
+    }
+
+    fn size(&self, sizes: &Sizes) -> u64 {
+        let payload = match self {
+            Self::Request(_) => sizes.requests(1),
+            Self::Propose(_, block) => sizes.requests(block.batch.len()),
+            Self::TimedOut(it) => {
+                let (Certificate::Votes(Qc { voters, .. }) | Certificate::Timeouts(_, voters)) =
+                    &it.certificate;
+                sizes.requests(it.requests.len()) + sizes.certificate(voters)
+            }
+            _ => 0,
+        };
+        SIGNED + payload + self.qc().map_or(0, |qc| sizes.certificate(&qc.voters))
     }
 
     fn asker(&self) -> Option<NodeId> {

@@ -1,7 +1,13 @@
 //! What the settings need in order to have an effect.
 
 use quorumscope_engine::declarations::needs::Condition::AtLeast;
-use quorumscope_engine::declarations::needs::{Need, need};
+use quorumscope_engine::declarations::needs::{LIMITED_BANDWIDTH, Need, need};
 
-/// A client has one request outstanding at a time.
-pub(crate) const ALL: &[Need] = &[need(&["batch"], &[AtLeast("clients", 2)])];
+/// A client identity has one request outstanding at a time.
+pub(crate) const ALL: &[Need] = &[
+    need(
+        &["batch"],
+        &[AtLeast("clients", 2), AtLeast("concurrency", 2)],
+    ),
+    need(&["aggregate_signatures"], LIMITED_BANDWIDTH),
+];

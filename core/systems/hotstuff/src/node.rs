@@ -17,6 +17,7 @@ use quorumscope_engine::model::protocol::{
 };
 use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::model::stage::Staging;
+use quorumscope_engine::shared::identities::Identities;
 use quorumscope_engine::text;
 use std::rc::Rc;
 
@@ -27,7 +28,7 @@ pub enum Node {
     /// Orders and executes requests.
     Replica(Rc<Replica>),
     /// Submits requests, and accepts f + 1 matching replies.
-    Client(Rc<Client>),
+    Client(Rc<Identities<Client>>),
 }
 
 /// The timers of HotStuff.
@@ -94,16 +95,17 @@ impl Protocol for Node {
             true => Self::Replica(Rc::new(Replica::new(context))),
             false => {
                 let timeout = context.settings.client_timeout;
-                Self::Client(Rc::new(Client::new(&context, timeout)))
+                let client = Client::new(&context, timeout);
+                Self::Client(Rc::new(Identities::new(context.concurrency(), client)))
             }
         }
     }
 
     #[inline(always)]
-    fn step(&mut self, input: Input<'_, Self>, _: &Moment, out: &mut Out<Self>) {
+    fn step(&mut self, input: Input<'_, Self>, moment: &Moment, out: &mut Out<Self>) {
         match self {
             Self::Replica(replica) => make_mut(replica).step(input, out),
-            Self::Client(client) => make_mut(client).step(&input, out),
+            Self::Client(client) => make_mut(client).step(input, moment, out),
         }
     }
 
@@ -114,7 +116,7 @@ impl Protocol for Node {
     fn rebooted(&self, kept: DiskState) -> Self {
         match self {
             Self::Replica(replica) => Self::Replica(Rc::new(replica.rebooted(kept))),
-            Self::Client(client) => Self::Client(Rc::new(client.rebooted(kept))),
+            Self::Client(client) => Self::Client(Rc::new(client.rebooted(|it| it.rebooted(kept)))),
         }
     }
 
@@ -133,7 +135,10 @@ impl Protocol for Node {
     }
 
     fn bytes(&self) -> usize {
-        self.replica().map_or(size_of::<Client>(), Replica::bytes)
+        match self {
+            Self::Replica(server) => server.bytes(),
+            Self::Client(client) => client.bytes(),
+        }
     }
 
     fn timer_name(timer: Timer) -> &'static str {

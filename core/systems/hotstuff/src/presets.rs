@@ -8,6 +8,7 @@ pub(super) const ALL: &[&Preset] = &[
     &BASIC,
     &CHAINED,
     &PIPELINE,
+    &UPLINK,
     &DEAD_LEADER,
     &NEVER_FOUR,
     &LONE_QC,
@@ -92,6 +93,33 @@ const PIPELINE: Preset = Preset {
         breaks: &[],
         answered: (4, 4),
         view: (8, 8),
+        drops: &[],
+    },
+};
+
+/// `docs/guides/costs.md` has the sources of its parameters, and the run at full size.
+const UPLINK: Preset = Preset {
+    name: "hotstuff-uplink",
+    title: "128 replicas at 25 Mbit/s",
+    chapter: Chapter::Normal,
+    story: "An experiment by Berger, Ben Toumia and Reiser (2024): one leader sends each block of 400 \
+        operations, with its quorum certificate, to 127 replicas. To keep the run small, one request \
+        stands for 400 operations.",
+    watch: "The leader's uplink needs 0.75 s for a block, which allows about 530 operations a second. \
+        Turn on signature aggregation in the settings, and it needs 0.53 s.",
+    document: r#"
+{
+  "protocol": "hotstuff", "nodes": 128, "bandwidth_mbit": 25,
+  "latency": { "model": "regions", "places": ["ireland", "virginia", "oregon", "sao-paulo",
+    "frankfurt", "mumbai", "tokyo", "sydney"] },
+  "workload": { "requests": 8, "concurrency": 5, "gap_ms": 0, "request_bytes": 12800 },
+  "settings": { "aggregate_signatures": false, "views_per_leader": 1000,
+    "view_timeout_ms": 30000, "client_timeout_ms": 30000 } }"#,
+    counterpart: None,
+    expects: Expect {
+        breaks: &[],
+        answered: (8, 8),
+        view: (12, 12),
         drops: &[],
     },
 };

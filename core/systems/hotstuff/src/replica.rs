@@ -79,7 +79,7 @@ impl Replica {
             high_qc: genesis,
             log: PersistentList::default(),
             commit_qc: None,
-            service: Service::new(context.quorums.n, context.cast),
+            service: Service::new(&context),
             pending: Vec::new(),
             tallies: Vec::new(),
             new_views: Vec::new(),

@@ -64,6 +64,7 @@ pub const SPEC: &Spec = &Spec {
         done: "executed",
     },
     sentences: SENTENCES,
+    workload: quorumscope_bft::spec::WORKLOAD,
     knobs: settings::PARAMETERS,
     check: audit::check,
     quorums: Some(settings::quorums),

@@ -130,6 +130,10 @@ impl CheckpointProof {
         self.digest
     }
 
+    pub(super) const fn voters(&self) -> &Voters {
+        &self.voters
+    }
+
     pub(super) const fn is_valid(&self, quorums: Quorums) -> bool {
         self.sequence == 0 || self.voters.count() >= quorums.quorum
     }

@@ -7,8 +7,9 @@ use quorumscope_bft::request::request_label;
 use quorumscope_bft::session::Session;
 use quorumscope_engine::base::sorted::few_ascending;
 use quorumscope_engine::model::protocol::{
-    AuthenticatedSender, Claim, DiskState, Input, NodeDetails, NodeId, NodeSummary, Out,
+    AuthenticatedSender, Claim, DiskState, Input, NodeDetails, NodeId, NodeSummary, Op, Out,
 };
+use quorumscope_engine::shared::identities::{Identity, Sequential};
 use quorumscope_engine::skipped;
 
 /// A client of the service: one request at a time.
@@ -32,33 +33,6 @@ impl Client {
             views: Vec::new(),
             reading: false,
             session: Session::default(),
-        }
-    }
-
-    #[inline(always)]
-    pub(super) fn step(&mut self, input: Input<'_, Pbft>, out: &mut Out<Pbft>) {
-        match input {
-            Input::Request(op) => {
-                self.session.submit(op);
-                self.send_next(out);
-            }
-            Input::Message {
-                from,
-                msg:
-                    Msg::Reply {
-                        view,
-                        op,
-                        result,
-                        tentative,
-                    },
-            } if self.session.awaits(*op) => {
-                self.on_reply(from, *view, *result, *tentative, out);
-            }
-            // Do not resend on the first start: a request at time 0 was sent just before it.
-            Input::Start if self.session.has_sent() => {}
-            Input::Start | Input::Timer(Timer::Retry) => self.broadcast_request(out),
-            Input::Done(_) | Input::Event { .. } => {}
-            _ => {}
         }
     }
 
@@ -181,8 +155,52 @@ impl Client {
             ..Self::new(self.context.clone())
         }
     }
+}
 
-    pub(super) fn summary(&self) -> NodeSummary {
+impl Sequential<Pbft> for Client {
+    const TIMER: Timer = Timer::Retry;
+
+    fn answered_by(msg: &Msg) -> Option<Op> {
+        match msg {
+            Msg::Reply { op, .. } => Some(*op),
+            _ => None,
+        }
+    }
+
+    #[inline]
+    fn handle(&mut self, input: Input<'_, Pbft>, out: &mut Out<Pbft>) {
+        match input {
+            Input::Request(op) => {
+                self.session.submit(op);
+                self.send_next(out);
+            }
+            Input::Message {
+                from,
+                msg:
+                    Msg::Reply {
+                        view,
+                        op,
+                        result,
+                        tentative,
+                    },
+            } if self.session.awaits(*op) => {
+                self.on_reply(from, *view, *result, *tentative, out);
+            }
+            // Do not resend on the first start: a request at time 0 was sent just before it.
+            Input::Start if self.session.has_sent() => {}
+            Input::Start | Input::Timer(Timer::Retry) => self.broadcast_request(out),
+            Input::Done(_) | Input::Event { .. } => {}
+            _ => {}
+        }
+    }
+}
+
+impl Identity for Client {
+    fn current(&self) -> Option<Op> {
+        self.session.current()
+    }
+
+    fn summary(&self) -> NodeSummary {
         let needed = match self.reading {
             true => self.tentative_quorum(),
             false => self.committed_quorum(),
@@ -194,7 +212,7 @@ impl Client {
         }
     }
 
-    pub(super) fn details(&self) -> NodeDetails {
+    fn details(&self) -> NodeDetails {
         let mut details = self.session.details(self.summary(), self.context.cast);
         let primary = primary(self.view, self.context.quorums.n).to_string();
         details.facts.insert(0, ("assumed primary", primary));

@@ -1,9 +1,12 @@
 //! The messages of pBFT (sections 4.1 to 4.4), and how observers read them.
 
+mod size;
+
 use super::certificate::{CheckpointProof, Committed, Prepared};
 use super::kinds::KINDS;
 use quorumscope_engine::base::json::object::object;
 use quorumscope_engine::model::protocol::{Label, Message, NodeId, Op, Signed, value_name};
+use quorumscope_engine::model::sizes::Sizes;
 use serde_json::Value;
 use std::rc::Rc;
 
@@ -174,6 +177,10 @@ impl Message for Msg {
                 digest: reply.stable.0.digest(),
             },
         }
+    }
+
+    fn size(&self, sizes: &Sizes) -> u64 {
+        size::of(self, sizes)
     }
 
     fn asker(&self) -> Option<NodeId> {

@@ -15,6 +15,7 @@ use quorumscope_engine::model::protocol::{
 };
 use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::model::stage::Staging;
+use quorumscope_engine::shared::identities::Identities;
 use quorumscope_engine::text;
 use std::rc::Rc;
 
@@ -27,7 +28,7 @@ pub enum Pbft {
     /// Orders and executes requests.
     Replica(Rc<Replica>),
     /// Submits requests, and accepts f + 1 matching replies.
-    Client(Rc<Client>),
+    Client(Rc<Identities<Client>>),
 }
 
 /// The timers of pBFT.
@@ -79,15 +80,18 @@ impl Protocol for Pbft {
         if context.serves() {
             Self::Replica(Rc::new(Replica::new(context)))
         } else {
-            Self::Client(Rc::new(Client::new(context)))
+            Self::Client(Rc::new(Identities::new(
+                context.concurrency(),
+                Client::new(context),
+            )))
         }
     }
 
     #[inline(always)]
-    fn step(&mut self, input: Input<'_, Self>, _: &Moment, out: &mut Out<Self>) {
+    fn step(&mut self, input: Input<'_, Self>, moment: &Moment, out: &mut Out<Self>) {
         match self {
             Self::Replica(replica) => make_mut(replica).step(input, out),
-            Self::Client(client) => make_mut(client).step(input, out),
+            Self::Client(client) => make_mut(client).step(input, moment, out),
         }
     }
 
@@ -96,7 +100,7 @@ impl Protocol for Pbft {
             Self::Replica(replica) => {
                 Self::Replica(Rc::new(replica::disk::rebooted(replica, kept)))
             }
-            Self::Client(client) => Self::Client(Rc::new(client.rebooted(kept))),
+            Self::Client(client) => Self::Client(Rc::new(client.rebooted(|it| it.rebooted(kept)))),
         }
     }
 
@@ -117,7 +121,7 @@ impl Protocol for Pbft {
     fn bytes(&self) -> usize {
         match self {
             Self::Replica(replica) => replica.bytes(),
-            Self::Client(_) => size_of::<Client>(),
+            Self::Client(client) => client.bytes(),
         }
     }
 
@@ -141,14 +145,14 @@ impl Protocol for Pbft {
     fn lie(&self, lie: &str, msg: &Msg, _to: NodeId, bits: u64, _: &[&Self]) -> Vec<Msg> {
         match self {
             Self::Replica(replica) => replica::lies::lie(replica, lie, msg, bits),
-            Self::Client(client) => replica::lies::client_lie(client, lie, msg, bits),
+            Self::Client(client) => replica::lies::client_lie(client.oldest(), lie, msg, bits),
         }
     }
 
     fn alternative(&self, choice: &str, msg: &Msg, _: &[&Self]) -> Option<Msg> {
         match self {
             Self::Replica(replica) => replica::lies::alternative(replica, choice, msg),
-            Self::Client(client) => replica::lies::another_request(client, choice, msg),
+            Self::Client(client) => replica::lies::another_request(client.oldest(), choice, msg),
         }
     }
 

@@ -104,13 +104,14 @@ pub struct Replica {
 
 impl Replica {
     pub(super) fn new(context: NodeContext) -> Self {
-        let clients = usize::from(context.cast.clients());
+        let service = Service::new(&context);
+        let clients = service.last_replies.len();
         Self {
             view: 0,
             active: true,
             log: Log::new(context.settings.window),
             last_executed: 0,
-            service: Service::new(context.quorums.n, context.cast),
+            service,
             pending: Vec::new(),
             next_sequence: 1,
             proposed: vec![0; clients],

@@ -12,7 +12,6 @@ use quorumscope_engine::model::membership::{Place, Role};
 use quorumscope_engine::model::spec::{
     Choice, Sentences, Spec, Stage, Uses, WRITE_AND_READ, Words, default_machine,
 };
-use quorumscope_engine::model::workload;
 use quorumscope_engine::text;
 use quorumscope_engine::world;
 
@@ -79,7 +78,7 @@ pub const SPEC: &Spec = &Spec {
     behaviours: behaviours::ALL,
     no_lies: "",
     promises: properties::ALL,
-    workload: workload::PLAIN,
+    workload: quorumscope_bft::spec::WORKLOAD,
     verbs: WRITE_AND_READ,
     uses: Uses::MESSAGES,
     machine: default_machine,

@@ -10,6 +10,7 @@ use quorumscope_engine::base::time::Span;
 use quorumscope_engine::model::protocol::{
     AuthenticatedSender, Effect, Input, Label, NodeId, Op, Signed, Voters,
 };
+use quorumscope_engine::shared::identities::Sequential;
 use std::rc::Rc;
 
 /// One of four replicas (f = 1, Q = 3) that serve one client, node 4.
@@ -129,7 +130,7 @@ pub(super) fn step_replica(replica: &mut Replica, input: Input<'_, Pbft>) -> Eff
 
 pub(super) fn step_client(client: &mut crate::client::Client, input: Input<'_, Pbft>) -> Effects {
     let mut out = Vec::new();
-    client.step(input, &mut out);
+    client.handle(input, &mut out);
     Effects(out)
 }
 

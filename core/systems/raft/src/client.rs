@@ -6,6 +6,7 @@ use super::{NodeContext, Raft, Timer, label, rules};
 use quorumscope_engine::model::protocol::{
     Claim, Input, NodeDetails, NodeId, NodeSummary, Op, Out, counted,
 };
+use quorumscope_engine::shared::identities::{Identity, Sequential};
 use quorumscope_engine::shared::leader_search::LeaderSearch;
 use quorumscope_engine::text;
 use std::collections::VecDeque;
@@ -44,39 +45,6 @@ impl Client {
         Self {
             restarted: true,
             ..self.clone()
-        }
-    }
-
-    pub(super) fn step(&mut self, input: Input<'_, Raft>, out: &mut Out<Raft>) {
-        match input {
-            Input::Request(op) => {
-                self.queue.push_back(op);
-                if self.current.is_none() {
-                    self.send_next(out);
-                }
-            }
-            Input::Message { from, msg } => match *msg {
-                Msg::Reply(op, result) if self.current == Some(op) => {
-                    self.leader.confirm(from.sender());
-                    self.on_reply(op, result, out);
-                }
-                Msg::Elsewhere(op, Some(leader)) if self.current == Some(op) => {
-                    self.on_redirect(from.sender(), leader, out);
-                }
-                _ => {}
-            },
-            // Do not resend on the first start: a request at time 0 was sent just before it.
-            Input::Start if !std::mem::take(&mut self.restarted) => {}
-            // After a timeout or a restart, retry with the next server.
-            Input::Start | Input::Timer(Timer::Retry) => {
-                if let Some(op) = self.current {
-                    self.leader.try_next(self.context.cast.servers());
-                    self.redirects = 0;
-                    out.because(rules::RETRY_REQUEST, label(op));
-                    self.send_request(op, out);
-                }
-            }
-            _ => {}
         }
     }
 
@@ -119,8 +87,58 @@ impl Client {
         });
         self.send_next(out);
     }
+}
 
-    pub(super) fn sketch(&self) -> NodeSummary {
+impl Sequential<Raft> for Client {
+    const TIMER: Timer = Timer::Retry;
+
+    fn answered_by(msg: &Msg) -> Option<Op> {
+        match msg {
+            Msg::Reply(op, _) | Msg::Elsewhere(op, _) => Some(*op),
+            _ => None,
+        }
+    }
+
+    fn handle(&mut self, input: Input<'_, Raft>, out: &mut Out<Raft>) {
+        match input {
+            Input::Request(op) => {
+                self.queue.push_back(op);
+                if self.current.is_none() {
+                    self.send_next(out);
+                }
+            }
+            Input::Message { from, msg } => match *msg {
+                Msg::Reply(op, result) if self.current == Some(op) => {
+                    self.leader.confirm(from.sender());
+                    self.on_reply(op, result, out);
+                }
+                Msg::Elsewhere(op, Some(leader)) if self.current == Some(op) => {
+                    self.on_redirect(from.sender(), leader, out);
+                }
+                _ => {}
+            },
+            // Do not resend on the first start: a request at time 0 was sent just before it.
+            Input::Start if !std::mem::take(&mut self.restarted) => {}
+            // After a timeout or a restart, retry with the next server.
+            Input::Start | Input::Timer(Timer::Retry) => {
+                if let Some(op) = self.current {
+                    self.leader.try_next(self.context.cast.servers());
+                    self.redirects = 0;
+                    out.because(rules::RETRY_REQUEST, label(op));
+                    self.send_request(op, out);
+                }
+            }
+            _ => {}
+        }
+    }
+}
+
+impl Identity for Client {
+    fn current(&self) -> Option<Op> {
+        self.current
+    }
+
+    fn summary(&self) -> NodeSummary {
         NodeSummary {
             phase: if self.current.is_some() {
                 text!("waiting")
@@ -134,10 +152,10 @@ impl Client {
         }
     }
 
-    pub(super) fn portrait(&self) -> NodeDetails {
+    fn details(&self) -> NodeDetails {
         let all = self.current.iter().chain(&self.queue);
         NodeDetails {
-            sketch: self.sketch(),
+            sketch: self.summary(),
             waiting: all.map(ToString::to_string).collect(),
             facts: vec![
                 counted(text!("answered"), self.answered),

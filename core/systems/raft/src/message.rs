@@ -8,6 +8,7 @@ use super::server::Snapshot;
 use super::server::log::SharedLog;
 use quorumscope_engine::base::json::object::object;
 use quorumscope_engine::model::protocol::{Label, Message, NodeId, Op, value_name};
+use quorumscope_engine::model::sizes::{HEADER, RECORD, Sizes};
 use serde_json::Value;
 use std::rc::Rc;
 
@@ -203,6 +204,22 @@ impl Message for Msg {
                 .map(|entry| &entry.ops),
             _ => None,
         }
+    }
+
+    fn size(&self, sizes: &Sizes) -> u64 {
+        let payload = match self {
+            Self::Request(_) => sizes.requests(1),
+            Self::Append(append) => {
+                let entries = (append.before + 1..=append.log.last_index())
+                    .filter_map(|it| append.log.get(it));
+                entries
+                    .map(|it| RECORD + sizes.requests(it.ops.len()))
+                    .sum()
+            }
+            Self::Install { snapshot, .. } => RECORD * snapshot.machine.records(),
+            _ => 0,
+        };
+        HEADER + payload
     }
 
     fn asker(&self) -> Option<NodeId> {

@@ -14,6 +14,7 @@ use quorumscope_engine::model::protocol::{
 };
 use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::model::stage::{Observer, Staging};
+use quorumscope_engine::shared::identities::Identities;
 use quorumscope_engine::text;
 use std::rc::Rc;
 
@@ -26,7 +27,7 @@ pub enum Raft {
     /// Keeps the log.
     Server(Rc<Server>),
     /// Submits commands.
-    Client(Rc<Client>),
+    Client(Rc<Identities<Client>>),
 }
 
 /// Timers.
@@ -59,7 +60,10 @@ impl Protocol for Raft {
     fn new(context: NodeContext) -> Self {
         match context.serves() {
             true => Self::Server(Rc::new(Server::new(context))),
-            false => Self::Client(Rc::new(Client::new(context))),
+            false => Self::Client(Rc::new(Identities::new(
+                context.concurrency(),
+                Client::new(context),
+            ))),
         }
     }
 
@@ -67,28 +71,28 @@ impl Protocol for Raft {
     fn step(&mut self, input: Input<'_, Self>, moment: &Moment, out: &mut Out<Self>) {
         match self {
             Self::Server(server) => make_mut(server).step(input, moment, out),
-            Self::Client(client) => make_mut(client).step(input, out),
+            Self::Client(client) => make_mut(client).step(input, moment, out),
         }
     }
 
     fn rebooted(&self, kept: DiskState) -> Self {
         match self {
             Self::Server(server) => Self::Server(Rc::new(server.rebooted(kept))),
-            Self::Client(client) => Self::Client(Rc::new(client.rebooted())),
+            Self::Client(client) => Self::Client(Rc::new(client.rebooted(Client::rebooted))),
         }
     }
 
     fn sketch(&self) -> NodeSummary {
         match self {
             Self::Server(server) => server.summary(),
-            Self::Client(client) => client.sketch(),
+            Self::Client(client) => client.summary(),
         }
     }
 
     fn portrait(&self) -> NodeDetails {
         match self {
             Self::Server(server) => server.details(),
-            Self::Client(client) => client.portrait(),
+            Self::Client(client) => client.details(),
         }
     }
 

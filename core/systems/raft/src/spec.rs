@@ -11,7 +11,9 @@ use super::{Raft, kinds, rules};
 use quorumscope_engine::model::decision::Decision;
 use quorumscope_engine::model::membership::Role;
 use quorumscope_engine::model::spec::{Choice, Sentences, Spec, Stage, Uses, Words};
-use quorumscope_engine::model::workload;
+use quorumscope_engine::model::workload::{
+    ARRIVALS, CONCURRENCY, GAP, KEYS, RATE, READS, REQUEST_BYTES, REQUESTS, ZIPF,
+};
 use quorumscope_engine::text;
 
 pub(super) use lessons::ALL as LESSONS;
@@ -46,7 +48,17 @@ pub const SPEC: &Spec = &Spec {
     quorums: Some(settings::quorums),
     behaviours: behaviours::ALL,
     promises: properties::ALL,
-    workload: workload::KEYED,
+    workload: &[
+        REQUESTS,
+        GAP,
+        READS,
+        ARRIVALS,
+        RATE,
+        KEYS,
+        ZIPF,
+        CONCURRENCY,
+        REQUEST_BYTES,
+    ],
     uses: Uses {
         commands: true,
         ..Uses::MESSAGES

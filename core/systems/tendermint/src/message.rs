@@ -6,6 +6,7 @@ use quorumscope_bft::request::{Batch, digest, hex, request_label};
 use quorumscope_engine::base::json::object::object;
 use quorumscope_engine::base::persistent_list::PersistentList;
 use quorumscope_engine::model::protocol::{Label, Message, NodeId, Op, Signed, Voters, value_name};
+use quorumscope_engine::model::sizes::{SIGNED, Sizes};
 use serde_json::Value as Json;
 use std::rc::Rc;
 
@@ -94,6 +95,11 @@ impl Proposal {
         self.polka.as_ref().map(|it| it.0)
     }
 
+    fn size(&self, sizes: &Sizes) -> u64 {
+        let polka = self.polka.as_ref().map_or(0, |it| sizes.certificate(&it.1));
+        SIGNED + sizes.requests(self.value.batch.len()) + polka
+    }
+
     fn describe(&self) -> Json {
         object!({ "height": self.height, "round": self.round, "value": self.value.name(),
             "digest": hex(self.value.digest), "valid_round": reported(self.valid_round()),
@@ -144,6 +150,25 @@ impl Message for Msg {
             Self::Vote(_, label) => *label,
             Self::Reply(op, result) => label(op.number.into(), 0, *result),
             Self::Gossip(height, _) | Self::Decision(height, _) => label(*height, 0, 0),
+        }
+    }
+
+    fn size(&self, sizes: &Sizes) -> u64 {
+        match self {
+            Self::Request(_) => SIGNED + sizes.requests(1),
+            Self::Proposal(proposal) => proposal.body().size(sizes),
+            Self::Vote(..) | Self::Reply(..) => SIGNED,
+            Self::Gossip(_, rounds) => rounds.iter().fold(SIGNED, |sum, (_, round)| {
+                let votes = round.prevotes.iter().chain(round.precommits.iter());
+                let proposals = round.proposals().map(|it| it.size(sizes));
+                sum + votes
+                    .map(|it| sizes.certificate(it.1))
+                    .chain(proposals)
+                    .sum::<u64>()
+            }),
+            Self::Decision(first, all) => all.since(*first as usize - 1).fold(SIGNED, |sum, it| {
+                sum + it.proposal.body().size(sizes) + sizes.certificate(&it.voters)
+            }),
         }
     }
 

@@ -3,9 +3,12 @@
 use quorumscope_engine::declarations::needs::Condition::AtLeast;
 use quorumscope_engine::declarations::needs::{Need, need};
 
-/// A client has one request outstanding, and a single validator decides without waiting.
+/// A client identity has one request outstanding, and a single validator decides without waiting.
 pub(crate) const ALL: &[Need] = &[
-    need(&["batch"], &[AtLeast("clients", 2)]),
+    need(
+        &["batch"],
+        &[AtLeast("clients", 2), AtLeast("concurrency", 2)],
+    ),
     need(
         &[
             "propose_timeout_ms",

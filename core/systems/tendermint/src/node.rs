@@ -16,6 +16,7 @@ use quorumscope_engine::model::protocol::{
 };
 use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::model::stage::Staging;
+use quorumscope_engine::shared::identities::Identities;
 use quorumscope_engine::text;
 use std::rc::Rc;
 
@@ -26,7 +27,7 @@ pub enum Node {
     /// Decides and executes requests.
     Validator(Rc<Validator>),
     /// Submits requests, and accepts f + 1 matching replies.
-    Client(Rc<Client>),
+    Client(Rc<Identities<Client>>),
 }
 
 /// The timers of Tendermint.
@@ -101,25 +102,25 @@ impl Protocol for Node {
     fn new(context: NodeContext<Settings>) -> Self {
         match context.serves() {
             true => Self::Validator(Rc::new(Validator::new(context))),
-            false => Self::Client(Rc::new(Client::new(
-                &context,
-                context.settings.client_timeout,
-            ))),
+            false => {
+                let client = Client::new(&context, context.settings.client_timeout);
+                Self::Client(Rc::new(Identities::new(context.concurrency(), client)))
+            }
         }
     }
 
     #[inline(always)]
-    fn step(&mut self, input: Input<'_, Self>, _: &Moment, out: &mut Out<Self>) {
+    fn step(&mut self, input: Input<'_, Self>, moment: &Moment, out: &mut Out<Self>) {
         match self {
             Self::Validator(validator) => make_mut(validator).step(input, out),
-            Self::Client(client) => make_mut(client).step(&input, out),
+            Self::Client(client) => make_mut(client).step(input, moment, out),
         }
     }
 
     fn rebooted(&self, kept: DiskState) -> Self {
         match self {
             Self::Validator(validator) => Self::Validator(Rc::new(validator.rebooted(kept))),
-            Self::Client(client) => Self::Client(Rc::new(client.rebooted(kept))),
+            Self::Client(client) => Self::Client(Rc::new(client.rebooted(|it| it.rebooted(kept)))),
         }
     }
 
@@ -138,8 +139,10 @@ impl Protocol for Node {
     }
 
     fn bytes(&self) -> usize {
-        self.validator()
-            .map_or(size_of::<Client>(), Validator::bytes)
+        match self {
+            Self::Validator(server) => server.bytes(),
+            Self::Client(client) => client.bytes(),
+        }
     }
 
     fn timer_name(timer: Timer) -> &'static str {

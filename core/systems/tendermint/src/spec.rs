@@ -51,6 +51,7 @@ pub const SPEC: &Spec = &Spec {
         done: "executed",
     },
     sentences: SENTENCES,
+    workload: quorumscope_bft::spec::WORKLOAD,
     knobs: settings::PARAMETERS,
     check: quorumscope_engine::audit::check,
     quorums: Some(settings::quorums),

@@ -102,7 +102,7 @@ impl Validator {
             log: Rounds::default(),
             later: PersistentMap::default(),
             previous: None,
-            service: Service::new(context.quorums.n, context.cast),
+            service: Service::new(&context),
             pending: Vec::new(),
             highest_round: 0,
             strategy: Strategy::default(),

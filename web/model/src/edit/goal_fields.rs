@@ -19,7 +19,7 @@ fn paths(field: Field, scenario: &Scenario) -> Vec<String> {
         }
         Field::Workload(_) => vec![format!("workload.{name}")],
         Field::System(_) => vec![format!("settings.{name}"), name.into()],
-        Field::Latency | Field::Fifo => vec![name.into()],
+        Field::Latency | Field::Fifo | Field::Processing | Field::Bandwidth => vec![name.into()],
         Field::Loss | Field::Byzantine => Vec::new(),
     }
 }
@@ -33,6 +33,8 @@ fn differs(field: Field, one: &Scenario, other: &Scenario) -> bool {
         Field::System(_) => one.settings.0.get(name) != other.settings.0.get(name),
         Field::Latency => one.latency != other.latency,
         Field::Fifo => one.is_fifo() != other.is_fifo(),
+        Field::Processing => one.processing() != other.processing(),
+        Field::Bandwidth => one.bandwidth_kbit() != other.bandwidth_kbit(),
         Field::Loss | Field::Byzantine => false,
     }
 }

@@ -10,6 +10,7 @@ use quorumscope_core::engine::base::problem::Problem;
 use quorumscope_core::engine::fault::{FaultInjection, sentence};
 use quorumscope_core::engine::model::knob::ParameterType;
 use quorumscope_core::engine::model::membership::Membership;
+use quorumscope_core::engine::model::workload::has_sizes;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::engine::text::template::list;
 use quorumscope_core::systems::comparison::{Carried, carry_over_after, equivalent};
@@ -219,8 +220,10 @@ fn with_system(first: &Scenario, name: &str) -> Result<VariedScenario, Problem> 
         latency: first.latency.clone(),
         until: first.until,
         ..defaults.clone()
-    }
-    .with_timeouts_following(&defaults);
+    };
+    scenario.set_processing(first.processing());
+    scenario.set_bandwidth_kbit(first.bandwidth_kbit().filter(|_| has_sizes(spec.workload)));
+    scenario = scenario.with_timeouts_following(&defaults);
     if first.is_fifo() != first.is_fifo_by_default() {
         scenario.set_fifo(first.is_fifo());
     }

@@ -265,8 +265,21 @@ fn with_given_name(mut card: Card, name: Option<&str>) -> Card {
     card
 }
 
-/// Adds a meter for a node's receive buffer and its router's queue, where they are bounded.
+/// Adds a meter for a node's receive buffer and its router's queue, where they are bounded, and
+/// for its processor and its uplink, where they have a cost.
 fn with_buffers(mut card: Card, actor: &Actor) -> Card {
+    let [processor, uplink] = actor.queues;
+    for (label, length) in [(t!("uplink"), uplink), (t!("inbox"), processor)] {
+        if let Some(length) = length {
+            let meter = Row::Meter {
+                label: label.into(),
+                level: Some(Actor::queue_level(length)),
+                tone: Tone::Active,
+                note: length.to_string().into(),
+            };
+            card.rows.insert(card.rows.len().min(1), meter);
+        }
+    }
     let condition = actor.status;
     let queues = [
         (t!("buffer"), condition.arriving),

@@ -47,9 +47,17 @@ pub struct Actor {
     pub status: NodeStatus,
     /// How many requests it has issued.
     pub requests: usize,
+    /// The messages at its processor and at its uplink, where those have a cost.
+    pub queues: [Option<u32>; 2],
 }
 
 impl Actor {
+    /// How full an unbounded queue of this length is drawn; it never quite fills.
+    pub(crate) fn queue_level(length: u32) -> f32 {
+        const HALF: f32 = 8.0;
+        length as f32 / (length as f32 + HALF)
+    }
+
     /// The node's role letter followed by its id, such as `R2`; pictures use [`Present::short`].
     #[must_use]
     pub fn short(&self) -> String {

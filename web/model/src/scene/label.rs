@@ -403,6 +403,7 @@ mod tests {
             let mut taken: Vec<LabelBox> = Vec::new();
             for place in &layout.nodes[4..] {
                 let actor = Actor {
+                    queues: [None; 2],
                     id: quorumscope_core::engine::model::protocol::NodeId(4),
                     letter: 'C',
                     client: true,
@@ -430,6 +431,7 @@ mod tests {
             let mut taken = vec![LabelBox::crown(layout.nodes[0])];
             for place in &layout.nodes[..4] {
                 let actor = Actor {
+                    queues: [None; 2],
                     id: quorumscope_core::engine::model::protocol::NodeId(0),
                     letter: 'R',
                     client: false,

@@ -196,6 +196,7 @@ fn draw_node(scene: &mut Scene, present: &Present, setup: NodeSetup, view: &Stag
         },
         status: healthy_status(),
         requests: 0,
+        queues: [None; 2],
     };
     let mut peers = PeerStatus::default();
     setup(&mut actor, &mut peers);

@@ -125,7 +125,7 @@ fn control_of(context: &PageContext, field: Field) -> Option<Control> {
         Field::System(index) => {
             return control(context, ParameterGroup::System, &spec.knobs[index], true);
         }
-        Field::Fifo => return None,
+        Field::Fifo | Field::Processing | Field::Bandwidth => return None,
     }))
 }
 

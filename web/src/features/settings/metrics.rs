@@ -1,7 +1,7 @@
 //! The current values of the system's metrics.
 
 use crate::widgets::PageContext;
-use quorumscope_core::analysis::metric::Metric;
+use quorumscope_core::analysis::metric::{Metric, THROUGHPUT, throughput_caveat};
 use quorumscope_core::engine::text::language::numeral;
 use quorumscope_core::{systems, t};
 use yew::prelude::*;
@@ -20,9 +20,11 @@ pub(super) fn metrics(context: &PageContext) -> Html {
 }
 
 fn row(context: &PageContext, metric: &'static Metric) -> Html {
+    let caveat =
+        throughput_caveat(&context.view.scenario).filter(|_| metric.name == THROUGHPUT.name);
     html! {
         <tr key={metric.name}>
-            <th scope="row">{ t(metric.title) }<span class="means">{ t(metric.says) }</span></th>
+            <th scope="row">{ t(metric.title) }<span class="means">{ t(metric.says) }{ for caveat.map(|it| format!(" {it}")) }</span></th>
             <td>{ value(context, metric) }</td>
         </tr>
     }

@@ -1,5 +1,6 @@
 //! The settings panel: the scenario's parameters, and its properties in theory and in this run.
 
+mod costs;
 mod latency;
 mod metrics;
 mod overlap;
@@ -48,7 +49,9 @@ fn settings(context: &PageContext) -> Html {
             _ if first.contains(&one) => continue,
             _ if one.sizes_the_cluster(spec) => &mut cluster,
             _ if one.name(spec) == removable::SETTING => &mut rule,
-            Field::Latency | Field::Loss | Field::Fifo => &mut network,
+            Field::Latency | Field::Loss | Field::Fifo | Field::Processing | Field::Bandwidth => {
+                &mut network
+            }
             Field::Byzantine => &mut byzantine,
             _ => &mut more,
         };
@@ -103,6 +106,8 @@ fn field(context: &PageContext, field: Field, leading: bool) -> Html {
         Field::Latency => latency::latency_fields(context),
         Field::Loss => html! { <NumberField ..loss_field(context) /> },
         Field::Fifo => fifo_field(context),
+        Field::Processing => costs::processing(context),
+        Field::Bandwidth => costs::bandwidth(context),
         Field::Byzantine => byzantine::byzantine_fields(context),
     }
 }

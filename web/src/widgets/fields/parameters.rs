@@ -283,6 +283,7 @@ fn scale(name: &str) -> (f64, &'static str) {
     match name {
         "zipf_per_mille" => (1000.0, ""),
         name if name.ends_with("per_mille") => (10.0, "%"),
+        name if name.ends_with("_bytes") => (1.0, "B"),
         _ => (1.0, ""),
     }
 }

@@ -4,9 +4,11 @@
 //! The history is stored in [reserved entries](crate::model::reserved) of the workload.
 
 use super::FaultAssumptions;
+use crate::check::property::{Guarantee, Property};
 use crate::fault::{Family, FaultInjection};
 use crate::model::protocol::NodeId;
 use crate::model::reserved::{ACTORS, CRASHED, DOWN, EFFECTS};
+use crate::t;
 use crate::world::World;
 
 /// Something that the faults of a run may have done.
@@ -36,6 +38,9 @@ pub enum FaultEffect {
     /// The faults have spared the nodes and links that the system needs for progress.
     #[doc(hidden)]
     SparesProgress,
+    /// A message has waited for a processor for longer than timeouts and checkers allow.
+    #[doc(hidden)]
+    Overload,
 }
 
 impl FaultAssumptions {
@@ -102,6 +107,28 @@ impl FaultAssumptions {
         EFFECTS.set(&mut self.workload, bits | 1 << effect as u8);
     }
 
+    /// A property's guarantee, for which overload counts as a timing fault that does not end.
+    pub(super) fn allowing_for_overload(&self, property: &Property) -> Guarantee {
+        let guarantee = (property.given)(self);
+        if guarantee.is_guaranteed()
+            && EFFECTS.is_set(&self.workload)
+            && self.may_have(FaultEffect::Overload)
+        {
+            let mut delayed = Self {
+                disturbed: true,
+                ..self.clone()
+            };
+            delayed.add_effect(FaultEffect::Delay);
+            delayed.add_effect(FaultEffect::Ongoing);
+            if !(property.given)(&delayed).is_guaranteed() {
+                let why =
+                    t!("Messages have queued at an overloaded node, so their delay has no bound.");
+                return Guarantee::NotNow(why.into());
+            }
+        }
+        guarantee
+    }
+
     /// Adds the history of a run.
     pub(super) fn with_history(mut self, world: &dyn World) -> Self {
         let (scenario, now) = (world.scenario(), world.now());
@@ -143,6 +170,7 @@ impl FaultAssumptions {
             effects.extend((action.fault.lasts && !is_over).then_some(FaultEffect::Ongoing));
             actors.extend((action.args.node("node")).filter(|_| scenario.spec.owns(action.fault)));
         }
+        effects.extend(world.queueing().1.then_some(FaultEffect::Overload));
         self.assume(&effects);
         for (key, nodes) in [(CRASHED, crashed), (DOWN, down), (ACTORS, actors)] {
             key.set(&mut self.workload, nodes);

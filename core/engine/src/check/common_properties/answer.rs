@@ -2,9 +2,10 @@
 
 use crate::check::assumptions::FaultAssumptions;
 use crate::check::property::{CheckContext, Checker, ClaimFilter, Property, Witness};
-use crate::model::protocol::{Claim, NodeId, Op};
+use crate::model::protocol::{Claim, Op};
 use crate::text;
 use crate::text::template::{Fields, say};
+use litemap::LiteMap;
 
 /// Correct replies, for systems that compute a result before a client accepts it.
 pub const ANSWER: Property = Property {
@@ -18,10 +19,10 @@ pub const ANSWER: Property = Property {
     judge: |_| Box::new(CorrectReplies::default()),
 };
 
-/// Per client, the number and the results of its last request that a correct node executed.
+/// Per session, the number and the results of its last request that a correct node executed.
 #[derive(Clone, Debug, Default)]
 struct CorrectReplies {
-    results: Vec<(NodeId, u32, Vec<u64>)>,
+    results: LiteMap<u32, (u32, Vec<u64>)>,
 }
 
 impl Checker for CorrectReplies {
@@ -46,13 +47,15 @@ impl CorrectReplies {
     /// Records results that a correct node computed.
     fn record_results(&mut self, ops: &[Op], results: &[u64]) {
         for (op, result) in ops.iter().zip(results) {
-            let known = self.results.iter_mut().find(|known| known.0 == op.client);
-            match known {
-                None => self.results.push((op.client, op.number, vec![*result])),
-                Some((_, number, all)) if *number == op.number && !all.contains(result) => {
+            match self.results.get_mut(&op.session()) {
+                None => {
+                    self.results
+                        .insert(op.session(), (op.number, vec![*result]));
+                }
+                Some((number, all)) if *number == op.number && !all.contains(result) => {
                     all.push(*result);
                 }
-                Some((_, number, all)) if *number < op.number => {
+                Some((number, all)) if *number < op.number => {
                     *number = op.number;
                     all.clear();
                     all.push(*result);
@@ -65,10 +68,10 @@ impl CorrectReplies {
     /// Checks that a correct node computed the accepted result. Tentative replies and reads that
     /// bypass the log are exempt.
     fn check_reply(&self, op: Op, result: u64, early: bool, context: &mut CheckContext<'_>) {
-        let computed = self.results.iter().find(|known| known.0 == op.client);
+        let computed = self.results.get(&op.session());
         let computed = computed
-            .filter(|known| known.1 == op.number)
-            .map(|known| &known.2);
+            .filter(|known| known.0 == op.number)
+            .map(|known| &known.1);
         let early = early && (computed.is_none() || op.read);
         if early || computed.is_some_and(|results| results.contains(&result)) {
             return;

@@ -6,6 +6,7 @@ use crate::check::property::{CheckContext, Checker, ClaimFilter, Property, Witne
 use crate::model::protocol::{Claim, NodeId, Op};
 use crate::text;
 use crate::text::template::{Fields, say};
+use litemap::LiteMap;
 use std::rc::Rc;
 
 /// At-most-once execution.
@@ -19,14 +20,16 @@ pub const EXACTLY_ONCE: Property = Property {
     judge: |scenario| {
         Box::new(ExactlyOnce {
             last: (0..scenario.servers()).map(|_| Rc::default()).collect(),
+            sessions: usize::from(scenario.clients()) * usize::from(scenario.concurrency()),
         })
     },
 };
 
-/// Per node and client, the number of the last executed request.
+/// Per node and session, the number of the last executed request.
 #[derive(Clone, Debug)]
 struct ExactlyOnce {
-    last: Vec<Rc<Vec<(NodeId, u32)>>>,
+    last: Vec<Rc<LiteMap<u32, u32>>>,
+    sessions: usize,
 }
 
 impl Checker for ExactlyOnce {
@@ -42,22 +45,22 @@ impl Checker for ExactlyOnce {
         match claim {
             Claim::RolledBack { .. } => {
                 last.clear();
-                // Newest first, until each client's last request is found.
+                // Newest first, until each session's last request is found.
                 for entry in context.standing.iter().rev() {
                     for op in entry.ops.iter().rev() {
-                        if number_of(last, op.client) == 0 {
-                            set(last, *op);
+                        if number_of(last, op) == 0 {
+                            last.insert(op.session(), op.number);
                         }
                     }
-                    if last.len() >= usize::from(context.cast.clients()) {
+                    if last.len() >= self.sessions {
                         break;
                     }
                 }
             }
             Claim::Applied { label, ops, .. } => {
                 for op in ops.iter() {
-                    if op.number > number_of(last, op.client) {
-                        set(last, *op);
+                    if op.number > number_of(last, op) {
+                        last.insert(op.session(), op.number);
                         continue;
                     }
                     context.breaks.push(Witness {
@@ -80,14 +83,6 @@ fn executed_again(node: NodeId, op: Op, context: &CheckContext<'_>) -> String {
     say("{who} executed {op} a second time", &fields).text
 }
 
-fn number_of(list: &[(NodeId, u32)], client: NodeId) -> u32 {
-    let found = list.iter().find(|(id, _)| *id == client);
-    found.map_or(0, |(_, number)| *number)
-}
-
-fn set(list: &mut Vec<(NodeId, u32)>, op: Op) {
-    match list.iter_mut().find(|(id, _)| *id == op.client) {
-        Some(entry) => entry.1 = op.number,
-        None => list.push((op.client, op.number)),
-    }
+fn number_of(last: &LiteMap<u32, u32>, op: &Op) -> u32 {
+    last.get(&op.session()).copied().unwrap_or(0)
 }

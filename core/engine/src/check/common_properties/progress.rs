@@ -7,6 +7,7 @@ use crate::check::property::{
     Checker, Evaluation, EvaluationContext, Property, RunStatus, Witness,
 };
 use crate::model::protocol::{NodeId, Op};
+use crate::model::workload::CONCURRENCY;
 use crate::text::template::{Fields, say};
 use crate::trace::event_log::RequestRecord;
 use crate::{t, text};
@@ -24,6 +25,7 @@ pub const PROGRESS: Property = Property {
     judge: |scenario| {
         Box::new(Progress {
             end: scenario.until,
+            has_sessions: scenario.workload.0.contains_key(CONCURRENCY.name),
             status: RunStatus::default(),
             undecided: false,
         })
@@ -35,6 +37,8 @@ pub const PROGRESS: Property = Property {
 pub(crate) enum Unbounded {
     /// The system cannot derive a time bound from its settings.
     Timing,
+    /// It could, but not with the time that messages have spent in queues.
+    Queues,
     /// Too few correct nodes are up.
     NoQuorum,
     /// Quorums need not share a correct node, or more nodes are faulty than the design allows.
@@ -51,6 +55,9 @@ impl Unbounded {
             Self::Timing => t!(
                 "No time bound is known: timeouts are too short for the message delays or not \
                     randomized enough, or a Byzantine client can force them to expire."
+            ),
+            Self::Queues => t!(
+                "No time bound is known: timeouts are too short for the time that messages wait in queues."
             ),
             Self::NoQuorum => t!("Fewer correct nodes are running than a quorum needs."),
             Self::NotTolerated => {
@@ -88,6 +95,8 @@ fn describe_wait(
 struct Progress {
     /// When the run ends.
     end: Time,
+    /// Whether a request is sent only after the previous one of its identity has been answered.
+    has_sessions: bool,
     status: RunStatus,
     /// Whether the run ended before the time bound, with a client unanswered since the last fault
     /// or recovery.
@@ -124,7 +133,12 @@ impl Checker for Progress {
             let open =
                 |asked: &&RequestRecord| asked.answered.is_none_or(|(at, _)| at > context.now);
             let asked = list.iter().find(open)?;
-            let since = asked.at.max(quorate_since);
+            let sent = if self.has_sessions {
+                asked.sent_after(list)
+            } else {
+                asked.at
+            };
+            let since = sent.max(quorate_since);
             (context.now > since + bound).then(|| Witness {
                 at: since + bound,
                 nodes: vec![node],

@@ -4,6 +4,7 @@ use crate::base::time::Time;
 use crate::declarations::chart::{
     Axis, Chart, Curve, Curves, Key, Look, Plot, Shape, Source, Stroke, rate,
 };
+use crate::declarations::metric::throughput_caveat;
 use crate::declarations::metric::{Unit, issued_requests};
 use crate::model::protocol::NodeId;
 use crate::model::workload::REQUESTS;
@@ -97,7 +98,10 @@ fn plot(world: &dyn World) -> Plot {
         }
     }
     Plot {
-        says: caption(world, &curves),
+        says: match throughput_caveat(world.scenario()) {
+            Some(caveat) => format!("{} {caveat}", caption(world, &curves)),
+            None => caption(world, &curves),
+        },
         shape: Shape::Curves(Curves {
             tenfold: false,
             x: Axis {

@@ -70,6 +70,7 @@ pub struct NodeContext<S> {
     /// The service time distribution, for subtasks whose times are drawn separately.
     #[doc(alias = "service_time")]
     pub effort: ServiceTime,
+    concurrency: u16,
     /// The nodes' regions, if any: a node is given its distance to others and does not measure it.
     regions: Option<Rc<Regions>>,
     /// The rule that is removed from the protocol, if any.
@@ -94,6 +95,7 @@ impl<S> NodeContext<S> {
             quorums: scenario.votes(),
             settings,
             effort: ServiceTime::new(&scenario.workload),
+            concurrency: scenario.concurrency(),
             regions: match &scenario.latency {
                 Latency::Regions(regions) => Some(Rc::clone(regions)),
                 _ => None,
@@ -116,6 +118,13 @@ impl<S> NodeContext<S> {
             ..default
         };
         Self::new(NodeId(id), &scenario, settings)
+    }
+
+    /// How many identities each client has.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn concurrency(&self) -> u16 {
+        self.concurrency
     }
 
     /// This node's ID.

@@ -162,7 +162,7 @@ impl Run {
         }
     }
 
-    /// Whether the message passes the receive buffer now.
+    /// Whether the message passes the receive buffer and the processor now.
     #[inline(never)]
     fn admitted(&mut self, nodes: &mut dyn Nodes, body: u32, to: NodeId, waited: bool) -> bool {
         let envelope = *self.state.envelopes.at(body);
@@ -178,6 +178,9 @@ impl Run {
         if let Some(channels) = self.state.channels.as_mut().filter(|_| !waited) {
             self.state.network.keep_buffers();
             arrival = channels.behind_buffered(to, now, arrival);
+        }
+        if !waited {
+            arrival = self.pass_processor(nodes, (envelope.cause, to), arrival);
         }
         match arrival {
             Arrival::Taken => true,
@@ -331,12 +334,15 @@ impl Run {
         if requests_left == 0 {
             return;
         }
+        let is_closed = matches!(self.workload.arrivals, Arrivals::Closed(_));
         if up {
             self.state.nodes[client.index()].requests_left -= 1;
             let number = self.issue_request(nodes, client, (None, None, None), None, NO_CAUSE);
-            self.state.nodes[client.index()].awaited = number;
-        } else if matches!(self.workload.arrivals, Arrivals::Closed(_)) {
-            self.state.nodes[client.index()].missed = true;
+            if is_closed {
+                self.state.nodes[client.index()].await_response(number);
+            }
+        } else if is_closed {
+            self.state.nodes[client.index()].missed += 1;
         } else {
             // Open loop: a crashed client skips this request, and the next one still arrives.
             self.state.nodes[client.index()].requests_left -= 1;
@@ -367,7 +373,13 @@ impl Run {
         let index = client.index();
         let number = self.state.counters.requests[index] + 1;
         self.state.counters.requests[index] = number;
-        let drawn = self.workload.op(client, number, read);
+        let mut drawn = self.workload.op(client, number, read);
+        if self.concurrency > 1 {
+            drawn.ticket = self.state.nodes[index].assign_identity(self.concurrency) as u64;
+        }
+        if let Some(servers) = &mut self.state.servers {
+            servers.count_requests(self.state.now, 1);
+        }
         let op = Op {
             key: key.unwrap_or(drawn.key),
             work: work.unwrap_or(drawn.work),

@@ -11,6 +11,7 @@ use crate::simulation::counters::{Tag, words};
 use crate::simulation::item::{Item, Multicast};
 use crate::simulation::nodes::{Bodies, Body, TwinId};
 use crate::simulation::run::{Held, Run, State};
+use crate::trace::waits::Stay;
 use crate::trace::{DropReason, Event, EventId, EventKind, Recipients, Transit};
 use std::ops::Range;
 
@@ -26,7 +27,7 @@ impl Run {
     ) {
         if sender.0 == to || to.index() >= self.state.nodes.len() {
             bodies.discard(body.number);
-        } else if self.state.network.is_fault_free() && self.state.channels.is_none() {
+        } else if self.state.network.is_fault_free() && !self.sends_singly {
             let envelope = self.wrap(bodies, sender, body, (&Recipients::One(to), 1), cause);
             let count = self.state.links.count(sender.0, to);
             let arrives_at = self.state.now + self.latency(sender.0, to, count);
@@ -54,9 +55,7 @@ impl Run {
         let whom = Recipients::Role { role, copies };
         let envelope = self.wrap(bodies, sender, body, (&whom, 0), cause);
         let sent = match fault_free {
-            _ if self.state.channels.is_some() => {
-                self.fan_out_fifo(bodies, sender.0, body, range.clone())
-            }
+            _ if self.sends_singly => self.fan_out_singly(bodies, sender.0, body, range.clone()),
             true => self.schedule_unaffected(sender.0, envelope, range.clone()),
             false => self.fan_out(bodies, sender.0, body, range.clone()),
         };
@@ -155,9 +154,9 @@ impl Run {
         }
     }
 
-    /// Like [`Self::fan_out`], on FIFO channels, where no message may overtake its predecessor.
+    /// Like [`Self::fan_out`], where each copy waits for its predecessor on the channel or the uplink.
     #[inline(never)]
-    fn fan_out_fifo(
+    fn fan_out_singly(
         &mut self,
         bodies: &mut dyn Bodies,
         from: NodeId,
@@ -328,8 +327,14 @@ impl Run {
         count: u32,
         extra: Span,
     ) -> u32 {
-        let Envelope { from, kind, .. } = *self.state.envelopes.at(envelope);
-        let latency = self.latency(from, to, count) + extra;
+        let Envelope {
+            from, kind, cause, ..
+        } = *self.state.envelopes.at(envelope);
+        let uplink = match self.state.servers {
+            Some(_) => self.pass_uplink(bodies, envelope, to),
+            None => Stay::default(),
+        };
+        let latency = uplink.total() + self.latency(from, to, count) + extra;
         if self.state.network.is_fault_free() {
             self.arrive_in_order(envelope, to, self.state.now + latency);
             return 1;
@@ -340,7 +345,13 @@ impl Run {
             kind,
             count,
         };
-        let fate = self.state.network.decide_fate(self.state.now, &packet);
+        let leaves = self.state.now + uplink.total();
+        let fate = self.state.network.decide_fate(leaves, &packet);
+        if self.recording && fate.extra > Span::ZERO {
+            let queue = uplink.queue + self.state.network.router_wait(from, leaves);
+            self.event_log
+                .note_departure((cause, to), Stay { queue, ..uplink });
+        }
         self.apply_fate(bodies, (envelope, to), latency, fate)
     }
 

@@ -6,6 +6,7 @@ use crate::base::time::Span;
 use crate::model::protocol::{
     Claim, Effects, Label, Message, NodeId, Op, Protocol, Resource, Rule, To,
 };
+use crate::model::sizes::Sizes;
 use crate::simulation::Run;
 use crate::trace::EventId;
 use crate::trace::annotation::Annotation;
@@ -123,6 +124,10 @@ impl<P: Protocol> Bodies for Pending<P> {
     fn garbled(&mut self, body: u32, bits: u64) -> Option<Body> {
         let damaged = self.bodies.get(body as usize)?.garbled(bits)?;
         Some(self.store(damaged))
+    }
+
+    fn size(&self, body: u32, sizes: &Sizes) -> u64 {
+        self.bodies[body as usize].size(sizes)
     }
 
     fn message(&self, body: u32) -> &dyn std::any::Any {

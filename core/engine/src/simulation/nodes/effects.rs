@@ -211,9 +211,12 @@ impl Run {
         if let Some(asked) = self.event_log.asked[index].get_mut(op.number as usize - 1) {
             note(asked);
         }
-        let host = &self.state.nodes[client.index()];
-        if let Arrivals::Closed(gap) = self.workload.arrivals
-            && host.awaited == op.number
+        if let Some(servers) = &mut self.state.servers {
+            servers.count_requests(now, -1);
+        }
+        let host = &mut self.state.nodes[client.index()];
+        if host.complete(op)
+            && let Arrivals::Closed(gap) = self.workload.arrivals
             && host.requests_left > 0
         {
             let gap = self.state.network.scale_inter_arrival(gap);

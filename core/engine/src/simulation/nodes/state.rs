@@ -1,7 +1,7 @@
 //! Protocol-independent node state: crashes, Byzantine plans and workload progress.
 
 use crate::base::time::{Span, Time};
-use crate::model::protocol::NodeId;
+use crate::model::protocol::{NodeId, Op};
 use crate::network::ByzantinePlan;
 use crate::trace::EventId;
 use std::rc::Rc;
@@ -41,10 +41,21 @@ pub(crate) struct NodeState {
     pub(crate) byzantine: Option<Rc<ByzantinePlan>>,
     /// For a client: how many workload requests remain to be issued.
     pub(crate) requests_left: u32,
-    /// For a client: whether a closed-loop request fell due while it was down.
-    pub(crate) missed: bool,
+    /// For a client: how many closed-loop requests fell due while it was down.
+    pub(crate) missed: u16,
     /// For a client: the request whose response lets the workload continue.
     pub(crate) awaited: u32,
+    /// For a client with several identities, what replaces `awaited`.
+    pub(crate) in_flight: Option<Rc<InFlight>>,
+}
+
+/// The open requests of a client with several identities.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct InFlight {
+    /// How many each identity has.
+    open: Vec<u32>,
+    /// Those of a closed loop, whose responses let it continue.
+    awaited: Vec<u32>,
 }
 
 impl NodeState {
@@ -62,9 +73,39 @@ impl NodeState {
             connected: 0,
             byzantine: None,
             requests_left,
-            missed: false,
+            missed: 0,
             awaited: 0,
+            in_flight: None,
         }
+    }
+
+    /// Gives a new request to that one of `count` identities which has the fewest open.
+    pub(crate) fn assign_identity(&mut self, count: u16) -> usize {
+        let open = &mut Rc::make_mut(self.in_flight.get_or_insert_default()).open;
+        open.resize(count.into(), 0);
+        let identity = (0..open.len()).min_by_key(|it| open[*it]).unwrap_or(0);
+        open[identity] += 1;
+        identity
+    }
+
+    /// Makes a closed loop wait for the response to a request.
+    pub(crate) fn await_response(&mut self, number: u32) {
+        match &mut self.in_flight {
+            Some(in_flight) => Rc::make_mut(in_flight).awaited.push(number),
+            None => self.awaited = number,
+        }
+    }
+
+    /// Ends a request; returns whether a closed loop has waited for it.
+    pub(crate) fn complete(&mut self, op: Op) -> bool {
+        let Some(InFlight { open, awaited }) = self.in_flight.as_mut().map(Rc::make_mut) else {
+            return self.awaited == op.number;
+        };
+        if let Some(count) = open.get_mut(usize::from(op.identity())) {
+            *count = count.saturating_sub(1);
+        }
+        let index = awaited.iter().position(|it| *it == op.number);
+        index.map(|it| awaited.swap_remove(it)).is_some()
     }
 
     /// The first send event whose message can take the fast delivery path to this node.

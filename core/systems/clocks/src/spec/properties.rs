@@ -121,7 +121,7 @@ const CLOSE: Property = Property {
     judge: |scenario| {
         let settings = settings::read(&scenario.settings);
         Box::new(BoundedSkew {
-            max_skew: max_skew(&settings, scenario.latency.upper_bound()),
+            max_skew: max_skew(&settings, scenario.max_delay()),
             round: Span(settings.period.0 / 2),
             last: vec![None; scenario.cast.total().into()],
             compared: false,

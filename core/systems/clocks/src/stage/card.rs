@@ -52,7 +52,7 @@ pub(super) fn card(run: &Run<'_>, id: NodeId) -> Card {
 fn usual_offset(run: &Run<'_>) -> f64 {
     const LEAST: Span = Span::from_ms(60);
     let (scenario, settings) = (run.world.scenario(), settings(run));
-    let delay = scenario.latency.upper_bound().unwrap_or_default();
+    let delay = scenario.max_delay().unwrap_or_default();
     let (initial, drifts_for) = match settings.mode {
         Mode::None => (settings.spread.0, scenario.until.0.min(60_000_000)),
         Mode::Berkeley => (settings.spread.0, settings.period.0),

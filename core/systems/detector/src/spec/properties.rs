@@ -150,7 +150,7 @@ impl Tracker {
         let total = usize::from(scenario.cast.total());
         Self {
             settings: settings::read(&scenario.settings).into(),
-            max_delay: scenario.latency.upper_bound(),
+            max_delay: scenario.max_delay(),
             down: vec![None; total],
             up: vec![Time::ZERO; total],
             stable_since: Some(Time::ZERO),

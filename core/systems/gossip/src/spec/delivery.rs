@@ -47,10 +47,7 @@ impl Delivery {
             settings.period.unwrap_or(Span::ZERO),
             settings.rounds_to_deliver(),
         );
-        let is_slow = scenario
-            .latency
-            .upper_bound()
-            .is_none_or(|it| it.times(2) > period);
+        let is_slow = scenario.max_delay().is_none_or(|it| it.times(2) > period);
         let initial = Rc::new(State::initial(settings.data_type));
         Self {
             settings,

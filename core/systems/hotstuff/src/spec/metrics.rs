@@ -5,8 +5,9 @@ use crate::block::Block;
 use crate::replica::Replica;
 use crate::replica::history::is_in;
 use quorumscope_engine::declarations::metric::{
-    ANSWERED, ASKED, AVAILABILITY, CULPRITS, DROPPED, LATENCY_MEAN, LATENCY_P50, LATENCY_P90,
-    LATENCY_P99, MESSAGES_PER_ANSWER, Metric, THROUGHPUT, Unit,
+    ANSWERED, ASKED, AVAILABILITY, BYTES_PER_ANSWER, CULPRITS, DROPPED, LATENCY_MEAN, LATENCY_P50,
+    LATENCY_P90, LATENCY_P99, MESSAGES_PER_ANSWER, Metric, PROCESSOR_UTILIZATION, THROUGHPUT,
+    UPLINK_UTILIZATION, Unit,
 };
 use quorumscope_engine::world::World;
 use std::collections::BTreeSet;
@@ -26,6 +27,9 @@ pub(crate) const ALL: &[&Metric] = &[
     &AVAILABILITY,
     &CULPRITS,
     &ORPHANED,
+    &PROCESSOR_UTILIZATION,
+    &UPLINK_UTILIZATION,
+    &BYTES_PER_ANSWER,
 ];
 
 const ORPHANED: Metric = Metric {

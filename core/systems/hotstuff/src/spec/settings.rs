@@ -7,6 +7,7 @@ use quorumscope_engine::base::time::Span;
 use quorumscope_engine::model::knob::{Args, DefaultValue, Parameter, ParameterType, Value};
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::sizes;
 
 /// The settings of one run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -106,6 +107,7 @@ pub(super) const PARAMETERS: &[Parameter] = &[
         },
         DefaultValue::Number(1),
     ),
+    sizes::AGGREGATE,
     audit::SETTING,
     flaw::SETTING,
 ];

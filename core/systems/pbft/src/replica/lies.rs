@@ -203,7 +203,7 @@ fn corrupt_state(reply: &StateReply) -> Option<StateReply> {
 
 /// A STATE-REPLY with the initial state and no certificates.
 fn initial_state(liar: &Replica) -> StateReply {
-    let snapshot = Snapshot::initial(liar.context.cast.clients().into());
+    let snapshot = Snapshot::initial(liar.service.last_replies.len());
     StateReply {
         stable: (CheckpointProof::default(), Some(Rc::new(snapshot))),
         committed: Vec::new(),

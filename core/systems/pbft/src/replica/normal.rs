@@ -210,7 +210,7 @@ impl Replica {
         for op in batch.iter() {
             if self.pending.contains(op) {
                 self.queued_before_proposal
-                    .retain(|old| old.client != op.client);
+                    .retain(|old| old.session() != op.session());
                 self.queued_before_proposal.push(*op);
             } else if self.service.is_unexecuted(*op) {
                 self.pending.push(*op);

@@ -12,7 +12,7 @@ impl Replica {
             return;
         }
         self.pending_reads
-            .retain(|(known, _)| known.client != op.client);
+            .retain(|(known, _)| known.session() != op.session());
         self.pending_reads.push((op, self.read_barrier()));
         self.serve_reads(out);
     }

@@ -54,7 +54,9 @@ impl Replica {
     /// primary has at most one request per client ahead of the timed one, so the number of clients
     /// limits the extensions, and no request starves.
     fn may_extend_timer(&self) -> bool {
-        self.active && self.queue_advanced && self.timer_extensions < self.context.cast.clients()
+        self.active
+            && self.queue_advanced
+            && usize::from(self.timer_extensions) < self.service.last_replies.len()
     }
 
     fn extend_timer(&mut self, out: &mut Out<Pbft>) {

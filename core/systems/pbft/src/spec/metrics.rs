@@ -5,8 +5,9 @@ use quorumscope_engine::audit;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::closed_form::ClosedForm;
 use quorumscope_engine::declarations::metric::{
-    ANSWERED, ASKED, AVAILABILITY, CULPRITS, DROPPED, LATENCY_MEAN, LATENCY_P50, LATENCY_P90,
-    LATENCY_P99, MESSAGES_PER_ANSWER, Metric, THROUGHPUT,
+    ANSWERED, ASKED, AVAILABILITY, BYTES_PER_ANSWER, CULPRITS, DROPPED, LATENCY_MEAN, LATENCY_P50,
+    LATENCY_P90, LATENCY_P99, MESSAGES_PER_ANSWER, Metric, PROCESSOR_UTILIZATION, THROUGHPUT,
+    UPLINK_UTILIZATION,
 };
 use quorumscope_engine::scenario::Scenario;
 
@@ -23,6 +24,9 @@ pub(crate) const ALL: &[&Metric] = &[
     &DROPPED,
     &AVAILABILITY,
     &CULPRITS,
+    &PROCESSOR_UTILIZATION,
+    &UPLINK_UTILIZATION,
+    &BYTES_PER_ANSWER,
 ];
 
 pub(crate) const CLOSED_FORMS: &[ClosedForm] =

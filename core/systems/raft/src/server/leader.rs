@@ -29,7 +29,7 @@ pub(crate) struct LeaderState {
     /// ReadIndex reads that await confirmation of leadership [32].
     pub(crate) reads: Vec<PendingRead>,
     /// The number of each client's last command appended in this term.
-    last_appended: LiteMap<NodeId, u32>,
+    last_appended: LiteMap<u32, u32>,
     pub(crate) transferee: Option<Transferee>,
 }
 
@@ -210,14 +210,14 @@ impl Server {
         }
         let last_appended = leader_state
             .last_appended
-            .get(&op.client)
+            .get(&op.session())
             .copied()
             .unwrap_or(0);
         // A duplicate of an appended command gets its reply when that commits.
         if last_appended >= op.number || self.machine.has_executed(op) {
             return;
         }
-        leader_state.last_appended.insert(op.client, op.number);
+        leader_state.last_appended.insert(op.session(), op.number);
         out.because(rules::APPEND, self.next_label());
         self.append_entry(Rc::new([op]), None, out);
         self.broadcast_append(moment, out);

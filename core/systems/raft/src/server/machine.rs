@@ -2,13 +2,13 @@
 
 use litemap::LiteMap;
 use quorumscope_engine::check::consistency::write_id;
-use quorumscope_engine::model::protocol::{NodeId, Op, Results};
+use quorumscope_engine::model::protocol::{Op, Results};
 use std::rc::Rc;
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct StateMachine {
     values: LiteMap<u32, u64>,
-    sessions: LiteMap<NodeId, (u32, u64)>,
+    sessions: LiteMap<u32, (u32, u64)>,
 }
 
 impl StateMachine {
@@ -22,15 +22,20 @@ impl StateMachine {
         self.values.iter().map(|(key, write)| (*key, *write))
     }
 
+    /// The number of its keys and sessions.
+    pub(crate) fn records(&self) -> u64 {
+        (self.values.len() + self.sessions.len()) as u64
+    }
+
     /// The stored result of `op`, if it is its client's last executed command.
     pub(crate) fn cached_result(&self, op: Op) -> Option<u64> {
-        let (number, result) = *self.sessions.get(&op.client)?;
+        let (number, result) = *self.sessions.get(&op.session())?;
         (number == op.number).then_some(result)
     }
 
     /// Whether a command, or a later one of its client, was run.
     pub(crate) fn has_executed(&self, op: Op) -> bool {
-        let last = self.sessions.get(&op.client);
+        let last = self.sessions.get(&op.session());
         last.is_some_and(|(number, _)| *number >= op.number)
     }
 
@@ -43,7 +48,7 @@ impl StateMachine {
         if !op.read {
             self.values.insert(op.key, result);
         }
-        self.sessions.insert(op.client, (op.number, result));
+        self.sessions.insert(op.session(), (op.number, result));
         result
     }
 

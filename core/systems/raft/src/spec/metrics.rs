@@ -3,8 +3,9 @@
 use crate::history::ElectionEvent;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::metric::{
-    ANSWERED, ASKED, AVAILABILITY, DROPPED, LATENCY_MEAN, LATENCY_P50, LATENCY_P90, LATENCY_P99,
-    MESSAGES_PER_ANSWER, Metric, THROUGHPUT, Unit,
+    ANSWERED, ASKED, AVAILABILITY, BYTES_PER_ANSWER, DROPPED, LATENCY_MEAN, LATENCY_P50,
+    LATENCY_P90, LATENCY_P99, MESSAGES_PER_ANSWER, Metric, PROCESSOR_UTILIZATION, THROUGHPUT,
+    UPLINK_UTILIZATION, Unit,
 };
 use quorumscope_engine::world::World;
 
@@ -23,6 +24,9 @@ pub(crate) const ALL: &[&Metric] = &[
     &SPLIT,
     &FIRST,
     &AVAILABILITY,
+    &PROCESSOR_UTILIZATION,
+    &UPLINK_UTILIZATION,
+    &BYTES_PER_ANSWER,
 ];
 
 /// The term and time of each election that a server won.

@@ -10,6 +10,7 @@ use crate::server::{Role, Server};
 use quorumscope_engine::analysis::operations::Operations;
 use quorumscope_engine::model::protocol::{NodeId, Voters};
 use quorumscope_engine::model::stage::{Card, Cell, Cells, Fill, Hue, Row, Text, Tone};
+use quorumscope_engine::shared::identities::Identities;
 use quorumscope_engine::t;
 
 /// The number of most recent log entries on a card.
@@ -211,13 +212,13 @@ fn configuration(server: &Server) -> Row {
 }
 
 /// A client's pending request and the server that it went to, or the last response.
-fn client_card(run: &Run<'_>, node: NodeId, client: &Client) -> Card {
+fn client_card(run: &Run<'_>, node: NodeId, client: &Identities<Client>) -> Card {
     let mut card = run.world.default_card(node);
-    let summary = client.sketch();
+    let summary = client.summary();
     let asked = run.world.event_log().asked.get(node.index());
     let last = asked.and_then(|asked| asked.get((summary.done as usize).checked_sub(1)?));
     let response = last.and_then(|last| Some(outcome(run, last.op, last.answered?.1)));
-    let value = match (client.current, response) {
+    let value = match (client.oldest().current, response) {
         (Some(op), _) => {
             let server = summary.leader.map(|node| run.membership().short(node));
             card.tag = Text::from(format!("→ {}", server.unwrap_or_default())).toned(Tone::Active);

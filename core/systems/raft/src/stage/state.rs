@@ -15,7 +15,7 @@ pub(super) fn state(run: &Run<'_>, node: NodeId) -> Value {
     match run.node(node) {
         Raft::Server(server) => server_state(run, server),
         Raft::Client(client) => {
-            let sketch = client.sketch();
+            let sketch = client.summary();
             json!({ "leader": sketch.leader, "answered": sketch.done, "pending": sketch.waiting })
         }
     }

@@ -6,8 +6,9 @@ use crate::validator::proposer;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::declarations::closed_form::ClosedForm;
 use quorumscope_engine::declarations::metric::{
-    ANSWERED, ASKED, AVAILABILITY, CULPRITS, DROPPED, LATENCY_MEAN, LATENCY_P50, LATENCY_P90,
-    LATENCY_P99, MESSAGES_PER_ANSWER, Metric, THROUGHPUT, Unit,
+    ANSWERED, ASKED, AVAILABILITY, BYTES_PER_ANSWER, CULPRITS, DROPPED, LATENCY_MEAN, LATENCY_P50,
+    LATENCY_P90, LATENCY_P99, MESSAGES_PER_ANSWER, Metric, PROCESSOR_UTILIZATION, THROUGHPUT,
+    UPLINK_UTILIZATION, Unit,
 };
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::removable;
@@ -35,6 +36,9 @@ pub(crate) const ALL: &[&Metric] = &[
         unit: Unit::Count,
         measure: |world| highest_round(world).map(f64::from),
     },
+    &PROCESSOR_UTILIZATION,
+    &UPLINK_UTILIZATION,
+    &BYTES_PER_ANSWER,
 ];
 
 /// The highest round that a correct validator has entered.

@@ -4,7 +4,8 @@ use super::check;
 use quorumscope_core::analysis::opening::Opening;
 use quorumscope_core::engine::model::knob::{self, Parameter, ParameterType};
 use quorumscope_core::engine::model::spec::Spec;
-use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::model::workload::has_sizes;
+use quorumscope_core::engine::scenario::{Scenario, costs};
 use quorumscope_core::systems::declared::Meaning;
 use quorumscope_core::systems::{declared, opening};
 
@@ -23,6 +24,10 @@ pub enum Field {
     Loss,
     /// Whether channels are FIFO.
     Fifo,
+    /// The time in which a server handles a message.
+    Processing,
+    /// The bandwidth of a server's uplink.
+    Bandwidth,
     /// Which nodes are Byzantine, and their behaviour.
     Byzantine,
 }
@@ -50,7 +55,9 @@ impl Field {
                 all.push(Self::System(index));
             }
         }
-        all.extend([Self::Latency, Self::Loss, Self::Fifo]);
+        all.extend([Self::Latency, Self::Processing]);
+        all.extend(has_sizes(spec.workload).then_some(Self::Bandwidth));
+        all.extend([Self::Loss, Self::Fifo]);
         if !spec.behaviours.is_empty() {
             all.push(Self::Byzantine);
         }
@@ -113,6 +120,8 @@ impl Field {
             Self::Latency => "latency",
             Self::Loss => "loss",
             Self::Fifo => "fifo",
+            Self::Processing => costs::PROCESSING,
+            Self::Bandwidth => costs::BANDWIDTH,
             Self::Byzantine => "byzantine",
         }
     }

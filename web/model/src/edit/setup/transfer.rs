@@ -76,6 +76,8 @@ fn differs(field: Field, own: &Scenario, usual: &Scenario) -> bool {
         }
         Field::Latency => own.latency != usual.latency,
         Field::Fifo => own.is_fifo() != usual.is_fifo(),
+        Field::Processing => own.processing() != usual.processing(),
+        Field::Bandwidth => own.bandwidth_kbit() != usual.bandwidth_kbit(),
         Field::Loss | Field::Byzantine => false,
     }
 }
@@ -111,6 +113,8 @@ fn copied(field: Field, from: &Scenario, to: &Scenario) -> Option<Scenario> {
         Field::Latency => next.latency = from.latency.clone(),
         Field::Loss => next = with_loss(to, loss(from)),
         Field::Fifo => next.set_fifo(from.is_fifo()),
+        Field::Processing => next.set_processing(from.processing()),
+        Field::Bandwidth => next.set_bandwidth_kbit(from.bandwidth_kbit()),
         Field::Byzantine => {
             let behaviour = to
                 .spec
@@ -148,6 +152,8 @@ fn title(field: Field, spec: &Spec) -> &'static str {
         Field::Latency => t!("Latency"),
         Field::Loss => t!("Message loss"),
         Field::Fifo => t!("FIFO channels"),
+        Field::Processing => t!("Processing time"),
+        Field::Bandwidth => t!("Uplink bandwidth"),
         Field::Byzantine => t!("Byzantine nodes"),
     }
 }

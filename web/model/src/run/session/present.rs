@@ -6,6 +6,7 @@ use crate::run::exercise::with_faults_hidden;
 use crate::run::present::sampling_shift;
 use quorumscope_core::engine::model::removable;
 use quorumscope_core::engine::trace::{DropReason, event_index};
+use quorumscope_core::engine::world::Device;
 
 impl Session {
     /// The messages that are in flight in the overlaid previous ("ghost") run but not in this run.
@@ -166,6 +167,7 @@ fn actor(world: &dyn World, id: NodeId) -> Actor {
         summary: world.sketch(id),
         status,
         requests: world.asked(id),
+        queues: Device::ALL.map(|it| Some(world.usage(id, it)?.queued)),
     }
 }
 

@@ -1,4 +1,4 @@
-//! Gauges for a node's router queue and receive buffer.
+//! Gauges for a node's queues.
 
 use super::super::layout::{Layout, NAME_RADIUS};
 use super::super::{Align, Ink, Scene};
@@ -15,25 +15,36 @@ const BLANK: &str = "      ";
 /// Draws a node's gauges where they overlap nothing.
 pub(super) fn draw(scene: &mut Scene, actor: &Actor, layout: &Layout, taken: &mut Vec<LabelBox>) {
     let place = layout.nodes[actor.id.index()];
-    let condition = actor.status;
-    let buffers = [(true, condition.arriving), (false, condition.leaving)];
-    for (inbound, (used, capacity)) in buffers
-        .into_iter()
-        .filter_map(|(inbound, held)| Some((inbound, held?)))
-    {
-        let long = match inbound {
-            true => t!("in {inside} of {room}", inside = used, room = capacity),
-            false => t!("out {inside} of {room}", inside = used, room = capacity),
-        };
-        let all = [long, format!("{used}/{capacity}")];
+    let mut gauge = |texts: [String; 2], fraction| {
         let placed = |text: String| {
             let padded = format!("{text}{BLANK}");
             Some((find_position(&padded, actor, place, layout, taken)?, text))
         };
-        let found = all.into_iter().find_map(placed);
+        let found = texts.into_iter().find_map(placed);
         if let Some((bounds, text)) = found.filter(|_| place.radius > NAME_RADIUS) {
             taken.push(bounds);
-            draw_gauge(scene, bounds, used as f32 / capacity.max(1) as f32, text);
+            draw_gauge(scene, bounds, fraction, text);
+        }
+    };
+    for (inbound, buffer) in [(true, actor.status.arriving), (false, actor.status.leaving)] {
+        if let Some((used, capacity)) = buffer {
+            let long = match inbound {
+                true => t!("in {inside} of {room}", inside = used, room = capacity),
+                false => t!("out {inside} of {room}", inside = used, room = capacity),
+            };
+            gauge(
+                [long, format!("{used}/{capacity}")],
+                used as f32 / capacity.max(1) as f32,
+            );
+        }
+    }
+    for (name, length) in [t!("inbox"), t!("uplink")].into_iter().zip(actor.queues) {
+        // A single message is in service, and does not wait.
+        if let Some(length @ 2..) = length {
+            gauge(
+                [format!("{name} {length}"), length.to_string()],
+                Actor::queue_level(length),
+            );
         }
     }
 }

@@ -55,7 +55,7 @@ impl Converges {
     fn new(scenario: &Scenario) -> Self {
         let settings = settings::read(&scenario.settings, &scenario.cast);
         // Even without a TTL, an invalidation needs time to reach the edge cache.
-        let propagation = scenario.latency.p999().times(4) + settings.fetch_timeout;
+        let propagation = scenario.p999_delay().times(4) + settings.fetch_timeout;
         let within = max_staleness(scenario).unwrap_or_default() + propagation;
         Self {
             changes: VersionHistory::new(within),

@@ -40,7 +40,7 @@ fn guarantee(assumptions: &FaultAssumptions) -> Guarantee {
 /// each block and task.
 fn completion_bound(scenario: &Scenario) -> Option<Span> {
     let settings = settings::read(&scenario.settings, &scenario.cast);
-    let hop = scenario.latency.p999();
+    let hop = scenario.p999_delay();
     let datanodes = usize::from(scenario.cast.count(DATANODES));
     let slowest = (0..datanodes).map(|index| settings.speed(index)).min()?;
     let on_slowest = |span: Span| Span(span.0.saturating_mul(1000) / u64::from(slowest.max(1)));

@@ -42,7 +42,7 @@ impl Settling {
             Some("byzantine") => others / 3,
             _ => 0,
         };
-        let latency = scenario.latency.upper_bound();
+        let latency = scenario.max_delay();
         Self {
             period: setting("settle_ms"),
             timeout: setting("timeout_ms"),

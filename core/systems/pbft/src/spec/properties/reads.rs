@@ -185,7 +185,7 @@ impl Reads {
         for open in self
             .open
             .iter_mut()
-            .filter(|open| open.op.client == response.op.client)
+            .filter(|open| open.op.session() == response.op.session())
         {
             (open.floor, open.unordered) = (self.floor, self.unordered.clone());
         }

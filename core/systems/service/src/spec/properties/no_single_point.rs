@@ -119,7 +119,7 @@ impl SinglePoint {
         let clients = usize::from(scenario.cast.clients());
         Self {
             sole_crash: None,
-            meets_timeouts: load.meets_timeouts(scenario.latency.p999()),
+            meets_timeouts: load.meets_timeouts(scenario.p999_delay()),
             detection_time: interval.times(u64::from(load.settings.fall) + 2),
             retry_window: load.settings.retry_window(),
             gave_up: vec![None; clients],

@@ -91,7 +91,7 @@ impl Recovery {
     fn new(scenario: &Scenario) -> Self {
         let load = Load::new(&scenario.settings, &scenario.workload, &scenario.cast);
         Self {
-            inapplicable: why_inapplicable(&load, scenario.latency.p999()),
+            inapplicable: why_inapplicable(&load, scenario.p999_delay()),
             spare_capacity: load.spare_capacity(),
             load: Rc::new(load),
             faults_end: Some(Time::ZERO),

@@ -123,7 +123,7 @@ impl AvailabilityChecker {
             quorate_since: coordinators.map(|it| (it, None)).collect(),
             up: settings.homes,
             fallbacks_up: true,
-            max_latency: scenario.latency.p999().times(10),
+            max_latency: scenario.p999_delay().times(10),
             recovery,
             completed: false,
             first_exemption: None,

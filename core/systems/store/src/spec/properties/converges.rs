@@ -63,7 +63,7 @@ struct ConvergenceChecker {
 impl ConvergenceChecker {
     fn new(scenario: &Scenario) -> Self {
         let settings = settings::read(&scenario.settings, &scenario.cast);
-        let hop = scenario.latency.p999();
+        let hop = scenario.p999_delay();
         let round = match settings.primary {
             // If heartbeats are about as slow as the failover timeout, failovers never end.
             true if settings

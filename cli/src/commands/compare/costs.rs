@@ -1,0 +1,121 @@
+//! The flags of `compare` that give messages a cost, and the throughput under load.
+
+use crate::commands::limits::Exceeded;
+use crate::commands::runner::Runner;
+use quorumscope_core::analysis::metric::issued_requests;
+use quorumscope_core::analysis::outcome::{timeouts, trials};
+use quorumscope_core::engine::base::problem::Problem;
+use quorumscope_core::engine::base::time::{Span, Time};
+use quorumscope_core::engine::model::decision::DELAY;
+use quorumscope_core::engine::model::spec::Spec;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::systems::declared;
+use serde_json::{Value, json};
+
+/// The requests in flight, unless a flag gives them.
+const CONCURRENCY: u32 = 32;
+/// How many requests each identity of the client issues. The first warms the system up.
+const WAVES: u32 = 6;
+/// The factor on all timeouts, so that no queue is taken for a crash.
+const PATIENCE: u64 = 100;
+
+#[derive(Clone, Copy, Default, PartialEq, clap::Args)]
+pub(super) struct Costs {
+    /// How long a server takes to handle one message; this flag and the next three add throughput
+    #[arg(long, value_name = "MS")]
+    processing_ms: Option<f64>,
+    /// The bandwidth of a server's uplink; adds the bytes of a decision and of a failover
+    #[arg(long, value_name = "MBIT")]
+    bandwidth_mbit: Option<f64>,
+    /// The size of a request
+    #[arg(long, value_name = "BYTES", requires = "bandwidth_mbit")]
+    request_bytes: Option<u32>,
+    /// The requests in flight while throughput is measured; 32 by default
+    #[arg(long, value_name = "COUNT")]
+    concurrency: Option<u32>,
+}
+
+impl Costs {
+    pub(super) fn is_given(self) -> bool {
+        self != Self::default()
+    }
+
+    pub(super) const fn counts_bytes(self) -> bool {
+        self.bandwidth_mbit.is_some()
+    }
+
+    /// The scenario of a document, with these costs.
+    pub(super) fn applied(self, mut document: Value) -> Result<Scenario, Problem> {
+        // JSON would turn NaN into null, which stands for the default.
+        let number = |it: f64| {
+            if it.is_finite() {
+                json!(it)
+            } else {
+                json!(it.to_string())
+            }
+        };
+        document["processing_ms"] = self.processing_ms.map(number).into();
+        document["bandwidth_mbit"] = self.bandwidth_mbit.map(number).into();
+        if let Some(bytes) = self.request_bytes {
+            document["workload"]["request_bytes"] = bytes.into();
+        }
+        Scenario::from_value(&document)
+    }
+
+    /// Rejects a flag that is out of range, or that a system does not take.
+    pub(super) fn check(self, spec: &Spec) -> Result<(), String> {
+        let mut document = json!({ "protocol": spec.name });
+        if let Some(count) = self.concurrency {
+            document["workload"]["concurrency"] = count.into();
+        }
+        self.applied(document).map(drop).map_err(|problem| {
+            let flag = problem
+                .path
+                .trim_start_matches("workload.")
+                .replace('_', "-");
+            format!("--{flag}: {}", problem.message)
+        })
+    }
+
+    /// Responses per second in a closed loop, if the system takes one and finishes it.
+    pub(super) fn throughput(
+        self,
+        spec: &Spec,
+        nodes: u16,
+        runner: Runner,
+    ) -> Result<Option<f64>, Exceeded> {
+        let wave = self.concurrency.unwrap_or(CONCURRENCY);
+        let Ok(loaded) = self.applied(json!({ "protocol": spec.name, "nodes": nodes, "clients": 1,
+            "latency": { "model": "constant", "ms": DELAY.ms() },
+            "workload": { "requests": WAVES * wave, "concurrency": wave, "gap_ms": 0 } }))
+        else {
+            return Ok(None);
+        };
+        let mut scenario = timeouts::scaled(&loaded, declared::timeouts(spec.name), PATIENCE);
+        // Heartbeats never end, so the time limit is raised only as far as needed.
+        while scenario.until < Time::ZERO + Span::from_ms(10_000_000) {
+            let world = runner.run(&scenario)?;
+            let mut times =
+                Vec::from_iter(issued_requests(&*world).filter_map(|it| Some(it.answered?.0)));
+            times.sort();
+            if let Some(last) = times.get((WAVES * wave) as usize - 1) {
+                let time = last.since(times[wave as usize - 1]);
+                return Ok(Some(f64::from((WAVES - 1) * wave) * 1000.0 / time.ms()));
+            }
+            scenario = trials::longer(&scenario, 4);
+        }
+        Ok(None)
+    }
+
+    /// How throughput was measured.
+    pub(super) fn method(self) -> String {
+        let count = self.concurrency.unwrap_or(CONCURRENCY);
+        let free = match self.processing_ms.unwrap_or(0.0) > 0.0 {
+            true => "",
+            false => "\nProcessing is free here: set --processing-ms.",
+        };
+        format!(
+            "Responses/s: {count} requests in flight, batch size 1, and timeouts times {PATIENCE}.{free}"
+        )
+    }
+}

@@ -1,0 +1,133 @@
+//! What a message costs a server: the fields `processing_ms` and `bandwidth_mbit`.
+//!
+//! They describe the servers, so they are stored in the [`Membership`](crate::model::membership::Membership).
+
+use super::Scenario;
+use crate::base::json::{Field, Object, ms};
+use crate::base::problem::Problem;
+use crate::base::time::Span;
+use crate::model::spec::Spec;
+use crate::model::workload::{self, CONCURRENCY, REQUEST_BYTES};
+use crate::registry::linked::registry;
+use crate::t;
+use serde_json::{Map, Value};
+
+/// The name of the field for the processing time.
+pub const PROCESSING: &str = "processing_ms";
+/// The name of the field for the bandwidth.
+pub const BANDWIDTH: &str = "bandwidth_mbit";
+/// The greatest value of either field.
+pub const MAX: u32 = 1_000_000;
+
+impl Scenario {
+    /// How long a server takes to handle one received message.
+    #[must_use]
+    pub const fn processing(&self) -> Span {
+        Span(self.cast.processing as u64)
+    }
+
+    /// Sets that time, up to 1,000 seconds.
+    pub fn set_processing(&mut self, time: Span) {
+        self.cast.processing = time.0.min(u64::from(MAX) * 1000) as u32;
+    }
+
+    /// The bandwidth of a server's uplink in kbit/s; `None` if it is unlimited.
+    #[must_use]
+    pub fn bandwidth_kbit(&self) -> Option<u32> {
+        Some(self.cast.bandwidth).filter(|it| *it > 0)
+    }
+
+    /// Sets that bandwidth. Documents allow one only in systems whose messages have sizes.
+    pub fn set_bandwidth_kbit(&mut self, bandwidth: Option<u32>) {
+        self.cast.bandwidth = bandwidth.unwrap_or(0);
+    }
+
+    /// Whether messages can queue for a server's processor or uplink.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn has_message_costs(&self) -> bool {
+        self.cast.processing > 0 || self.cast.bandwidth > 0
+    }
+
+    /// How many requests a client may have in flight.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn concurrency(&self) -> u16 {
+        self.workload.number(CONCURRENCY.name).unwrap_or(1).max(1) as u16
+    }
+
+    /// The wait for a processor that timeouts and checkers allow for: two messages from each node.
+    pub(crate) fn queue_allowance(&self) -> Span {
+        self.processing().times(2 * u64::from(self.total_nodes()))
+    }
+
+    /// The longest time until a message is handled, unless a server is overloaded; `None` if the
+    /// latency has no bound.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn max_delay(&self) -> Option<Span> {
+        Some(self.latency.upper_bound()? + self.queue_allowance())
+    }
+
+    /// Like [`Self::max_delay`], with the 99.9th percentile of the latency.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn p999_delay(&self) -> Span {
+        self.latency.p999() + self.queue_allowance()
+    }
+}
+
+/// Rejects the fields that only some systems have, and names those systems.
+pub(super) fn check_support(document: &Value, spec: &Spec) -> Result<(), Problem> {
+    let given = [
+        ("", document, BANDWIDTH),
+        ("workload.", &document["workload"], REQUEST_BYTES.name),
+        ("workload.", &document["workload"], CONCURRENCY.name),
+    ];
+    for (section, object, name) in given {
+        let is_own = spec.workload.iter().any(|it| it.name == name);
+        if !object[name].is_null() && !is_own && !workload::has_sizes(spec.workload) {
+            let sized = registry().has_sizes.iter().filter(|it| it.1);
+            let names = Vec::from_iter(sized.map(|it| it.0)).join(", ");
+            let says = t!("applies only to these systems: {names}", names);
+            return Err(Problem::new([section, name].concat(), says));
+        }
+    }
+    Ok(())
+}
+
+pub(super) fn read(scenario: &mut Scenario, from: &Object<'_>) -> Result<(), Problem> {
+    let given = |name| from.get(name).filter(|it| !it.is_null());
+    if let Some(field) = given(PROCESSING) {
+        scenario.cast.processing = thousandths(&field, 0)?;
+    }
+    if let Some(field) = given(BANDWIDTH).filter(|it| it.value != "unlimited") {
+        scenario.cast.bandwidth = thousandths(&field, 1)?;
+    }
+    Ok(())
+}
+
+/// Reads a number with up to three decimals, in thousandths.
+fn thousandths(field: &Field<'_>, least: u32) -> Result<u32, Problem> {
+    let number = field.span().ok().and_then(|it| u32::try_from(it.0).ok());
+    number
+        .filter(|it| (least..=MAX * 1000).contains(it))
+        .ok_or_else(|| {
+            let min = ms(Span(least.into())).to_string();
+            field.must_be(&t!(
+                "a number from {min} to {max} with at most three decimals",
+                min,
+                max = MAX
+            ))
+        })
+}
+
+/// Writes the fields that differ from their defaults.
+pub(super) fn write(scenario: &Scenario, to: &mut Map<String, Value>) {
+    let cast = &scenario.cast;
+    for (name, value) in [(PROCESSING, cast.processing), (BANDWIDTH, cast.bandwidth)] {
+        if value > 0 {
+            to.insert(name.into(), ms(Span(value.into())));
+        }
+    }
+}

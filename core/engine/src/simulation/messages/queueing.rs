@@ -1,0 +1,343 @@
+//! The servers' processors and uplinks, each of which serves one message at a time.
+//!
+//! A message's turn is computed when it joins a queue, as in a receive buffer or a router's queue.
+
+use crate::base::time::{Span, Time};
+use crate::model::protocol::NodeId;
+use crate::model::sizes::Sizes;
+use crate::network::{Arrival, Backlog};
+use crate::scenario::Scenario;
+use crate::simulation::Simulation;
+use crate::simulation::item::Item;
+use crate::simulation::nodes::{Bodies, Nodes};
+use crate::simulation::run::{Run, State};
+use crate::trace::waits::Stay;
+use crate::trace::{DropReason, EventId, MessageId, NO_CAUSE};
+use crate::world::{Device, Usage, World};
+use std::any::Any;
+use std::collections::VecDeque;
+
+/// One device of one server.
+#[derive(Clone, Debug, Default)]
+struct Station {
+    backlog: Backlog,
+    /// The time of all work that it has accepted.
+    accepted: Span,
+    /// The part of its work that it did while no request was open.
+    uncounted: i64,
+    /// When each message is done, its send event and its recipient. Old ones are removed lazily.
+    messages: VecDeque<(Time, EventId, NodeId)>,
+    /// For an uplink, the thousandths of a bit that rounding to microseconds has left unsent.
+    remainder: u64,
+}
+
+impl Station {
+    fn add(&mut self, now: Time, work: Span) -> Time {
+        self.accepted = self.accepted + work;
+        self.backlog.add(now, work)
+    }
+
+    /// How long it has worked, in microseconds.
+    fn worked(&self, now: Time) -> i64 {
+        self.accepted.0.saturating_sub(self.backlog.left(now).0) as i64
+    }
+
+    /// The index of the first message that is not done.
+    fn first_pending(&self, now: Time) -> usize {
+        self.messages.partition_point(|it| it.0 <= now)
+    }
+}
+
+/// One device of all servers.
+#[derive(Clone, Debug, Default)]
+struct Stations {
+    /// By server; empty if the device costs nothing.
+    each: Vec<Station>,
+    /// Counts as busy while a message waits behind another at any server.
+    contention: Station,
+    /// The longest stay of a message so far.
+    longest: Span,
+}
+
+impl Stations {
+    /// Accepts a message now, which is ready for service at `ready`.
+    fn serve(
+        &mut self,
+        node: NodeId,
+        (now, ready): (Time, Time),
+        service: Span,
+        copy: (EventId, NodeId),
+    ) -> Stay {
+        let station = &mut self.each[node.index()];
+        let done = station.add(ready, service);
+        while station.messages.front().is_some_and(|it| it.0 <= now) {
+            station.messages.pop_front();
+        }
+        station.messages.push_back((done, copy.0, copy.1));
+        let (queue, contended) = (
+            done.since(ready) - service,
+            self.contention.backlog.left(now),
+        );
+        self.contention.add(now, queue.max(contended) - contended);
+        self.longest = self.longest.max(queue + service);
+        Stay { queue, service }
+    }
+}
+
+/// The queues of a run in which messages have a cost.
+#[derive(Clone, Debug)]
+pub(crate) struct Queues {
+    /// By [`Device`].
+    devices: [Stations; 2],
+    sizes: Sizes,
+    /// The send event and the size of the last message, which all its copies have.
+    last_size: (EventId, u64),
+    bytes_sent: u64,
+    open_requests: i64,
+    /// Whether a request was issued. If none is, utilization refers to the whole run.
+    has_requests: bool,
+    /// The time without an open request.
+    uncounted: i64,
+}
+
+impl Queues {
+    pub(crate) fn new(scenario: &Scenario) -> Self {
+        let stations = |cost: u32| Stations {
+            each: vec![Station::default(); usize::from(cost > 0) * usize::from(scenario.servers())],
+            ..Stations::default()
+        };
+        Self {
+            devices: [
+                stations(scenario.cast.processing),
+                stations(scenario.cast.bandwidth),
+            ],
+            sizes: Sizes::of(scenario),
+            last_size: (NO_CAUSE, 0),
+            bytes_sent: 0,
+            open_requests: 0,
+            has_requests: false,
+            uncounted: 0,
+        }
+    }
+
+    /// Counts a request that begins (1) or ends (-1).
+    ///
+    /// A pause between requests subtracts each reading at its start, and adds that at its end.
+    pub(crate) fn count_requests(&mut self, now: Time, change: i64) {
+        let was_open = self.open_requests > 0;
+        (self.open_requests, self.has_requests) = ((self.open_requests + change).max(0), true);
+        if was_open != (self.open_requests > 0) {
+            self.uncounted += change * now.0 as i64;
+            for Stations {
+                each, contention, ..
+            } in &mut self.devices
+            {
+                for station in each.iter_mut().chain([contention]) {
+                    station.uncounted += change * station.worked(now);
+                }
+            }
+        }
+    }
+
+    /// The share of the time with an open request in which a station has worked.
+    fn utilization(&self, station: &Station, now: Time) -> f64 {
+        let is_counting = i64::from(self.open_requests > 0 || !self.has_requests);
+        let busy = is_counting * station.worked(now) - station.uncounted;
+        let whole = is_counting * now.0 as i64 - self.uncounted;
+        (busy as f64 / whole.max(1) as f64).clamp(0.0, 1.0)
+    }
+
+    /// The approximate size of a clone in bytes.
+    pub(crate) fn bytes(&self) -> usize {
+        let mut bytes = 0;
+        for device in &self.devices {
+            for station in &device.each {
+                bytes += size_of::<Station>()
+                    + station.messages.len() * size_of::<(Time, EventId, NodeId)>();
+            }
+        }
+        bytes
+    }
+}
+
+impl State {
+    /// The stations of a device, if this node has one.
+    fn stations(&mut self, device: Device, node: NodeId) -> Option<&mut Stations> {
+        let stations = &mut self.servers.as_mut()?.devices[device as usize];
+        (node.index() < stations.each.len()).then_some(stations)
+    }
+}
+
+impl Run {
+    /// Queues a copy for its sender's uplink, unless a partition has held it since it was sent.
+    #[inline(never)]
+    pub(super) fn pass_uplink(&mut self, bodies: &dyn Bodies, body: u32, to: NodeId) -> Stay {
+        let (now, sent) = (self.state.now, self.state.envelopes.at(body));
+        let Some(queues) = self
+            .state
+            .servers
+            .as_deref_mut()
+            .filter(|_| sent.sent == now)
+        else {
+            return Stay::default();
+        };
+        let uplinks = &mut queues.devices[Device::Uplink as usize];
+        let Some(uplink) = uplinks.each.get_mut(sent.from.index()) else {
+            return Stay::default();
+        };
+        if queues.last_size.0 != sent.cause {
+            queues.last_size = (sent.cause, bodies.size(body, &queues.sizes));
+        }
+        queues.bytes_sent = queues.bytes_sent.saturating_add(queues.last_size.1);
+        // One kbit/s is a thousandth of a bit in a microsecond.
+        let amount = queues
+            .last_size
+            .1
+            .saturating_mul(8000)
+            .saturating_add(uplink.remainder);
+        let rate = u64::from(self.scenario.cast.bandwidth);
+        uplink.remainder = amount % rate;
+        // What would be sent after the end of any run takes no further time.
+        let service = Span(amount / rate).min(Span::MAX.times(2) - uplink.backlog.left(now));
+        let stay = uplinks.serve(sent.from, (now, now), service, (sent.cause, to));
+        if self.recording {
+            self.event_log.note_departure((sent.cause, to), stay);
+        }
+        stay
+    }
+
+    /// Queues an arriving copy for its recipient's processor, after any receive buffer.
+    pub(super) fn pass_processor(
+        &mut self,
+        nodes: &dyn Nodes,
+        copy: (EventId, NodeId),
+        arrival: Arrival,
+    ) -> Arrival {
+        let (now, was_overloaded) = (self.state.now, self.is_overloaded());
+        let ready = match arrival {
+            Arrival::Taken => now,
+            Arrival::Waits(until) => until,
+            Arrival::Lost(_) => return arrival,
+        };
+        let speed = self.state.network.cpu_speed(copy.1).max(1);
+        let service = Span((self.scenario.processing().0 * 1000).div_ceil(speed));
+        let processors = self.state.stations(Device::Processor, copy.1);
+        let mut stay = processors.map_or_else(Stay::default, |it| {
+            it.serve(copy.1, (now, ready), service, copy)
+        });
+        stay.queue = stay.queue + ready.since(now);
+        if self.recording {
+            self.event_log.note_arrival(copy, now + stay.total(), stay);
+        }
+        if self.is_overloaded() && !was_overloaded {
+            self.notify_checkers(nodes);
+        }
+        match stay.service {
+            Span::ZERO => arrival,
+            _ => Arrival::Waits(now + stay.total()),
+        }
+    }
+
+    /// Loses the messages that a crashing server has not handled, or not sent.
+    pub(crate) fn drop_queued_messages(&mut self, node: NodeId) {
+        let (now, mut unsent, mut is_empty) = (self.state.now, Vec::new(), true);
+        for device in Device::ALL {
+            if let Some(stations) = self.state.stations(device, node) {
+                let station = &mut stations.each[node.index()];
+                is_empty &= station.backlog.left(now) == Span::ZERO;
+                (station.accepted, station.backlog) =
+                    (Span(station.worked(now) as u64), Backlog::default());
+                while let Some((done, send, to)) = station.messages.pop_front() {
+                    if device == Device::Uplink && done > now {
+                        unsent.push((send, to));
+                    }
+                }
+            }
+        }
+        if is_empty {
+            return;
+        }
+        let is_unsent = |envelope, to| {
+            let send = self.state.envelopes.at(envelope).cause;
+            let later = &unsent[unsent.partition_point(|it| it.0 < send)..];
+            later
+                .iter()
+                .take_while(|it| it.0 == send)
+                .any(|it| it.1 == to)
+        };
+        let mut entries = self.state.queue.entries();
+        for entry in &mut entries {
+            let (envelope, to) = Item::parts(entry.1);
+            let why = match Item::of(entry.1) {
+                Item::LeaveBuffer { .. } if to == node => DropReason::Crashed as u8,
+                Item::Arrive { .. } if is_unsent(envelope, to) => DropReason::Silent as u8,
+                _ => continue,
+            };
+            *entry = (now, Item::Lose { envelope, to, why }.packed());
+        }
+        self.state.queue.replace(&entries);
+        self.restore_order(MessageId(u64::MAX), &|from, _| from == node);
+    }
+
+    /// The most that queues have added to the delay of a message so far.
+    pub(crate) fn queueing_delay(&self) -> Span {
+        let queues = self.state.servers.as_ref();
+        queues.map_or(Span::ZERO, |it| {
+            it.devices[0].longest + it.devices[1].longest
+        })
+    }
+
+    /// Whether a message has waited for a processor for longer than checkers allow.
+    pub(crate) fn is_overloaded(&self) -> bool {
+        let queues = self.state.servers.as_ref();
+        queues.is_some_and(|it| {
+            it.devices[Device::Processor as usize].longest > self.scenario.queue_allowance()
+        })
+    }
+}
+
+impl dyn World {
+    fn run(&self) -> Option<&Run> {
+        Some(&(self as &dyn Any).downcast_ref::<Simulation>()?.run)
+    }
+
+    fn queues(&self) -> Option<&Queues> {
+        self.run()?.state.servers.as_deref()
+    }
+
+    /// The load of a server's device; `None` if that device costs nothing.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn usage(&self, node: NodeId, device: Device) -> Option<Usage> {
+        let (queues, now) = (self.queues()?, self.now());
+        let station = queues.devices[device as usize].each.get(node.index())?;
+        Some(Usage {
+            queued: (station.messages.len() - station.first_pending(now)) as u32,
+            backlog: station.backlog.left(now),
+            utilization: queues.utilization(station, now),
+        })
+    }
+
+    /// Like [`Usage::utilization`], for the time in which a message waited for this device anywhere.
+    pub(crate) fn contention(&self, device: Device) -> f64 {
+        let share =
+            |it: &Queues| it.utilization(&it.devices[device as usize].contention, self.now());
+        self.queues().map_or(0.0, share)
+    }
+
+    /// The bytes that servers have handed to their uplinks, if those have a bandwidth.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn bytes_sent(&self) -> Option<u64> {
+        self.scenario().bandwidth_kbit()?;
+        Some(self.queues()?.bytes_sent)
+    }
+
+    /// The most that queues have added to a message's delay, and whether that exceeds what
+    /// checkers allow.
+    pub(crate) fn queueing(&self) -> (Span, bool) {
+        self.run().map_or((Span::ZERO, false), |it| {
+            (it.queueing_delay(), it.is_overloaded())
+        })
+    }
+}

@@ -1,0 +1,37 @@
+//! The fields for what a message costs a server.
+
+use crate::widgets::fields::{edit, ms, plot};
+use crate::widgets::{NumberField, PageContext};
+use quorumscope_core::engine::scenario::costs::{BANDWIDTH, MAX, PROCESSING};
+use quorumscope_core::t;
+use quorumscope_model::action::UiAction;
+use yew::prelude::*;
+
+pub(super) fn processing(context: &PageContext) -> Html {
+    let change = edit(context, PROCESSING, |scenario, time: &f64| {
+        let mut changed = scenario.clone();
+        changed.set_processing(ms(*time));
+        changed
+    });
+    html! {
+        <NumberField id={PROCESSING} label={t!("Processing time")} unit="ms"
+            value={context.view.scenario.processing().ms()} min=0.0 max={f64::from(MAX)} reach=10.0 step=0.001
+            hint={t!("A server handles one received message at a time, for this long. The others wait in its inbox.")}
+            plot={plot::against(context, PROCESSING.into())} {change} leave={context.on(UiAction::LeaveField)} />
+    }
+}
+
+pub(super) fn bandwidth(context: &PageContext) -> Html {
+    let change = edit(context, BANDWIDTH, |scenario, mbit: &f64| {
+        let mut changed = scenario.clone();
+        changed.set_bandwidth_kbit(Some((mbit * 1000.0).round() as u32));
+        changed
+    });
+    let kbit = context.view.scenario.bandwidth_kbit().unwrap_or(0);
+    html! {
+        <NumberField id={BANDWIDTH} label={t!("Uplink bandwidth")} unit="Mbit/s"
+            value={f64::from(kbit) / 1000.0} min=0.0 max={f64::from(MAX)} step=0.001
+            hint={t!("A server sends one copy of a message at a time, at this rate. 0 means unlimited.")}
+            plot={plot::against(context, BANDWIDTH.into())} {change} leave={context.on(UiAction::LeaveField)} />
+    }
+}
