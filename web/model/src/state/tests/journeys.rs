@@ -7,7 +7,7 @@ use super::course::{HOMEWORK, SAVED, assignment, enrol};
 use super::*;
 use crate::action::{History, UiAction};
 use crate::edit::variation::Variation;
-use crate::study::{CourseAction, Phase, Section};
+use crate::study::{CourseAction, Phase, Section, Study};
 use moves::{Dice, Move};
 
 /// What the visitor sees of a place.
@@ -183,7 +183,17 @@ impl Journey {
             "an answer is kept"
         );
         self.answers = answers;
-        self.sections[page.state.ui.place.section() as usize].clone_from(&sight.page);
+        // The tour is no page of the course, so its tab does not return there.
+        if !page
+            .state
+            .ui
+            .place
+            .study
+            .as_ref()
+            .is_some_and(Study::is_tour)
+        {
+            self.sections[page.state.ui.place.section() as usize].clone_from(&sight.page);
+        }
         self.entries.insert(page.browser.current.get(), sight);
     }
 }
