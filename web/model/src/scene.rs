@@ -54,6 +54,8 @@ mod node;
 
 mod pen;
 
+mod recent;
+
 mod token;
 
 mod traffic;

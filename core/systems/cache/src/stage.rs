@@ -15,7 +15,6 @@ use quorumscope_engine::model::stage::{
     Arrangement, Card, Flow, Group, Link, MessageLabel, Observer, Slot, Staging, Text, duration,
 };
 use quorumscope_engine::network::latency::{Latency, Regions};
-use quorumscope_engine::text::template::capital;
 use quorumscope_engine::trace::Transit;
 use quorumscope_engine::{t, text};
 
@@ -46,11 +45,9 @@ pub(crate) const OPENING: Opening = Opening {
 };
 
 const WIDTH: u16 = 160;
-/// With more regions than this, node cards are narrow and show the region in their title.
+/// With more regions than this, node cards are narrow.
 const MAX_WIDE_REGIONS: usize = 4;
 const NARROW_WIDTH: u16 = 100;
-/// How many characters of a region fit the narrowest card.
-const SHORT_REGION: usize = 7;
 
 fn settings<'a>(run: &Run<'a>) -> &'a Settings {
     match run.node(ORIGIN) {
@@ -67,36 +64,8 @@ fn regions<'a>(run: &Run<'a>) -> Option<&'a Regions> {
     }
 }
 
-/// The name of a node's region, as `Sao Paulo` for `sao-paulo`; empty without regions.
-fn region(run: &Run<'_>, node: NodeId) -> Text {
-    let name = regions(run).and_then(|regions| regions.places.get(regions.region_of(node)));
-    let words = name.map_or("", String::as_str).split('-');
-    words.map(capital).collect::<Vec<_>>().join(" ").into()
-}
-
 fn is_crowded(run: &Run<'_>) -> bool {
     regions(run).is_some_and(|regions| regions.places.len() > MAX_WIDE_REGIONS)
-}
-
-/// Adds the node's region to its card: as the tag or, on narrow cards, as a prefix of the title.
-fn with_region(run: &Run<'_>, node: NodeId, card: Card) -> Card {
-    let region = region(run, node);
-    if !is_crowded(run) {
-        return Card {
-            tag: region,
-            ..card
-        };
-    }
-    let mut short = region.full.clone();
-    if short.chars().count() > SHORT_REGION {
-        short = short.chars().take(SHORT_REGION - 2).chain(['.']).collect();
-    }
-    let title = format!("{} · {}", region.full, card.title.short);
-    Card {
-        title: Text::from(title).or(short),
-        tag: Text::default(),
-        ..card
-    }
 }
 
 /// The server that a client uses while nothing fails; none if that depends on the key.

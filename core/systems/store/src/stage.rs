@@ -18,11 +18,9 @@ use quorumscope_engine::model::extensions::Extensions;
 use quorumscope_engine::model::key_value::WrittenValue;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::{
-    Arrangement, Card, Figure, Flow, Group, Headline, Hue, Observer, Staging, Text, Tone,
+    Arrangement, Figure, Flow, Group, Headline, Hue, Observer, Staging, Text, Tone,
 };
-use quorumscope_engine::network::latency::Latency;
 use quorumscope_engine::t;
-use quorumscope_engine::text::template::capital;
 use recent::Recent;
 
 type Run<'a> = Observer<'a, Store>;
@@ -187,17 +185,6 @@ fn keys(run: &Run<'_>) -> u32 {
 
 fn is_up(run: &Run<'_>, node: NodeId) -> bool {
     run.world.node_status(node).up
-}
-
-/// A card with the name of a node, and its region where the network has regions.
-fn named_card(run: &Run<'_>, node: NodeId) -> Card {
-    let mut card = run.card(node);
-    if let Latency::Regions(regions) = &run.world.scenario().latency
-        && let Some(region) = regions.places.get(regions.region_of(node))
-    {
-        card.title.full = format!("{} · {}", card.title.short, capital(region));
-    }
-    card
 }
 
 /// The value of a key that was never written.

@@ -31,9 +31,11 @@ pub fn title_of(regions: &Regions, node: NodeId) -> Option<String> {
 }
 
 /// The longitude and the latitude of each region, if all are built in.
-pub(crate) fn coordinates(regions: &Regions) -> Option<Vec<(f32, f32)>> {
+pub(crate) fn coordinates<'a>(
+    names: impl IntoIterator<Item = &'a String>,
+) -> Option<Vec<(f32, f32)>> {
     let of = |name: &String| KNOWN.iter().find(|it| it.0 == name).map(|it| it.2);
-    let all = regions.places.iter().map(of);
+    let all = names.into_iter().map(of);
     all.map(|it| it.map(|(east, north)| (east.into(), north.into())))
         .collect()
 }

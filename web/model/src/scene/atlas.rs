@@ -1,30 +1,27 @@
 //! With latency by region, the nodes stand in their regions: on a world map if all regions are
 //! built in, and otherwise in labelled groups.
 
+pub(super) mod land;
 #[cfg(test)]
 mod tests;
+
+pub use land::{has_land, set_land};
 
 use super::layout::Layout;
 use super::layout::regions::{Gathering, TITLE};
 use super::measure::{SMALL, bounds};
 use super::token::is_free;
-use super::{Align, Ink, Scene, Seg};
+use super::{Align, Ink, Scene};
 use crate::geometry::{Point, Rect, at};
 use crate::run::present::Present;
 use crate::run::regions;
+use land::Projection;
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::network::latency::Regions;
-use std::cell::{Cell, RefCell};
+use std::cell::Cell;
 
-/// A degree of longitude is drawn this much shorter than one of latitude, as it is at 30°.
-const SQUEEZE: f32 = 0.87;
-/// The degrees around the outermost regions, and the fewest that the map spans across.
-const MARGIN: f32 = 13.0;
-const MIN_SPAN: f32 = 80.0;
 /// A node that is dropped this near to a pin goes to its region.
 const REACH: f32 = 48.0;
-/// What ends an outline in the file of the land.
-const END: i16 = i16::MAX;
 
 /// A region on the stage.
 #[derive(Clone, Debug, PartialEq)]
@@ -37,36 +34,6 @@ pub struct Site {
     pub has_pin: bool,
     /// The frame around its nodes, if it has any.
     pub frame: Option<Rect>,
-}
-
-/// An equirectangular projection.
-#[derive(Clone, Copy, Debug, PartialEq)]
-struct Projection {
-    /// Where the equator meets the prime meridian.
-    origin: Point,
-    pixels_per_degree: f32,
-}
-
-impl Projection {
-    /// The largest that shows all these places in an area.
-    fn fitting(places: &[(f32, f32)], area: Rect) -> Self {
-        let range = |of: fn(&(f32, f32)) -> f32| {
-            let ends = |(low, high): (f32, f32), it: f32| (low.min(it), high.max(it));
-            let (low, high) = places.iter().map(of).fold((f32::MAX, f32::MIN), ends);
-            (low.midpoint(high), high - low + 2.0 * MARGIN)
-        };
-        let ((east, across), (north, down)) = (range(|it| it.0), range(|it| it.1));
-        let scale = (area.w / (across.max(MIN_SPAN) * SQUEEZE)).min(area.h / down);
-        Self {
-            origin: area.center().offset(-east * SQUEEZE * scale, north * scale),
-            pixels_per_degree: scale,
-        }
-    }
-
-    fn of(self, (east, north): (f32, f32)) -> Point {
-        let scale = self.pixels_per_degree;
-        self.origin.offset(east * SQUEEZE * scale, -north * scale)
-    }
 }
 
 /// The regions of a layout.
@@ -105,7 +72,7 @@ impl Painter for Cartographer {
         let Some(regions) = present.board.regions.as_deref() else {
             return;
         };
-        let places = regions::coordinates(regions);
+        let places = regions::coordinates(&regions.places);
         let projection = places.as_ref().map(|it| Projection::fitting(it, area));
         let site = |(index, name): (usize, &String)| {
             let pin = places.as_ref().zip(projection);
@@ -117,13 +84,13 @@ impl Painter for Cartographer {
                 frame: None,
             }
         };
-        let mut sites: Vec<Site> = regions.places.iter().enumerate().map(site).collect();
+        let sites: Vec<Site> = regions.places.iter().enumerate().map(site).collect();
         let gathering = Gathering {
             present,
             regions,
             area,
         };
-        if gathering.place(&mut sites, layout).is_some() {
+        if let Some(sites) = gathering.place(sites, layout) {
             let map = projection.map(|it| (it, area));
             layout.atlas = Some(Atlas { sites, map });
         }
@@ -134,7 +101,7 @@ impl Painter for Cartographer {
             return;
         };
         if let Some((projection, area)) = atlas.map {
-            LAND.with_borrow(|land| draw_land(below, land, projection, area));
+            land::draw(below, projection, area);
         }
         for site in atlas.sites.iter().filter(|it| it.has_pin) {
             if let Some(frame) = site.frame {
@@ -142,6 +109,13 @@ impl Painter for Cartographer {
             }
             let fill = site.frame.map_or(Ink::Raised, |_| Ink::Ink);
             below.disc(site.at, 3.5, Some(fill), Some((Ink::Ink, 1.25)));
+            if !atlas
+                .sites
+                .iter()
+                .any(|it| it.frame.is_some_and(|frame| frame.contains(site.at)))
+            {
+                taken.push(Rect::from_center(site.at, (7.0, 7.0)));
+            }
         }
         for (site, frame) in atlas.sites.iter().filter_map(|it| Some((it, it.frame?))) {
             below.rounded_rect(frame, 8.0, Some(Ink::Paper), Some((Ink::Edge, 1.0)));
@@ -193,31 +167,11 @@ fn name_vacant(scene: &mut Scene, site: &Site, layout: &Layout, taken: &mut Vec<
     }
 }
 
-/// Fills the outlines of the land. Their points beyond `area` move to its edge.
-fn draw_land(scene: &mut Scene, land: &[Vec<(f32, f32)>], projection: Projection, area: Rect) {
-    let mut segs = Vec::new();
-    for outline in land {
-        let place = |degrees| Rect::from_center(projection.of(degrees), (0.0, 0.0)).clamp_to(area);
-        let mut points: Vec<Point> = outline.iter().map(|it| place(*it).center()).collect();
-        points.dedup_by(|next, last| next.distance(*last) < 2.0);
-        if let [first, _, _, ..] = points[..] {
-            segs.push(Seg::Move(first));
-            segs.extend(points[1..].iter().copied().map(Seg::Line));
-            segs.push(Seg::Close);
-        }
-    }
-    if !segs.is_empty() {
-        scene.path(segs, Some(Ink::Line), None).faded(0.8);
-    }
-}
-
 thread_local! {
     static PAINTER: Cell<Option<&'static dyn Painter>> = const {
         let is_split = cfg!(all(feature = "split", target_arch = "wasm32"));
         Cell::new(if is_split { None } else { Some(&Cartographer) })
     };
-    /// The outlines of the land, in degrees east and north.
-    static LAND: RefCell<Vec<Vec<(f32, f32)>>> = const { RefCell::new(Vec::new()) };
 }
 
 /// Lets the stage show regions. Their feature calls this when it loads.
@@ -242,18 +196,5 @@ pub fn shown_regions(present: &Present) -> Option<&std::rc::Rc<Regions>> {
 /// Whether a run is shown on the world map, and so needs the land.
 #[must_use]
 pub fn needs_land(present: &Present) -> bool {
-    shown_regions(present).is_some_and(|it| regions::coordinates(it).is_some())
-}
-
-/// Reads the land from the file that `xtask/src/land.mjs` writes.
-pub fn set_land(file: &[u8]) {
-    let numbers = file.as_chunks().0.iter().map(|it| i16::from_le_bytes(*it));
-    let numbers: Vec<i16> = numbers.collect();
-    let degrees = |[east, north]: &[i16; 2]| (f32::from(*east) / 10.0, f32::from(*north) / 10.0);
-    let outlines = numbers.split(|it| *it == END);
-    LAND.set(
-        outlines
-            .map(|it| it.as_chunks().0.iter().map(degrees).collect())
-            .collect(),
-    );
+    shown_regions(present).is_some_and(|it| regions::coordinates(&it.places).is_some())
 }

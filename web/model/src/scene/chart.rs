@@ -14,6 +14,7 @@ mod tree;
 
 pub use compared::with_common_bins;
 pub use frame::Frame;
+pub use map::is_world_map;
 
 use super::measure::{SMALL, width};
 use super::{Align, Ink, Scene, Seg};

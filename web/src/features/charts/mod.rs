@@ -13,6 +13,7 @@ use quorumscope_core::engine::text::language::numeral;
 use quorumscope_core::t;
 use quorumscope_model::action::{Action, Edit, UiAction};
 use quorumscope_model::edit::number;
+use quorumscope_model::scene::chart::is_world_map;
 use quorumscope_model::state::charts::Charts;
 use quorumscope_model::state::{Controller, State};
 use quorumscope_model::ui::BottomPanel;
@@ -227,7 +228,7 @@ fn charts(context: &PageContext) -> Html {
     });
     html! {
         <>
-            <div class="chart" hidden={!is_open}>
+            <div class={classes!("chart", context.view.plot.as_deref().is_some_and(is_world_map).then_some("world"))} hidden={!is_open}>
                 <div class="words">if is_open { { chart_text(context) } }</div>
                 <canvas ref={first} data-picture="chart" tabindex="0" onkeydown={on_key(context)} role="img" aria-label={description}></canvas>
             </div>

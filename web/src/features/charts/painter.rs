@@ -3,7 +3,7 @@
 use crate::browser::surface::Surface;
 use crate::browser::theme::Theme;
 use quorumscope_core::analysis::chart::Plot;
-use quorumscope_model::scene::{Scene, chart};
+use quorumscope_model::scene::{Scene, atlas, chart};
 use quorumscope_model::state::State;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -28,6 +28,7 @@ struct ChartInputs {
     theme: Rc<Theme>,
     size: (f32, f32),
     cursor: Option<(f64, f64)>,
+    has_land: bool,
 }
 
 /// The `ref`s of the two canvases.
@@ -71,7 +72,7 @@ impl ChartPainter {
             Rc::ptr_eq(&last.plot, plot)
                 && Rc::ptr_eq(&last.theme, theme)
                 && last.other.as_ref().map(Rc::as_ptr) == other.map(Rc::as_ptr)
-                && (last.size, last.cursor) == (size, cursor)
+                && (last.size, last.cursor, last.has_land) == (size, cursor, atlas::has_land())
         });
         if is_same && !self.surface.is_blank() {
             return None;
@@ -84,6 +85,7 @@ impl ChartPainter {
             theme: Rc::clone(theme),
             size,
             cursor,
+            has_land: atlas::has_land(),
         });
         Some((scene, size))
     }

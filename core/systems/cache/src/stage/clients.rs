@@ -1,7 +1,7 @@
 //! The card of one client or several: the last result, and what is outstanding.
 
 use super::super::{Cache, EDGES, How, ORIGIN, Object};
-use super::{Run, default_server, outcome, region, settings, versioned, with_region};
+use super::{Run, outcome, settings, versioned};
 use quorumscope_engine::analysis::operations::Operations;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::check::common_properties::{times, write_of};
@@ -40,18 +40,6 @@ pub(super) fn name(run: &Run<'_>, op: Op) -> String {
 }
 
 pub(super) fn card(run: &Run<'_>, nodes: &[NodeId]) -> Card {
-    let card = activity(run, nodes);
-    // Omit the clients' region if their edge cache, which already shows it, is in the same one.
-    let first = nodes.first().copied().unwrap_or(ORIGIN);
-    let cache = default_server(run, first).filter(|home| *home != ORIGIN);
-    let own = region(run, first);
-    match own.is_empty() || cache.is_some_and(|cache| region(run, cache) == own) {
-        true => card,
-        false => with_region(run, first, card),
-    }
-}
-
-fn activity(run: &Run<'_>, nodes: &[NodeId]) -> Card {
     let mut card = match nodes {
         [node] => run.card(*node),
         _ => run.world.shared_title(nodes),

@@ -5,7 +5,7 @@ use super::super::lru::Entry;
 use super::super::origin::Origin;
 use super::super::spec::Coherence;
 use super::super::{Cache, ORIGIN, Object};
-use super::{Run, region, settings, versioned, with_region};
+use super::{Run, settings, versioned};
 use quorumscope_engine::analysis::operations::key_name;
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::model::protocol::NodeId;
@@ -67,7 +67,6 @@ pub(super) fn origin(run: &Run<'_>, origin: &Origin) -> Card {
         ..Cells::default()
     };
     Card {
-        tag: region(run, ORIGIN),
         central: true,
         rows: vec![Row::Cells(entries), Row::Line(load, waiting)],
         ..Card::titled(Text::from(capital(t!("origin server"))).or(t(text!("card" | "Origin"))))
@@ -107,7 +106,7 @@ pub(super) fn edge(run: &Run<'_>, node: NodeId, edge: &Edge) -> Card {
         true => status(run, edge),
         false => Text::default(),
     };
-    let mut card = with_region(run, node, run.card(node));
+    let mut card = run.card(node);
     card.rows = vec![Row::Cells(entries), Row::Line(lifetime.into(), status)];
     card
 }

@@ -134,7 +134,6 @@ fn clients_stand_under_their_cache_and_links_give_the_round_trip() {
         .iter()
         .find(|link| link.ends == (NodeId(0), NodeId(3)));
     assert_eq!(tokyo.unwrap().label, "146 ms RTT");
-    assert_eq!(card(world.as_ref(), 3).tag.full, "Tokyo");
 }
 
 #[test]

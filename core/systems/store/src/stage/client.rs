@@ -3,7 +3,7 @@
 use super::super::client::{Client, Outcome, Pending};
 use super::super::{Settings, Store};
 use super::recent::Recent;
-use super::{NULL, Run, entry, hue, is_up, named_card, settings, siblings, value, version};
+use super::{NULL, Run, entry, hue, is_up, settings, siblings, value, version};
 use quorumscope_engine::analysis::operations::{Operations, key_name};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::{Card, Cell, Cells, Fill, Hue, Row, Text, Tone};
@@ -14,7 +14,7 @@ const MAX_LABELLED: usize = 3;
 
 /// Shows the client's oldest pending operation, or else its last one.
 pub(super) fn card(run: &Run<'_>, node: NodeId, client: &Client) -> Card {
-    let mut card = named_card(run, node);
+    let mut card = run.card(node);
     let (pending, outcome) = match (client.pending.values().next(), &client.last) {
         (Some(pending), _) => (pending, None),
         (None, Some((pending, outcome))) => (pending, Some(*outcome)),

@@ -3,8 +3,7 @@
 use super::super::Stored;
 use super::super::replica::Replica;
 use super::{
-    NULL, Run, entry, hue, is_up, keys, latest_primary, named_card, replicas, siblings, value,
-    version,
+    NULL, Run, entry, hue, is_up, keys, latest_primary, replicas, siblings, value, version,
 };
 use quorumscope_engine::analysis::operations::key_name;
 use quorumscope_engine::model::protocol::NodeId;
@@ -19,7 +18,7 @@ const MAX_SHOWN: usize = 8;
 const MAX_COMPARED_KEYS: usize = 256;
 
 pub(super) fn card(run: &Run<'_>, node: NodeId, replica: &Replica) -> Card {
-    let mut card = named_card(run, node);
+    let mut card = run.card(node);
     if !replica.is_home() {
         card.rows = vec![hints(run, replica)];
         return card;

@@ -1,8 +1,9 @@
 //! The margins of a chart, which grow with its labels, and the legend above it.
 
 use super::compared::Axes;
-use super::{LINE, curves, layers, logs, matrix, text_width};
-use crate::geometry::{Point, at};
+use super::{LINE, curves, layers, logs, map, matrix, text_width};
+use crate::geometry::{Point, Rect, at};
+use crate::scene::atlas::land::Projection;
 use quorumscope_core::analysis::chart::{Head, Key, Plot, Shape};
 use quorumscope_core::t;
 use std::ops::Range;
@@ -36,6 +37,8 @@ pub struct Frame {
     pub(super) axes: Axes,
     /// The fraction of the horizontal axis that the plot covers.
     pub(super) filled: f32,
+    /// The projection of a world map, and the area that it fills.
+    pub(super) world: Option<(Projection, Rect)>,
     /// How many rows all panels have together.
     rows: usize,
 }
@@ -156,6 +159,7 @@ impl Frame {
             panels,
             axes,
             filled: (Axes::of(plot, None).x / axes.x) as f32,
+            world: None,
             rows: labels.rows,
         };
         if let Some(last) = frame.legend(&labels.legend).last() {
@@ -164,6 +168,7 @@ impl Frame {
         match &plot.shape {
             // The title of the vertical axis has a line of its own below a legend.
             Shape::Curves(_) if !labels.legend.is_empty() => frame.top += LINE + 2.0,
+            Shape::Map(shape) => map::fit(shape, &mut frame),
             Shape::Logs(shape) => frame.limit_columns(shape.count, logs::MAX_CELL_WIDTH),
             Shape::Matrix(shape) => {
                 if layers::is_stack(shape) {

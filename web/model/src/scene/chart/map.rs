@@ -1,10 +1,12 @@
 //! Points on a world map or a circle, with lines between them.
 
 use super::{Frame, LINE, SMALL, block, ink, legend, text_width};
-use crate::geometry::{Point, at};
+use crate::geometry::{Point, Rect, at, rect};
+use crate::run::regions;
+use crate::scene::atlas::land::{self, Projection};
 use crate::scene::{Align, Ink, Scene};
 use crate::ui::Target;
-use quorumscope_core::analysis::chart::{Map, Spot};
+use quorumscope_core::analysis::chart::{Map, Plot, Shape, Spot};
 use quorumscope_core::t;
 
 /// The normal size of a marker, and its size when there are `MANY` or more.
@@ -12,19 +14,53 @@ const MARKER_SIZE: (f32, f32) = (10.0, 6.0);
 /// From this count on, markers are small.
 const MANY: usize = 24;
 
+/// The degrees east and north of the top left and the bottom right of a world map's positions.
+const CORNERS: [(f32, f32); 2] = [(-130.0, 58.0), (160.0, -38.0)];
+
 /// The distance from a marker's centre to its label.
 const LABEL_OFFSET: f32 = 9.0;
 
+/// The longitude and the latitude of each spot, if all are built-in regions.
+fn coordinates(shape: &Map) -> Option<Vec<(f32, f32)>> {
+    regions::coordinates(shape.spots.iter().map(|it| &it.head.name)).filter(|it| !it.is_empty())
+}
+
+/// Whether a plot is drawn on the world map.
+#[must_use]
+pub fn is_world_map(plot: &Plot) -> bool {
+    matches!(&plot.shape, Shape::Map(shape) if coordinates(shape).is_some())
+}
+
+/// Narrows the frame of a world map to the part of the Earth that the positions of spots span.
+pub(super) fn fit(shape: &Map, frame: &mut Frame) {
+    if coordinates(shape).is_some() {
+        let projection = Projection::fitting(&CORNERS, area(*frame));
+        let [first, last] = CORNERS.map(|it| projection.of(it));
+        frame.world = Some((projection, area(*frame)));
+        (frame.left, frame.top, frame.right, frame.bottom) = (first.x, first.y, last.x, last.y);
+    }
+}
+
+/// The picture below the legend.
+fn area(frame: Frame) -> Rect {
+    rect(0.0, frame.top, frame.outer_width, frame.height() + LINE)
+}
+
 pub(super) fn draw(scene: &mut Scene, shape: &Map, frame: Frame) {
     legend(scene, shape.keys, frame);
-    let points: Vec<Point> = shape
-        .spots
-        .iter()
-        .map(|spot| {
-            let (x, y) = spot.at;
-            at(frame.x(x, 1.0), frame.top + frame.height() * y as f32)
-        })
-        .collect();
+    let within = |it: &Spot| {
+        at(
+            frame.x(it.at.0, 1.0),
+            frame.top + frame.height() * it.at.1 as f32,
+        )
+    };
+    let points: Vec<Point> = match frame.world.zip(coordinates(shape)) {
+        Some(((projection, area), places)) => {
+            land::draw(scene, projection, area);
+            places.into_iter().map(|it| projection.of(it)).collect()
+        }
+        None => shape.spots.iter().map(within).collect(),
+    };
     for line in &shape.lines {
         let look = line.state.map(|state| shape.keys[usize::from(state)].look);
         scene
@@ -50,7 +86,11 @@ pub(super) fn draw(scene: &mut Scene, shape: &Map, frame: Frame) {
             scene.hit_line(*middle, *middle, 12.0, Target::Node(node));
         }
         if !small || marker.head.node.is_some() {
-            name(scene, marker, *middle, &mut occupancy);
+            let head = &marker.head;
+            let title = frame
+                .world
+                .map_or_else(|| head.name.clone(), |_| regions::title(&head.name));
+            name(scene, [&title, t(&head.note)], *middle, &mut occupancy);
         }
     }
     for line in shape.lines.iter().filter(|line| !line.says.is_empty()) {
@@ -64,12 +104,10 @@ pub(super) fn draw(scene: &mut Scene, shape: &Map, frame: Frame) {
 }
 
 /// Draws a point's name and note, where they fit.
-fn name(scene: &mut Scene, spot: &Spot, middle: Point, occupancy: &mut Occupancy) {
-    let (head, note) = (&spot.head, t(&spot.head.note));
-    let both = text_width(&head.name).max(text_width(note));
+fn name(scene: &mut Scene, [name, note]: [&str; 2], middle: Point, occupancy: &mut Occupancy) {
     let texts = [
-        (both, [head.name.as_str(), note]),
-        (text_width(&head.name), [&head.name, ""]),
+        (text_width(name).max(text_width(note)), [name, note]),
+        (text_width(name), [name, ""]),
     ];
     for (width, texts) in texts {
         let lines = texts.iter().filter(|text| !text.is_empty()).count();
@@ -117,12 +155,12 @@ impl Occupancy {
             0.0,
             -frame.bottom,
             frame.outer_width,
-            frame.top - LINE / 2.0,
+            frame.world.map_or(frame.top, |it| it.1.y) - LINE / 2.0,
         ];
         Self {
             taken: points.iter().map(around).chain([legend]).collect(),
             right: frame.outer_width - 2.0,
-            bottom: frame.bottom + LINE,
+            bottom: frame.world.map_or(frame.bottom + LINE, |it| it.1.bottom()),
         }
     }
 
