@@ -104,6 +104,7 @@ test('beside other systems, the phases, the diagram and an image name the first,
   const page = await openPage({ path: '?preset=crashed-primary&beside=tendermint,hotstuff&t=0.7', calm: true });
   await page.getByRole('region', { name: 'The third run' }).waitFor();
   await page.locator('.phase-bar').getByText('pBFT', { exact: true }).waitFor();
+  await page.getByLabel('All runs').uncheck();
   await page.locator('.deck').getByText('pBFT only').waitFor();
   await page.getByRole('button', { name: 'Share', exact: true }).click();
   await page.getByLabel('Open tabs').uncheck();
@@ -112,4 +113,24 @@ test('beside other systems, the phases, the diagram and an image name the first,
   await command(shared, 'Files: save, open');
   const [file] = await Promise.all([shared.waitForEvent('download'), shared.getByRole('button', { name: 'Stage (SVG)' }).click()]);
   assert.match(await readFile(await file.path(), 'utf8'), /pBFT: The primary crashes.*Tendermint.*HotStuff/s);
+});
+
+test('Try this leads to three aligned diagrams and the crossover, which a reload keeps', async () => {
+  const page = await openPage({ path: '?protocol=hotstuff&autoplay=0', calm: true });
+  const compare = page.getByRole('button', { name: 'Compare three protocols' });
+  assert.equal(await compare.count(), 0);
+  await page.getByRole('button', { name: 'Add too many traitors' }).click();
+  await compare.press('Enter');
+  const diagrams = page.getByRole('img', { name: /HotStuff: 9 message delays.*pBFT: 5 message delays.*Tendermint: 5 message delays/ });
+  await diagrams.waitFor();
+  await page.reload();
+  await diagrams.waitFor();
+  const chart = page.getByRole('region', { name: 'Throughput against n' });
+  await chart.getByText(/0\.5 ms to process/).waitFor();
+  const sentence = await chart.getByText(/^HotStuff is ahead from/).innerText({ timeout: 60_000 });
+  const crossover = Number(sentence.match(/\d+/)[0]);
+  await chart.getByText('Table').click();
+  const rows = (await chart.locator('tbody tr').allInnerTexts()).map((row) => row.split(/\s+/).map(Number));
+  assert.equal(rows.find(([, ours, ...theirs]) => ours > Math.max(...theirs))[0], crossover);
+  await accessible(page);
 });

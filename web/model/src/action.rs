@@ -196,6 +196,8 @@ pub enum UiAction {
     Reveal(bool),
     /// Shows logical timestamps in the diagram.
     Timestamps(bool),
+    /// Shows a diagram of each compared run, or that of the first alone.
+    Align(bool),
     /// Scrolls to a part of the page.
     ScrollTo(PageRegion),
     /// Opens or closes a dialog.

@@ -9,5 +9,6 @@ pub mod ongoing;
 pub mod puppet;
 pub mod reason_figure;
 pub mod stage;
+pub mod throughput;
 pub mod tolerance;
 pub mod vote_columns;

@@ -183,6 +183,8 @@ pub struct ComparisonRun {
     pub omitted: Rc<[(usize, String)]>,
     /// Indices of the main run's actions that were adapted, with their replacements.
     pub adapted: Rc<[(usize, FaultInjection)]>,
+    /// The message delays of a request without faults: in the main run, and in this one.
+    pub message_delays: [Option<usize>; 2],
     /// Read access to its events.
     pub reader: RunReader,
     /// The trace hash at its end, once that is known.

@@ -90,6 +90,8 @@ pub(crate) enum Inset<'a> {
     Formula(&'a str, bool),
     /// The chart of a parameter sweep.
     Plot(&'a Rc<SweepRequest>),
+    /// The throughput of the compared systems against the number of servers.
+    Throughput(&'a PageContext),
     /// The controls of some fields of the scenario on stage.
     Fields(&'a [Field], &'a PageContext),
     /// The controls that make a hand-out of the open page's lessons.

@@ -44,6 +44,7 @@ mod stage;
 pub use message::Msg;
 use node::NodeContext;
 pub use node::{Pbft, Timer};
+use quorumscope_engine::declarations::common_charts::{COST, HISTORY};
 use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::registry::{Extras, System};
 pub use spec::{SPEC, Settings};
@@ -55,7 +56,7 @@ pub const SYSTEM: System = System {
     reasons: reasons::REASONS,
     lessons: spec::LESSONS,
     metrics: spec::METRICS,
-    charts: &[&quorumscope_engine::declarations::common_charts::HISTORY],
+    charts: &[&HISTORY, &COST],
 };
 
 #[doc(hidden)]

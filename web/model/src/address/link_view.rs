@@ -2,6 +2,7 @@
 //!
 //! Defaults are omitted, so that the same view gives the same link. Unknown values are ignored.
 
+use super::options::COMPARISON;
 use crate::ui::{BottomPanel, Level, Panel, Target};
 use crate::view::Ui;
 use quorumscope_core::engine::model::protocol::NodeId;
@@ -70,6 +71,12 @@ pub fn encode_panels(ui: &Ui, scenario: &Scenario) -> Option<Value> {
     }
     if let Some(variation) = &ui.comparison {
         view.insert("beside".into(), variation.to_string().into());
+        if ui.side.panel == Panel::Comparison {
+            view.insert("panel".into(), COMPARISON.into());
+        }
+        if let Some(aligned) = ui.bottom.aligned {
+            view.insert("aligned".into(), aligned.into());
+        }
     }
     (!view.is_empty()).then(|| view.into())
 }
@@ -131,6 +138,10 @@ pub fn restore(view: &Value, nodes: u16, ui: &mut Ui) {
     }
     ui.selection.current = target(&view["selected"], nodes);
     ui.comparison = view["beside"].as_str().and_then(|text| text.parse().ok());
+    ui.bottom.aligned = view["aligned"].as_bool();
+    if view["panel"].as_str() == Some(COMPARISON) {
+        ui.side.panel = Panel::Comparison;
+    }
 }
 
 /// A node by its number, if there is one.

@@ -41,10 +41,14 @@ const TAB_GROUPS: [&[&str]; 2] = [
     &["settings", "faults", "log", "inspect", "scenarios"],
 ];
 
+/// The name of the panel *Side by side* in `view` and in links.
+pub(crate) const COMPARISON: &str = "comparison";
+
 /// The valid values of `view`.
-pub const VIEWS: [&str; 10] = [
+pub const VIEWS: [&str; 11] = [
     "stage",
     "overview",
+    COMPARISON,
     "spacetime",
     "table",
     "charts",
@@ -128,6 +132,7 @@ impl Options {
     #[must_use]
     pub fn shows_side(&self) -> bool {
         self.shows("side", TAB_GROUPS[1], !self.is_bare_frame())
+            || self.shows("side", &[COMPARISON], false)
     }
 
     /// Whether the bottom panel is shown: in a frame, only for a lesson, if `view` names one of its

@@ -55,6 +55,16 @@ impl Variation {
         }
     }
 
+    /// The other two systems of a family of three.
+    #[must_use]
+    pub fn relatives(first: &Scenario) -> Option<Self> {
+        let mut others = family(first.spec.name);
+        others.retain(|name| *name != first.spec.name);
+        Some(Self::Systems(
+            <[&str; 2]>::try_from(others).ok()?.map(Rc::from),
+        ))
+    }
+
     /// How the second run differs and, if there is one, the third.
     #[must_use]
     pub fn runs(&self) -> (Self, Option<Self>) {
@@ -340,10 +350,7 @@ pub fn title(first: &Scenario, variation: &Variation) -> String {
 #[must_use]
 pub fn available_variations(first: &Scenario) -> Vec<(&'static str, Variation, String)> {
     let mut all: Vec<(&'static str, Variation, String)> = Vec::new();
-    let mut relatives = family(first.spec.name);
-    relatives.retain(|name| *name != first.spec.name);
-    if let [second, third] = relatives[..] {
-        let both = Variation::Systems([second.into(), third.into()]);
+    if let Some(both) = Variation::relatives(first) {
         all.push((t!("Two related systems"), both.clone(), title(first, &both)));
     }
     let other = LISTED

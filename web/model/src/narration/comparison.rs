@@ -3,7 +3,6 @@
 pub mod effect;
 
 use crate::edit::rules;
-use crate::run::delay::sampled_mean;
 use crate::text::capital;
 use quorumscope_core::analysis::operations::Operations;
 use quorumscope_core::engine::base::time::Time;
@@ -207,13 +206,6 @@ pub fn difference(older: ComparedRun<'_>, newer: ComparedRun<'_>, until: Time) -
     let mut rows = vec![
         (t!("Answered").into(), both(&answered)),
         (t!("Mean latency").into(), both(&latency)),
-        (
-            t!("Latency in message delays").into(),
-            [
-                in_delays(older, &outcomes[0]),
-                in_delays(newer, &outcomes[1]),
-            ],
-        ),
         (t!("Messages").into(), both(&|o| o.messages.to_string())),
     ];
     let words = runs.map(|compared| compared.scenario.spec.words.round);
@@ -236,13 +228,6 @@ pub fn difference(older: ComparedRun<'_>, newer: ComparedRun<'_>, until: Time) -
 /// Whether both runs have the same system and membership, so that their events are comparable.
 fn same_nodes([one, other]: [ComparedRun<'_>; 2]) -> bool {
     (one.scenario.spec, one.scenario.cast) == (other.scenario.spec, other.scenario.cast)
-}
-
-/// The mean latency in message delays.
-fn in_delays(compared: ComparedRun<'_>, outcome: &Outcome) -> String {
-    let one = sampled_mean(&compared.scenario.latency).0 as f64;
-    let delays = outcome.latency.map(|latency| latency as f64 / one);
-    delays.map_or("—".into(), |delays| decimal(delays, 1))
 }
 
 fn ms(micros: u64) -> String {

@@ -5,6 +5,7 @@
 //! the current run as the "ghost" run.
 
 mod branch;
+pub(crate) mod hops;
 
 mod present;
 

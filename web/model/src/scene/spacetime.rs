@@ -3,6 +3,8 @@
 //! Only the visible window is read, and dense windows are sampled, so the cost of drawing is
 //! bounded.
 
+pub(crate) mod aligned;
+
 mod arrows;
 
 mod bands;
@@ -183,7 +185,30 @@ pub struct Sources<'a> {
     pub exhibits: &'a [&'a Exhibit],
 }
 
-impl Sources<'_> {
+impl<'a> Sources<'a> {
+    /// A run with nothing selected, hidden or added.
+    pub(crate) fn plain(
+        (scenario, present): (&'a Scenario, &'a Present),
+        (event_log, marks): (&'a EventLog, &'a Marks),
+        now: Time,
+    ) -> Self {
+        Self {
+            present,
+            event_log,
+            ghost: None,
+            now,
+            timestamps: None,
+            marks,
+            scenario,
+            diverged_at: Time::ZERO,
+            focus: Focus::default(),
+            viewpoint: None,
+            hides_faults: false,
+            hides_future: false,
+            exhibits: &[],
+        }
+    }
+
     /// Whether message losses and faults are shown.
     const fn shows_faults(&self) -> bool {
         self.viewpoint.is_none() && !self.hides_faults

@@ -161,6 +161,6 @@ fn draw_sides(scene: &mut Scene, present: &Present, layout: &Layout) {
 }
 
 #[cfg(test)]
-pub(super) mod legibility;
+pub(crate) mod legibility;
 #[cfg(test)]
 mod tests;

@@ -1,5 +1,7 @@
 //! The comparison runs: kept at the same instant as the main run, and given the same script actions.
 
+pub mod aligned;
+
 use super::environment::Deadline;
 use super::fields::SharedClock;
 use super::{Controller, Signal, State};
@@ -11,6 +13,7 @@ use crate::run::marks::Marks;
 use crate::run::memory;
 use crate::run::present::Present;
 use crate::run::session::Session;
+use crate::run::session::hops::message_delays;
 use crate::scene::Scene;
 use crate::scene::spacetime::{Sources, spacetime};
 use crate::study::Shared;
@@ -70,11 +73,12 @@ pub struct Comparison {
     scenario: Rc<Scenario>,
     omitted: Rc<[(usize, String)]>,
     adapted: Rc<[(usize, FaultInjection)]>,
+    message_delays: [Option<usize>; 2],
     /// The run.
     pub session: Session,
     /// Its snapshot that is painted.
     pub present: Rc<Present>,
-    /// The `Marks` for this run's space-time diagram, which is drawn only in lessons.
+    /// The `Marks` for this run's space-time diagram.
     marks: Marks,
     /// The highlighted node, event or message.
     pub focus: Focus,
@@ -106,6 +110,10 @@ impl Comparison {
             focus: Focus::default(),
             marks: Marks::default(),
             plot: None,
+            message_delays: match origin {
+                Origin::Variation(_) => [&**first, &varied.scenario].map(message_delays),
+                Origin::Lesson(..) => [None; 2],
+            },
             main_scenario: Rc::clone(first),
             scenario: Rc::new(varied.scenario),
             omitted: varied.omitted.into(),
@@ -231,19 +239,15 @@ impl Comparison {
             .update_timestamps(nodes, ui.shows_timestamps(self.scenario.spec));
         reader.event_log(|event_log| {
             let sources = Sources {
-                present: &self.present,
-                event_log,
-                ghost: None,
-                now,
-                marks: &self.marks,
                 timestamps: self.marks.timestamps.as_ref(),
-                scenario: &self.scenario,
-                diverged_at: Time::ZERO,
                 focus: self.focus,
-                viewpoint: None,
-                hides_faults: false,
                 hides_future: ui.hides_future(),
                 exhibits: &ui.exhibits()[1],
+                ..Sources::plain(
+                    (&self.scenario, &self.present),
+                    (event_log, &self.marks),
+                    now,
+                )
             };
             spacetime(&sources, ui.bottom.window, size)
         })
@@ -262,6 +266,7 @@ impl Comparison {
             scenario: Rc::clone(&self.scenario),
             omitted: Rc::clone(&self.omitted),
             adapted: Rc::clone(&self.adapted),
+            message_delays: self.message_delays,
             reader: self.session.reader(),
             final_hash: self.session.final_hash(),
         }
@@ -329,7 +334,7 @@ impl State {
         };
         let stop = self.deadline(SLICE_MS);
         run.advance_to(self.target_time(&run), self.flash_span(), &stop);
-        if self.has_three_runs() {
+        if self.has_three_runs() || self.ui.bottom.aligned == Some(true) {
             run.look_ahead(&stop);
         }
         let study = self.ui.place.study.as_ref();

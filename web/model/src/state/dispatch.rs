@@ -114,6 +114,7 @@ impl State {
                 self.ui.preferences.shortcuts = on;
                 self.emit(Effect::Shortcuts(on));
             }
+            UiAction::Align(on) => self.ui.bottom.aligned = Some(on),
             UiAction::Compare(variation) => self.ui.comparison = variation,
             UiAction::Viewpoint(node) => self.ui.selection.viewpoint = node,
             UiAction::Witnesses(witnesses) => self.ui.selection.pool(witnesses),

@@ -6,7 +6,7 @@ use super::track::Track;
 use super::workspace::Owner;
 use super::{Effect, Environment, State, view_model};
 use crate::address;
-use crate::address::options::Options;
+use crate::address::options::{COMPARISON, Options};
 use crate::place::Place;
 use crate::run::delay::sampled_mean;
 use crate::scene::spacetime::Window;
@@ -92,9 +92,7 @@ impl State {
 
 /// The initial UI state for the URL's options.
 fn ui(options: &Options, scenario: &Scenario, reduced_motion: bool, theme: Theme) -> Ui {
-    let names_panel = Panel::ALL
-        .iter()
-        .any(|(name, _)| options.views.contains(name));
+    let names_panel = first_panel(options) != Panel::Overview;
     Ui {
         mode: Mode {
             embed: options.embed,
@@ -147,6 +145,7 @@ fn ui(options: &Options, scenario: &Scenario, reduced_motion: bool, theme: Theme
 fn first_panel(options: &Options) -> Panel {
     let named = Panel::ALL
         .iter()
+        .chain(&[(COMPARISON, Panel::Comparison)])
         .find(|(name, _)| options.views.contains(name));
     named.map_or(Panel::Overview, |(_, panel)| *panel)
 }

@@ -1,5 +1,6 @@
 //! Drives the page without a browser: actions go in, and views and effects come out.
 
+mod aligned;
 mod audit;
 mod conclusions;
 mod course;

@@ -1,6 +1,7 @@
 //! The run's title, description and author's notes.
 
 use super::View;
+use crate::ui::BottomPanel;
 use quorumscope_core::engine::fault::Family;
 use quorumscope_core::engine::scenario::OwnedNote;
 use quorumscope_core::systems::comparison::short_title;
@@ -46,6 +47,22 @@ impl View {
         let spec = self.present.spec;
         let differs = self.compared_runs().any(|it| it.present.spec != spec);
         (differs && self.ui.place.study.is_none()).then(|| short_title(spec))
+    }
+
+    /// Whether the space-time diagram can give way to one of each compared run.
+    #[must_use]
+    pub fn can_align(&self) -> bool {
+        let ui = &self.ui;
+        self.comparison.is_some()
+            && ui.bottom.panel == BottomPanel::SpaceTime
+            && ui.place.study.is_none()
+            && self.is_global_view()
+    }
+
+    /// Whether it does: by the user's choice, or else for three runs.
+    #[must_use]
+    pub fn is_aligned(&self) -> bool {
+        self.can_align() && self.ui.bottom.aligned.unwrap_or(self.third_run.is_some())
     }
 
     /// A summary of the cluster: `4 replicas, 1 Byzantine node`.

@@ -350,6 +350,8 @@ pub struct BottomState {
     pub window: Window,
     /// Whether the diagram has logical timestamps; `None` for the system's default.
     pub timestamps: Option<bool>,
+    /// Whether each compared run has a diagram; `None` for the default.
+    pub aligned: Option<bool>,
     /// The last slot in the replica logs; `None` for the newest.
     pub last_column: Option<u64>,
     /// The first visible row of the replica logs.
@@ -370,6 +372,7 @@ impl BottomState {
             reason: ReasonMode::Automatic,
             window,
             timestamps: None,
+            aligned: None,
             last_column: None,
             first_row: 0,
             sort_by_lag: false,

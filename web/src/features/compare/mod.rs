@@ -1,5 +1,6 @@
 //! Two or three runs side by side: the stages of the other runs, and the verdict of each.
 
+mod diagrams;
 mod panel;
 
 use crate::browser::icons::icon;
@@ -8,7 +9,6 @@ use crate::browser::theme::Theme;
 use crate::features::{Feature, Slot};
 use crate::widgets::PageContext;
 use crate::widgets::verdict::verdict;
-use quorumscope_core::analysis::chart::Source;
 use quorumscope_core::engine::model::removable;
 use quorumscope_core::systems::comparison::short_title;
 use quorumscope_core::t;
@@ -17,9 +17,9 @@ use quorumscope_model::scene::stage_view::StageView;
 use quorumscope_model::state::comparison::Comparing;
 use quorumscope_model::state::{Controller, State};
 use quorumscope_model::study::Study;
-use quorumscope_model::ui::{BottomPanel, Panel};
+use quorumscope_model::ui::Panel;
+use quorumscope_model::view::ComparisonRun;
 use quorumscope_model::view::totals::{is_unattacked, totals};
-use quorumscope_model::view::{ComparisonRun, View};
 use std::cell::RefCell;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -43,13 +43,15 @@ impl Feature for Entry {
         Some(match slot {
             Slot::SecondStage => stages(context),
             Slot::Overlay => footer(context, None),
-            Slot::BottomBar => return bottom_subject(&context.view),
+            Slot::BottomBar => return diagrams::bar(context),
+            Slot::Bottom => return diagrams::picture(&context.view),
             Slot::Panel(Panel::Comparison) => panel::panel(context),
             _ => return None,
         })
     }
 
     fn paint(&self, state: &mut State, theme: &Rc<Theme>) {
+        diagrams::paint(state, theme);
         STAGES.with_borrow_mut(|stages| {
             for (run, (canvas, painter)) in state.compared_runs().zip(stages) {
                 let view = StageView {
@@ -64,21 +66,6 @@ impl Feature for Entry {
             }
         });
     }
-}
-
-/// Says that the bottom panel shows the main run alone. A lesson labels its diagrams itself, and a
-/// chart that sweeps a setting shows no single run.
-fn bottom_subject(view: &View) -> Option<Html> {
-    view.comparison.as_ref()?;
-    let is_sweep = (view.chart()).is_some_and(|it| matches!(it.plot, Source::Sweep(_)));
-    if view.ui.place.study.is_some() || view.ui.bottom.panel == BottomPanel::Hidden || is_sweep {
-        return None;
-    }
-    let text = view.compared_system().map_or_else(
-        || t!("First run only").into(),
-        |system| t!("{system} only", system),
-    );
-    Some(html! { <span class="subject">{ text }</span> })
 }
 
 /// The stages of the comparison runs. The second run's canvas stays mounted for the renderer.

@@ -1,7 +1,9 @@
 //! The panel *Side by side*: the choice of the other runs, what differs, and the metrics of all.
 
+use crate::browser::window;
+use crate::features::{Id, Inset, loader};
 use crate::widgets::{Choice, PageContext};
-use quorumscope_core::analysis::comparable::Comparable;
+use quorumscope_core::analysis::comparable::{Comparable, family};
 use quorumscope_core::engine::fault::{FaultInjection, sentence};
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::engine::text::language::decimal;
@@ -48,10 +50,34 @@ pub(super) fn panel(context: &PageContext) -> Html {
     };
     html! {
         <>
-            <p class="lead">{ lead }</p>
             <VariationSelect scenario={Rc::clone(&view.scenario)} chosen={view.ui.comparison.clone()} act={context.act.clone()} />
+            if is_one_family(view) { <Throughput ..context.clone() /> }
+            <p class="lead">{ lead }</p>
             { view.comparison.as_ref().map(|other| results(context, other)) }
         </>
+    }
+}
+
+/// Whether the runs are of different systems of one family.
+fn is_one_family(view: &View) -> bool {
+    let own = view.scenario.spec.name;
+    let is_relative = |name| name != own && family(own).contains(&name);
+    view.comparison.is_some()
+        && view
+            .compared_runs()
+            .all(|it| is_relative(it.scenario.spec.name))
+}
+
+/// Throughput against n. It is a sweep, whose code loads on demand.
+#[component]
+fn Throughput(context: &PageContext) -> Html {
+    let has_failed = loader::use_feature(Id::Sweep);
+    match loader::get(Id::Sweep) {
+        Some(_) => html! { <>{ loader::inset(Inset::Throughput(context)) }</> },
+        None if has_failed => {
+            html! { <p role="alert">{ window::with_cause(t!("The sweep could not be loaded.")) }</p> }
+        }
+        None => html! { <p class="lead">{ t!("Loading the sweep…") }</p> },
     }
 }
 
@@ -248,8 +274,17 @@ fn rows(view: &View, difference: &Difference, runs: &[(&str, &Present)]) -> Vec<
         .rows
         .iter()
         .filter_map(extended)
+        .chain(message_delays(view))
         .chain([last])
         .collect()
+}
+
+/// The row of message delays, if each run has such a number.
+fn message_delays(view: &View) -> Option<Row> {
+    let others = view.compared_runs().map(|it| it.message_delays[1]);
+    let all = once(view.comparison.as_ref()?.message_delays[0]).chain(others);
+    let values = all.map(|it| Some(it?.to_string())).collect::<Option<_>>()?;
+    Some((t!("Message delays without faults").into(), values))
 }
 
 /// The button that seeks to the first difference.

@@ -87,7 +87,7 @@ fn diagram(context: &PageContext, canvas: &NodeRef) -> Html {
         to = ms(to)
     );
     html! {
-        <div class="spacetime" hidden={!context.view.ui.bottom.panel.has(BottomPanel::SpaceTime)}>
+        <div class="spacetime" hidden={!context.view.ui.bottom.panel.has(BottomPanel::SpaceTime) || context.view.is_aligned()}>
             if let Some(label) = first_label(context) { <b>{ label }</b> }
             <canvas ref={canvas.clone()} data-picture="diagram" {onwheel} role="img" aria-label={description}></canvas>
         </div>

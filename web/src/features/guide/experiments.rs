@@ -3,10 +3,14 @@
 use crate::browser::icons::icon;
 use crate::widgets::PageContext;
 use quorumscope_core::analysis::experiment::Experiment;
+use quorumscope_core::engine::network::latency::Latency;
 use quorumscope_core::systems::declared::has_cases;
 use quorumscope_core::t;
-use quorumscope_model::action::{Change, History, commands};
+use quorumscope_model::action::{Change, History, Navigation, UiAction, commands};
 use quorumscope_model::edit::experiments::fitting;
+use quorumscope_model::edit::setup::{latency, with_traitors};
+use quorumscope_model::edit::variation::Variation;
+use quorumscope_model::ui::{BottomPanel, Panel};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -33,6 +37,37 @@ pub(crate) fn Experiments(context: &PageContext) -> Html {
             <h2 id="experiments">{ t!("Try this") }</h2>
             <button type="button" class="button bare" hidden={!view.can_undo_experiment()} onclick={context.on(History::Undo)}>{ icon("undo") }{ t!("Undo") }</button>
             <div>{ for offered.iter().copied().map(button) }{ game }</div>
+            { compare_costs(context) }
         </section>
     }
+}
+
+/// The button that plays the run without its faults beside the related systems. Like the game, it is
+/// not on the first screen.
+fn compare_costs(context: &PageContext) -> Option<Html> {
+    let view = &context.view;
+    let is_due = view.can_undo_experiment() || view.comparison.is_some();
+    let relatives = Variation::relatives(&view.scenario).filter(|_| is_due)?;
+    let context = context.clone();
+    let onclick = move |_: MouseEvent| {
+        let mut plain = with_traitors(&context.view.scenario.unannotated(), 0, "");
+        plain.script.clear();
+        // With equal delays, the phases can be counted in the diagrams.
+        if plain.latency == Latency::default() {
+            plain.latency = Latency::Constant(latency::mean(&plain.latency));
+        }
+        let open = [
+            Change::Watch(Rc::new(plain)).into(),
+            Navigation::Restart.into(),
+            UiAction::Compare(Some(relatives.clone())).into(),
+            UiAction::SuggestBottomPanel(BottomPanel::SpaceTime).into(),
+        ];
+        let panel = commands::Command::panel(&context.view, Panel::Comparison);
+        for action in open.into_iter().chain(panel.actions) {
+            context.act.emit(action);
+        }
+    };
+    Some(
+        html! { <div><button type="button" class="button" {onclick}>{ t!("Compare three protocols") }</button></div> },
+    )
 }

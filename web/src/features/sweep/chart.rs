@@ -33,7 +33,7 @@ pub(super) struct Props {
 
 /// The size of an element, as it changes.
 #[hook]
-fn use_size(node: NodeRef) -> (f64, f64) {
+pub(super) fn use_size(node: NodeRef) -> (f64, f64) {
     let size = use_state_eq(|| (0, 0));
     use_effect_with((), {
         let size = size.clone();

@@ -7,6 +7,7 @@ mod form;
 mod inline;
 mod job;
 mod table;
+mod throughput;
 
 use crate::features::{Feature, Inset, Slot, loader};
 use crate::widgets::PageContext;
@@ -39,10 +40,11 @@ impl Feature for Entry {
     }
 
     fn inset(&self, inset: Inset<'_>) -> Option<Html> {
-        let Inset::Plot(request) = inset else {
-            return None;
-        };
-        Some(inline::view(Rc::clone(request)))
+        match inset {
+            Inset::Plot(request) => Some(inline::view(Rc::clone(request))),
+            Inset::Throughput(context) => Some(throughput::view(&context.view)),
+            _ => None,
+        }
     }
 }
 

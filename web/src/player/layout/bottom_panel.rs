@@ -80,7 +80,7 @@ fn tools(context: &PageContext) -> Option<Html> {
     let contents = dropdown::contents(context, |context| {
         dropdown::items(context, commands::diagram(&context.view))
     });
-    context.view.ui.bottom.panel.has(BottomPanel::SpaceTime).then(|| {
+    (context.view.ui.bottom.panel.has(BottomPanel::SpaceTime) && !context.view.is_aligned()).then(|| {
         html! { <Dropdown class="zoom" label={t!("Diagram options")} face={html! { t!("Options") }} stays_open=true {contents} /> }
     })
 }

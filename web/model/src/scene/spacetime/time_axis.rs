@@ -26,7 +26,7 @@ pub(super) fn breaks(grid: &Grid) -> impl Iterator<Item = Break> {
 
 /// Draws round instants between the breaks, and each break with its length.
 pub(super) fn draw(scene: &mut Scene, grid: &Grid) {
-    let base = grid.size.1 - FOOTER;
+    let (top, base) = (HEADER.min(grid.lanes.top as f32), grid.size.1 - FOOTER);
     let mut taken: Vec<(f32, f32)> = Vec::new();
     let mut label = |scene: &mut Scene, x: f32, text: String| {
         let half = width(&text, SIZE, false) / 2.0;
@@ -63,7 +63,7 @@ pub(super) fn draw(scene: &mut Scene, grid: &Grid) {
         for tick in ticks {
             let x = grid.x(tick);
             scene
-                .line(at(x, HEADER), at(x, base + 3.0), Ink::Line, 1.0)
+                .line(at(x, top), at(x, base + 3.0), Ink::Line, 1.0)
                 .faded(0.7);
             label(scene, x, format_time(tick.0 as f64, step as f64));
         }

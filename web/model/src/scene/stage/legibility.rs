@@ -114,7 +114,7 @@ fn inside(inner: Rect, outer: Rect) -> bool {
 }
 
 /// Lists the texts of any picture that are too small, cut off or overlapping.
-pub(in crate::scene) fn text_problems(scene: &Scene, size: (f32, f32)) -> Vec<String> {
+pub(crate) fn text_problems(scene: &Scene, size: (f32, f32)) -> Vec<String> {
     let (picture, mut texts) = (rect(0.0, 0.0, size.0, size.1), texts(scene));
     texts.retain(|it| !it.0.is_empty());
     let mut problems = Vec::new();

@@ -1,0 +1,244 @@
+//! Throughput against the number of servers: the saturated runs that measure it, its chart, and the
+//! size from which one system is ahead.
+
+use crate::edit::setup::latency;
+use quorumscope_core::analysis::chart::{Axis, Curve, Curves, Key, Look, Plot, Shape, Stroke};
+use quorumscope_core::analysis::metric::{THROUGHPUT, Unit};
+use quorumscope_core::analysis::sweep::{Results, Status, Sweep};
+use quorumscope_core::engine::base::problem::Problem;
+use quorumscope_core::engine::base::time::Span;
+use quorumscope_core::engine::model::knob::ParameterType;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::text::language::{decimal, numeral};
+use quorumscope_core::systems::comparison::short_title;
+use quorumscope_core::{t, text};
+use serde_json::json;
+
+/// The numbers of servers, each 3f + 1. The work of a run grows with n², so few are large.
+pub const SIZES: [u16; 9] = [4, 7, 10, 13, 16, 19, 25, 37, 64];
+/// The clients, each with one request in flight, and the requests of each. With fewer, filling and
+/// draining a pipeline would move the crossover.
+const CLIENTS: u16 = 20;
+const REQUESTS: u16 = 4;
+/// The processing time, and the longest message delay, for a scenario in which processing is free.
+const PROCESSING: Span = Span(500);
+const DELAY: Span = Span(5_000);
+/// Every timeout and the time limit, so that no queue is taken for a failure.
+const PATIENCE_MS: u64 = 3_600_000;
+/// The settings that would keep this load from saturating the servers, or limit their number.
+const RESET: [&str; 2] = ["batch", "audit"];
+
+/// What all systems are measured under.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Conditions {
+    processing: Span,
+    delay: Span,
+    /// Whether the scenario has no processing time of its own.
+    is_assumed: bool,
+    /// The uplink in Mbit/s, if it is limited, and the bytes of a request.
+    uplink: Option<(f64, u64)>,
+}
+
+impl Conditions {
+    /// Those of a scenario. If processing is free there, no load saturates a server, so a time for
+    /// it is assumed, with a network that is fast enough for that time to matter.
+    #[must_use]
+    pub fn of(scenario: &Scenario) -> Self {
+        let (given, delay) = (scenario.canonical(), latency::mean(&scenario.latency));
+        let own = scenario.processing();
+        let is_assumed = own == Span::ZERO;
+        let bytes = given["workload"]["request_bytes"].as_u64().unwrap_or(0);
+        Self {
+            processing: if is_assumed { PROCESSING } else { own },
+            delay: if is_assumed { delay.min(DELAY) } else { delay },
+            is_assumed,
+            uplink: given["bandwidth_mbit"].as_f64().map(|it| (it, bytes)),
+        }
+    }
+
+    /// The sweep of a run's system with its settings, before any result.
+    ///
+    /// # Errors
+    /// Fails if the system cannot run under these conditions.
+    pub fn sweep(&self, run: &Scenario) -> Result<Results, Problem> {
+        let mut settings = run.canonical()["settings"]
+            .as_object()
+            .cloned()
+            .unwrap_or_default();
+        settings.retain(|name, _| !RESET.contains(&name.as_str()));
+        let timeouts = run
+            .spec
+            .knobs
+            .iter()
+            .filter(|it| it.takes == ParameterType::Period);
+        settings.extend(timeouts.map(|it| (it.name.into(), PATIENCE_MS.into())));
+        let mut document = json!({
+            "protocol": run.spec.name, "settings": settings, "until_ms": PATIENCE_MS,
+            "processing_ms": self.processing.ms(),
+            "latency": { "model": "constant", "ms": self.delay.ms() },
+            "clients": CLIENTS, "workload": { "requests": REQUESTS, "gap_ms": 0 },
+        });
+        if let Some((bandwidth, bytes)) = self.uplink {
+            document["bandwidth_mbit"] = bandwidth.into();
+            document["workload"]["request_bytes"] = bytes.into();
+        }
+        let vary =
+            json!([{ "field": "nodes", "values": SIZES.map(|it| it.to_string()).join(",") }]);
+        let request = json!({ "vary": vary, "seeds": 1, "metrics": [THROUGHPUT.name] });
+        Results::new(
+            &Sweep::new(&Scenario::from_value(&document)?, &request)?,
+            &[],
+        )
+    }
+
+    /// The load and the costs, in sentences.
+    #[must_use]
+    pub fn description(&self) -> String {
+        let number = |it: f64| numeral(&it.to_string());
+        let load = t!(
+            "Each point is a run with {clients} requests in flight, {requests} in all, without faults, \
+            timeouts or batching. A message takes {delay} ms to arrive and {processing} ms to process.",
+            clients = CLIENTS,
+            requests = CLIENTS * REQUESTS,
+            delay = number(self.delay.ms()),
+            processing = number(self.processing.ms())
+        );
+        let uplink = self.uplink.map(|(rate, bytes)| {
+            t!(
+                "An uplink sends {rate} Mbit/s, and a request has {bytes} bytes.",
+                rate = number(rate),
+                bytes
+            )
+        });
+        let assumed = self.is_assumed.then(|| {
+            t!("Set a processing time to measure with that and with your latency.").into()
+        });
+        Vec::from_iter([Some(load), uplink, assumed].into_iter().flatten()).join(" ")
+    }
+}
+
+/// The measurements of one system so far.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Series {
+    title: &'static str,
+    /// The responses per second, in the order of [`SIZES`]; `None` for a run that did not complete.
+    rates: Vec<Option<f64>>,
+}
+
+impl Series {
+    /// Reads the results of [`Conditions::sweep`].
+    #[must_use]
+    pub fn of(results: &Results) -> Self {
+        let rates = results
+            .rows()
+            .map(|it| it.values[0].filter(|_| it.status == Status::Complete));
+        Self {
+            title: short_title(results.sweep().scenario().spec),
+            rates: rates.collect(),
+        }
+    }
+
+    /// The name of the system.
+    #[must_use]
+    pub const fn title(&self) -> &'static str {
+        self.title
+    }
+
+    /// Whether every size has had its run.
+    #[must_use]
+    pub const fn is_complete(&self) -> bool {
+        self.rates.len() == SIZES.len()
+    }
+
+    /// The responses per second with `n` servers.
+    #[must_use]
+    pub fn at(&self, n: u16) -> Option<f64> {
+        *self.rates.get(SIZES.iter().position(|it| *it == n)?)?
+    }
+}
+
+/// The fastest system at each size at which all were measured.
+fn leaders(all: &[Series]) -> Vec<(u16, &Series)> {
+    let leader = |n| {
+        let rates: Option<Vec<_>> = all.iter().map(|it| Some((it.at(n)?, it))).collect();
+        Some((n, rates?.into_iter().max_by(|a, b| a.0.total_cmp(&b.0))?.1))
+    };
+    SIZES.into_iter().filter_map(leader).collect()
+}
+
+/// The last change of the lead: the size and the leader before it, and after it.
+fn crossover(all: &[Series]) -> Option<[(u16, &Series); 2]> {
+    let leaders = leaders(all);
+    let change = leaders
+        .windows(2)
+        .rfind(|it| it[0].1.title != it[1].1.title)?;
+    Some([change[0], change[1]])
+}
+
+/// Says which system is ahead, and from which size on.
+#[must_use]
+pub fn conclusion(all: &[Series]) -> String {
+    let Some(&(most, best)) = leaders(all).last() else {
+        return t!("These runs exceed the limits of a sweep.").into();
+    };
+    let system = best.title;
+    let Some([(before, other), (n, _)]) = crossover(all) else {
+        return t!(
+            "{system} is ahead at every size up to n = {most}. Try another latency or processing time.",
+            system,
+            most
+        );
+    };
+    let [ours, theirs] = [best, other].map(|it| decimal(it.at(most).unwrap_or(0.0), 1));
+    t!(
+        "{system} is ahead from n = {n} on; at n = {before}, {other} still is. At n = {most}, they give \
+        {ours} and {theirs} responses per second.",
+        system,
+        n,
+        before,
+        other = other.title,
+        most,
+        ours,
+        theirs
+    )
+}
+
+/// The chart, with a mark at the crossover once all runs are done.
+#[must_use]
+pub fn plot(all: &[Series]) -> Plot {
+    let curve = |(series, look): (&Series, Look)| Curve {
+        key: Key {
+            name: series.title,
+            look,
+        },
+        stroke: Stroke::Joined,
+        points: SIZES
+            .into_iter()
+            .filter_map(|n| Some((n.into(), series.at(n)?)))
+            .collect(),
+    };
+    let mark = crossover(all).filter(|_| all.iter().all(Series::is_complete));
+    Plot {
+        says: String::new(),
+        shape: Shape::Curves(Curves {
+            tenfold: false,
+            x: Axis {
+                title: "n",
+                unit: Unit::Count,
+            },
+            y: Axis {
+                title: text!("responses per second"),
+                unit: Unit::Count,
+            },
+            curves: all
+                .iter()
+                .zip([Look::Main, Look::Second, Look::Good])
+                .map(curve)
+                .collect(),
+            marks: Vec::from_iter(mark.map(|[_, (n, _)]| (n.into(), format!("n = {n}")))),
+        }),
+    }
+}
+
+#[cfg(test)]
+mod tests;

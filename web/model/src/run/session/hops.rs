@@ -1,0 +1,42 @@
+//! How many message delays a request takes while nothing fails.
+//!
+//! A run with random delays cannot tell: a quorum waits only for its fastest messages, and these may
+//! overtake those of an earlier phase. So the count comes from a short run with equal delays.
+
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::model::protocol::Claim;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::trace::{Event, EventKind};
+use quorumscope_core::engine::world::open;
+use serde_json::json;
+
+/// Further servers add messages, but no phase.
+const MAX_SERVERS: u16 = 7;
+/// The steps that are simulated: enough for an election and a few requests.
+const STEPS: u64 = 1_000;
+
+/// The fewest messages in a row from a request to its response, with the settings of this scenario;
+/// `None` for a system that decides nothing for clients.
+pub(crate) fn message_delays(scenario: &Scenario) -> Option<usize> {
+    scenario.spec.decision.filter(|_| scenario.clients() > 0)?;
+    let given = scenario.canonical();
+    let mut document =
+        json!({ "protocol": scenario.spec.name, "latency": { "model": "constant", "ms": 1 } });
+    let is_small = scenario.servers() <= MAX_SERVERS;
+    let size = ["nodes", "cast", "quorum"].into_iter().filter(|_| is_small);
+    for field in size.chain(["settings"]).filter(|it| !given[it].is_null()) {
+        document[field] = given[field].clone();
+    }
+    let mut world = open(&Scenario::from_value(&document).ok()?);
+    world.record(true);
+    world.run_until(Time::NEVER, STEPS);
+    let log = world.event_log();
+    let hops = |response: &Event| {
+        let chain = log.causal_chain(response.id);
+        let own = chain.take_while(|it| !matches!(it.what, EventKind::Asked { .. }));
+        own.filter(|it| matches!(it.what, EventKind::Delivered(_)))
+            .count()
+    };
+    let is_response = |it: &&Event| matches!(it.what, EventKind::Claimed(Claim::Answered { .. }));
+    log.events.iter().filter(is_response).map(hops).min()
+}

@@ -1,0 +1,184 @@
+//! The diagrams of several runs, one above the other, at one scale of time.
+
+use super::figure::Figure;
+use super::labels::LINE;
+use super::{FOOTER, Grid, Sources, Window, arrows, lifeline, marker_style, time_axis};
+use crate::geometry::at;
+use crate::run::time_scale::TimeScale;
+use crate::scene::measure::{SMALL, abridged, width};
+use crate::scene::{Align, Ink, Scene};
+use quorumscope_core::analysis::space_time::{self, Kind};
+use quorumscope_core::engine::base::time::{Span, Time};
+use quorumscope_core::engine::model::membership::Membership;
+use quorumscope_core::t;
+
+/// From this width on, a run's title and figures stand beside its diagram, and not above it.
+const WIDE: f32 = 560.0;
+/// The widths of the column of titles, and of the column of the nodes' names.
+const TITLES: f32 = 172.0;
+const NAMES: f32 = 30.0;
+const MARGIN: f32 = 12.0;
+
+/// What is shown of one run.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Strip {
+    pub(crate) title: String,
+    /// Its figures, the most important first.
+    pub(crate) figures: Vec<String>,
+    /// The interval in which its messages are sent.
+    pub(crate) interval: (Time, Time),
+}
+
+/// The picture that the strips share.
+#[derive(Clone, Copy)]
+pub(crate) struct Sheet {
+    pub(crate) size: (f32, f32),
+    pub(crate) strips: usize,
+    /// The time across the picture.
+    pub(crate) span: Span,
+}
+
+impl Sheet {
+    fn is_wide(self) -> bool {
+        self.size.0 >= WIDE
+    }
+
+    fn strip_height(self) -> f32 {
+        (self.size.1 - FOOTER) / self.strips as f32
+    }
+
+    fn grid(self, index: usize, from: Time, cast: Membership) -> Grid {
+        let (left, above) = if self.is_wide() {
+            (TITLES + NAMES, 4.0)
+        } else {
+            (NAMES + 4.0, LINE + 8.0)
+        };
+        let gap =
+            (self.strip_height() - above - 4.0).max(1.0) / f32::from(cast.services().end.max(1));
+        let (from, span) = (from.0 as f64, self.span.0 as f64);
+        Grid {
+            lanes: space_time::Grid {
+                from,
+                span,
+                left: left.into(),
+                width: (self.size.0 - left).max(1.0).into(),
+                top: (self.strip_height() * index as f32 + above + gap / 2.0).into(),
+                gap: gap.into(),
+                cast,
+            },
+            window: Window {
+                from,
+                ..Window::following(span)
+            },
+            scale: TimeScale::default(),
+            size: self.size,
+        }
+    }
+
+    /// Draws the time axis, which begins at `from`.
+    pub(crate) fn draw_axis(self, scene: &mut Scene, from: Time, cast: Membership) {
+        time_axis::draw(scene, &self.grid(0, from, cast));
+    }
+
+    /// Draws the strip at an index.
+    pub(crate) fn draw(
+        self,
+        scene: &mut Scene,
+        (index, strip): (usize, &Strip),
+        sources: &Sources<'_>,
+    ) {
+        let top = self.strip_height() * index as f32;
+        scene.line(at(0.0, top), at(self.size.0, top), Ink::Line, 1.0);
+        self.draw_title(scene, top, strip);
+        let (from, to) = strip.interval;
+        let grid = self.grid(index, from, sources.present.membership);
+        draw_lanes(scene, sources, &grid);
+        let mut figure = Figure::new(grid.clone(), sources);
+        figure
+            .arrows
+            .retain(|it| (from..to).contains(&it.transit.sent));
+        arrows::draw(scene, &figure);
+        for item in figure
+            .markers
+            .iter()
+            .filter(|it| (from..=to).contains(&it.marker.at))
+        {
+            let (marker, (corners, radius, ink)) = (&item.marker, marker_style(item.marker.kind));
+            let radius = match marker.kind {
+                Kind::Reached(_) | Kind::Firm(_) | Kind::Noted | Kind::Entered(_) => continue,
+                Kind::Answered | Kind::Broken | Kind::Order => radius,
+                _ => radius.min(grid.lane_height() * 0.4),
+            };
+            let y = marker
+                .node
+                .map_or(grid.lanes.top as f32, |node| grid.y(node));
+            scene
+                .polygon(at(grid.x(marker.at), y), radius, &corners, Some(ink), None)
+                .faded(item.alpha);
+        }
+        if (from..=to).contains(&sources.now) {
+            let (x, bottom) = (grid.x(sources.now), top + self.strip_height() - 3.0);
+            scene.line(
+                at(x, grid.lanes.top as f32 - 4.0),
+                at(x, bottom),
+                Ink::Accent,
+                1.75,
+            );
+        }
+        if figure.stride > 1 {
+            let note = t!("one arrow for every {every} events", every = figure.stride);
+            scene.text(
+                at(self.size.0 - 4.0, top + self.strip_height() - 8.0),
+                note,
+                SMALL,
+                Ink::Muted,
+                Align::End,
+            );
+        }
+    }
+
+    /// Writes the title, and as many of the figures as fit.
+    fn draw_title(self, scene: &mut Scene, top: f32, strip: &Strip) {
+        const FONT: (f32, bool) = (12.0, true);
+        let right = if self.is_wide() { TITLES } else { self.size.0 };
+        let title = abridged(&strip.title, FONT, right - MARGIN).unwrap_or_default();
+        let (mut anchor, mut last) = (at(MARGIN, top + 11.0), width(&title, FONT.0, FONT.1));
+        scene.bold(anchor.offset(last / 2.0, 0.0), title, FONT.0, Ink::Ink);
+        for text in &strip.figures {
+            let next = if self.is_wide() {
+                anchor.offset(0.0, 14.0)
+            } else {
+                anchor.offset(last + 10.0, 0.0)
+            };
+            let needed = width(text, SMALL, false);
+            if next.x + needed <= right && next.y + SMALL / 2.0 <= top + self.strip_height() {
+                scene.text(next, text, SMALL, Ink::Muted, Align::Start);
+                (anchor, last) = (next, needed);
+            }
+        }
+    }
+}
+
+/// A line for each node, with its name where there is room.
+fn draw_lanes(scene: &mut Scene, sources: &Sources<'_>, grid: &Grid) {
+    let (present, mut free) = (sources.present, f32::MIN);
+    let stride = (3.0 / grid.lane_height()).ceil().max(1.0) as usize;
+    let lanes = present.membership.lanes().step_by(stride);
+    for actor in lanes.filter_map(|node| present.actors.get(node.index())) {
+        lifeline(scene, sources, grid, actor);
+        let (y, name) = (
+            grid.y(actor.id),
+            abridged(&present.short(actor), (SMALL, false), NAMES),
+        );
+        if let Some(name) = name.filter(|_| y >= free) {
+            scene.text(
+                at(grid.left() - 4.0, y),
+                name,
+                SMALL,
+                Ink::Muted,
+                Align::End,
+            );
+            free = y + SMALL;
+        }
+    }
+}

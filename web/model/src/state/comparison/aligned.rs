@@ -1,0 +1,232 @@
+//! Aligns the diagrams of compared runs: at the same request if all have clients, and otherwise at
+//! the same instant.
+
+use crate::run::delay::sampled_mean;
+use crate::run::present::RunReader;
+use crate::scene::Scene;
+use crate::scene::spacetime::Sources;
+use crate::scene::spacetime::aligned::{Sheet, Strip};
+use crate::state::State;
+use crate::text::ms;
+use crate::view::View;
+use quorumscope_core::analysis::operations::Operations;
+use quorumscope_core::engine::base::time::{Span, Time};
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::trace::EventKind;
+use quorumscope_core::engine::trace::event_log::{EventLog, RequestRecord};
+use quorumscope_core::t;
+use std::iter::once;
+
+/// The message delays across the picture, unless responses decide that.
+const DELAYS: u64 = 12;
+
+/// One of the compared runs.
+struct Run<'a> {
+    title: &'a str,
+    scenario: &'a Scenario,
+    reader: &'a RunReader,
+    now: Time,
+    message_delays: Option<usize>,
+}
+
+impl<'a> Run<'a> {
+    fn all(view: &'a View) -> Vec<Self> {
+        let first = Self {
+            title: view.compared_system().unwrap_or_else(|| t!("This run")),
+            scenario: &view.scenario,
+            reader: &view.reader,
+            now: view.present.now,
+            message_delays: view.comparison.as_ref().and_then(|it| it.message_delays[0]),
+        };
+        let others = view.compared_runs().map(|it| Self {
+            title: &it.title,
+            scenario: &it.scenario,
+            reader: &it.reader,
+            now: it.present.now,
+            message_delays: it.message_delays[1],
+        });
+        once(first).chain(others).collect()
+    }
+
+    /// Reads the requests of the client with this index.
+    fn requests<T>(&self, client: u16, read: impl FnOnce(&[RequestRecord]) -> T) -> T {
+        let node = usize::from(self.scenario.servers() + client);
+        self.reader
+            .event_log(|log| read(log.asked.get(node).map_or(&[], Vec::as_slice)))
+    }
+
+    /// Its strip for a request. One without a response is shown for at least `least`.
+    fn strip(&self, request: &RequestRecord, least: Span) -> Strip {
+        let (end, result) = match (request.answered, request.failed) {
+            (Some((end, _)), _) => (end, ms(Time(end.since(request.at).0))),
+            (_, Some((end, _))) => (end, t!("failed").into()),
+            _ => (self.now.max(request.at + least), t!("no response").into()),
+        };
+        // A fault may add phases.
+        let delays = self
+            .message_delays
+            .filter(|_| self.scenario.script.is_empty());
+        let delays = delays.map(|count| t!("{count:# message delay|# message delays}", count));
+        let mut strip = self.between(request.at, end);
+        strip
+            .figures
+            .splice(..0, delays.into_iter().chain([result]));
+        strip
+    }
+
+    /// Its strip for an interval, with the number of messages if the log still has them all.
+    fn between(&self, from: Time, to: Time) -> Strip {
+        let count = |log: &EventLog| {
+            log.events.first().filter(|it| it.id == 0 || it.at < from)?;
+            let [first, end] = [from, to].map(|at| log.events.partition_point(|it| it.at < at));
+            let copies = log.events[first..end]
+                .iter()
+                .map(|event| match &event.what {
+                    EventKind::Sent { to, .. } => to.copies(),
+                    _ => 0,
+                });
+            Some(t!(
+                "{messages:one message|# messages}",
+                messages = copies.sum::<u64>()
+            ))
+        };
+        Strip {
+            title: self.title.into(),
+            figures: Vec::from_iter(self.reader.event_log(count)),
+            interval: (from, to),
+        }
+    }
+
+    /// When its latest message was sent.
+    fn last_send(&self, now: Time) -> Option<Time> {
+        self.reader.event_log(|log| {
+            let mut past = log.events[..log.events.partition_point(|it| it.at <= now)].iter();
+            past.rfind(|it| matches!(it.what, EventKind::Sent { .. }))
+                .map(|it| it.at)
+        })
+    }
+}
+
+/// What the aligned diagrams show.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Alignment {
+    /// The name of the request, if they show one.
+    request: Option<String>,
+    pub(crate) strips: Vec<Strip>,
+}
+
+impl Alignment {
+    /// The latest request that all runs have issued, or else the interval with the latest message.
+    #[must_use]
+    pub fn of(view: &View) -> Self {
+        let (runs, span) = (
+            Run::all(view),
+            sampled_mean(&view.scenario.latency).times(DELAYS),
+        );
+        let selected = view
+            .focus
+            .node
+            .and_then(|it| it.0.checked_sub(view.scenario.servers()));
+        let mut clients = selected.into_iter().chain(0..view.scenario.clients());
+        clients
+            .find_map(|client| Self::of_request(&runs, client, span))
+            .unwrap_or_else(|| {
+                let last = runs
+                    .iter()
+                    .filter_map(|it| it.last_send(view.present.now))
+                    .max();
+                let from = Time(last.unwrap_or_default().0.saturating_sub(span.0 * 5 / 6));
+                Self {
+                    request: None,
+                    strips: runs
+                        .iter()
+                        .map(|it| it.between(from, from + span))
+                        .collect(),
+                }
+            })
+    }
+
+    fn of_request(runs: &[Run<'_>], client: u16, least: Span) -> Option<Self> {
+        let issued =
+            |run: &Run<'_>| run.requests(client, |all| all.partition_point(|it| it.at <= run.now));
+        let index = runs.iter().map(issued).min()?.saturating_sub(1);
+        let request = |run: &Run<'_>| run.requests(client, |all| all.get(index).copied());
+        let (first, strips) = (
+            &runs[0],
+            runs.iter()
+                .map(|run| Some(run.strip(&request(run)?, least))),
+        );
+        let op = request(first)?.op;
+        Some(Self {
+            request: Some(
+                first
+                    .reader
+                    .event_log(|log| Operations::new(first.scenario, Some(log)).name(op)),
+            ),
+            strips: strips.collect::<Option<_>>()?,
+        })
+    }
+
+    /// What is shown, in a few words.
+    #[must_use]
+    pub fn subject(&self) -> String {
+        match &self.request {
+            Some(op) => t!("Time since {op} was sent", op),
+            None => t!("The same interval in each run").into(),
+        }
+    }
+
+    /// The picture in words.
+    #[must_use]
+    pub fn description(&self) -> String {
+        let runs = self
+            .strips
+            .iter()
+            .map(|it| format!(" {}: {}.", it.title, it.figures.join(", ")));
+        format!("{}.{}", self.subject(), String::from_iter(runs))
+    }
+}
+
+/// Draws the aligned diagrams.
+#[must_use]
+pub fn scene(state: &mut State, size: (f32, f32)) -> Scene {
+    for run in state.comparison.iter_mut().chain(&mut state.third_run) {
+        run.marks.update(&run.session.reader());
+    }
+    let (Alignment { request, strips }, track) = (Alignment::of(&state.view), &state.track);
+    let longest = strips
+        .iter()
+        .map(|it| it.interval.1.since(it.interval.0).0)
+        .fold(100, u64::max);
+    let sheet = Sheet {
+        size,
+        strips: strips.len(),
+        span: Span(longest + longest / 25),
+    };
+    let (mut scene, origin) = (
+        Scene::default(),
+        request.map_or(strips[0].interval.0, |_| Time::ZERO),
+    );
+    sheet.draw_axis(&mut scene, origin, track.present.membership);
+    let first = (
+        &track.session,
+        &track.visible_scenario,
+        &track.present,
+        &track.marks,
+    );
+    let others = state
+        .compared_runs()
+        .map(|it| (&it.session, &it.scenario, &it.present, &it.marks));
+    for (strip, (session, scenario, present, marks)) in
+        strips.iter().enumerate().zip(once(first).chain(others))
+    {
+        session.reader().event_log(|log| {
+            sheet.draw(
+                &mut scene,
+                strip,
+                &Sources::plain((scenario, present), (log, marks), session.now()),
+            );
+        });
+    }
+    scene
+}

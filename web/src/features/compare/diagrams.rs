@@ -1,0 +1,64 @@
+//! The aligned diagrams of all runs, and what the bar of the bottom panel says about the runs.
+
+use crate::browser::surface::Surface;
+use crate::browser::theme::Theme;
+use crate::widgets::PageContext;
+use quorumscope_core::analysis::chart::Source;
+use quorumscope_core::t;
+use quorumscope_model::action::UiAction;
+use quorumscope_model::state::State;
+use quorumscope_model::state::comparison::aligned::{Alignment, scene};
+use quorumscope_model::ui::BottomPanel;
+use quorumscope_model::view::View;
+use std::cell::RefCell;
+use yew::prelude::*;
+
+thread_local! {
+    static CANVAS: RefCell<Surface> = RefCell::default();
+}
+
+pub(super) fn picture(view: &View) -> Option<Html> {
+    let description = view
+        .is_aligned()
+        .then(|| Alignment::of(view).description())?;
+    let canvas = CANVAS.with_borrow(|it| it.node.clone());
+    Some(
+        html! { <canvas ref={canvas} class="aligned" role="img" aria-label={description}></canvas> },
+    )
+}
+
+pub(super) fn paint(state: &mut State, theme: &Theme) {
+    if !state.view.is_aligned() || state.playback.playing && state.pictures.skips_diagram() {
+        return;
+    }
+    CANVAS.with_borrow_mut(|canvas| {
+        if let Some(size) = canvas.measure(theme) {
+            canvas.paint(&scene(state, size), theme);
+        }
+    });
+}
+
+/// Says which runs the bottom panel shows. A lesson labels its diagrams itself, and a chart that
+/// sweeps a setting shows no single run.
+pub(super) fn bar(context: &PageContext) -> Option<Html> {
+    let view = &context.view;
+    view.comparison.as_ref()?;
+    let is_sweep = (view.chart()).is_some_and(|it| matches!(it.plot, Source::Sweep(_)));
+    if view.ui.place.study.is_some() || view.ui.bottom.panel == BottomPanel::Hidden || is_sweep {
+        return None;
+    }
+    let checked = view.is_aligned();
+    let text = match view.compared_system() {
+        _ if checked => Alignment::of(view).subject(),
+        Some(system) => t!("{system} only", system),
+        None => t!("First run only").into(),
+    };
+    Some(html! {
+        <>
+            if view.can_align() {
+                <label class="all-runs"><input type="checkbox" {checked} onchange={context.on(UiAction::Align(!checked))} />{ t!("All runs") }</label>
+            }
+            <span class="subject">{ text }</span>
+        </>
+    })
+}
