@@ -14,6 +14,7 @@ mod charts;
 mod compare;
 mod conflicts;
 mod counterexample;
+mod critical_path;
 mod diagram;
 mod editing;
 mod editor;
@@ -76,6 +77,7 @@ loader::table! {
     diagram:        Ahead,    MAIN,     [If(|it| it.ui.bottom.panel.has(BottomPanel::SpaceTime))];
     charts:         Ahead,    GLOSSARY, [If(|it| matches!(it.ui.bottom.panel, BottomPanel::Chart(_)))];
     logs:           Ahead,    MAIN,     [If(|it| it.ui.bottom.panel.has(BottomPanel::Table))];
+    critical_path:  OnDemand, MAIN,     [If(|it| it.ui.bottom.panel == BottomPanel::Path)];
     outcome:        Ahead,    MAIN,     [If(State::needs_outcome)];
     conflicts:      Ahead,    MAIN,     [If(State::may_show_conflict), If(draws_other_instants)];
     atlas:          Ahead,    MAIN,     [If(State::has_regions)];

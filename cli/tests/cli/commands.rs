@@ -471,9 +471,9 @@ fn shells_and_man_know_every_command() {
 fn a_run_leaves_in_every_format_and_in_part() {
     let usage = text(&quorumscope(&["export", "--help"], "").stdout);
     for format in quorumscope_core::export::ALL {
-        let link = match quorumscope_core::export::NAMES.contains(&format.name) {
-            true => "?seed=7",
-            false => "?protocol=logical",
+        let link = match quorumscope_core::export::LOGICAL_NAMES.contains(&format.name) {
+            false => "?seed=7",
+            true => "?protocol=logical",
         };
         let output = quorumscope(&["export", format.name, link, "--to", "300"], "");
         assert_eq!(output.status.code(), Some(0), "{}", text(&output.stderr));

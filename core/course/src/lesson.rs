@@ -109,7 +109,7 @@ pub struct Step {
     pub runs: Vec<Run>,
     /// What the learner does.
     pub task: Task,
-    /// The view before the answer: `stage`, `spacetime`, `table` or the name of a chart.
+    /// The view before the answer: `stage`, `spacetime`, `table`, `path` or the name of a chart.
     pub start_view: Option<View>,
     /// The view that shows the answer.
     pub view: Option<View>,
@@ -145,7 +145,7 @@ pub struct Step {
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct View {
-    /// `stage`, `spacetime`, `table` (or its former name, `ledger`) or the name of a chart.
+    /// `stage`, `spacetime`, `table` (or its former name, `ledger`), `path` or the name of a chart.
     pub name: String,
     /// The position in the lesson file.
     pub at: Position,

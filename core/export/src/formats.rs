@@ -1,6 +1,7 @@
 //! The export formats, one module each.
 
 pub(super) mod charts_csv;
+pub(super) mod critical_path_csv;
 pub(crate) mod csv;
 pub(super) mod events_csv;
 pub(super) mod events_jsonl;

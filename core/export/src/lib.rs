@@ -13,6 +13,8 @@ use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::trace::Event;
 use quorumscope_engine::world::World;
 
+#[doc(hidden)]
+pub mod critical_path;
 mod diagram;
 #[doc(hidden)]
 pub mod exercise;
@@ -37,7 +39,7 @@ pub use quorumscope_engine::report;
 pub use size::Size;
 pub use writing::{Piece, Writing};
 
-/// Every format: those of [`NAMES`], then those of [`LOGICAL_NAMES`].
+/// Every format: those of [`NAMES`], [`LOGICAL_NAMES`] and [`CLIENT_NAMES`], in that order.
 pub const ALL: &[&Format] = &[
     &formats::space_time::SVG,
     &formats::space_time::STAMPS,
@@ -56,6 +58,7 @@ pub const ALL: &[&Format] = &[
     &formats::exam::EXAM_TIKZ,
     &formats::exam::SOLUTION_TIKZ,
     &formats::stamps_csv::STAMPS_CSV,
+    &formats::critical_path_csv::CRITICAL_PATH_CSV,
 ];
 
 /// The names of the formats that every system supports, for callers that do not need the writers.
@@ -74,7 +77,7 @@ pub const NAMES: [&str; 12] = [
     "scenario",
 ];
 
-/// The names of the other formats, which need a system with logical clocks.
+/// The names of the formats that need a system with logical clocks.
 pub const LOGICAL_NAMES: &[&str] = &[
     "exam-svg",
     "solution-svg",
@@ -83,9 +86,15 @@ pub const LOGICAL_NAMES: &[&str] = &[
     "stamps-csv",
 ];
 
+/// The names of the formats that need a system with clients.
+pub const CLIENT_NAMES: &[&str] = &["critical-path-csv"];
+
 /// Whether runs of a system can be exported in the format of this name.
 #[must_use]
 pub fn supports(spec: &Spec, format: &str) -> bool {
+    if CLIENT_NAMES.contains(&format) {
+        return spec.roles.iter().any(|role| role.asks);
+    }
     spec.uses.events || !LOGICAL_NAMES.contains(&format)
 }
 

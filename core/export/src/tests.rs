@@ -35,7 +35,7 @@ fn ms(from: u64, to: u64) -> Stretch {
 #[test]
 fn every_format_has_its_own_name_and_writes_the_same_twice() {
     let world = normal_case();
-    let names = NAMES.iter().chain(LOGICAL_NAMES);
+    let names = NAMES.iter().chain(LOGICAL_NAMES).chain(CLIENT_NAMES);
     assert!(ALL.iter().map(|format| &format.name).eq(names));
     for (index, format) in ALL[..NAMES.len()].iter().enumerate() {
         let first = ALL.iter().position(|other| other.name == format.name);

@@ -1,5 +1,6 @@
 //! What the export formats show of particular systems.
 
+mod critical_path;
 mod diagrams;
 mod exam;
 mod logical_time;

@@ -194,6 +194,8 @@ pub enum UiAction {
     ChartCursor(Option<(f64, f64)>),
     /// Shows in charts the ground truth that no node can observe.
     Reveal(bool),
+    /// Chooses among the responses at the current instant, by client and request number.
+    ShowPathOf((NodeId, u32)),
     /// Shows logical timestamps in the diagram.
     Timestamps(bool),
     /// Shows a diagram of each compared run, or that of the first alone.

@@ -14,6 +14,7 @@ pub mod lesson_draft;
 pub mod lesson_text;
 pub mod next_step;
 pub mod number;
+pub mod placement;
 pub mod program_drafts;
 pub mod rules;
 pub mod setup;

@@ -4,6 +4,7 @@
 
 pub mod comparison;
 pub mod conclusion;
+pub mod critical_path;
 pub mod narrator;
 pub mod ongoing;
 pub mod puppet;

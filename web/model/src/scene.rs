@@ -22,6 +22,8 @@ pub mod node_button;
 
 pub mod node_panel;
 
+pub mod overlay;
+
 pub mod partition;
 
 pub mod plain;
@@ -41,6 +43,8 @@ pub mod svg;
 mod card;
 
 pub(crate) mod conflict;
+
+mod critical_path;
 
 mod headline;
 

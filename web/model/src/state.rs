@@ -10,6 +10,7 @@ pub mod comparison;
 pub mod conflicts;
 mod controller;
 pub mod course;
+pub mod critical_path;
 pub mod diagram;
 mod dialog_links;
 mod dispatch;

@@ -108,6 +108,8 @@ pub enum BottomPanel {
     Both,
     /// One of the system's charts, by index.
     Chart(u8),
+    /// The critical path of a response, with the diagram.
+    Path,
 }
 
 impl BottomPanel {
@@ -127,6 +129,7 @@ impl BottomPanel {
         match name {
             "stage" => Some(Self::Hidden),
             "spacetime" => Some(Self::SpaceTime),
+            "path" => Some(Self::Path),
             "table" | "ledger" => Some(Self::Table),
             _ => (0..)
                 .zip(charts_of(system))
@@ -149,11 +152,13 @@ impl BottomPanel {
         }
     }
 
-    /// Whether `part` is shown, alone or in the split view.
+    /// Whether `part` is shown, alone or beside another.
     #[must_use]
     pub fn has(self, part: Self) -> bool {
         let in_split_view = matches!(part, Self::SpaceTime | Self::Table);
-        self == part || self == Self::Both && in_split_view
+        self == part
+            || self == Self::Both && in_split_view
+            || (self, part) == (Self::Path, Self::SpaceTime)
     }
 }
 

@@ -2,6 +2,7 @@
 
 mod about;
 mod bottom_panels;
+pub mod critical_path;
 mod explanation;
 pub mod state;
 pub mod totals;
@@ -146,6 +147,8 @@ pub struct View {
     pub violations: Rc<[Violation]>,
     /// The outcome with its reason, at a violation and at the end.
     pub explanation: Option<Rc<Explanation>>,
+    /// The critical path of a response, while its panel is open.
+    pub path: Option<Rc<critical_path::PathPanel>>,
     /// The highlights of the selection.
     pub focus: Focus,
     /// Details of the selected message.

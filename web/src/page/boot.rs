@@ -193,6 +193,7 @@ impl EarlyRun {
             flash_micros: flash,
             focus: Focus::default(),
             stroke: None,
+            overlay: None,
             viewpoint: None,
         };
         if let Some(theme) = &self.theme {

@@ -62,6 +62,7 @@ const NOT_PRECACHED: &[&str] = &[
     "sweep",
     "counterexample",
     "bound_map",
+    "critical_path",
     "audit",
     "game",
 ];

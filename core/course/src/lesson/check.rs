@@ -275,7 +275,8 @@ impl<R: AsyncFnMut(&mut Evaluation)> Checker<'_, R> {
             .iter()
             .map(|chart| chart.name);
         let shared = ["stage", "spacetime", "table"];
-        let known: Vec<&str> = shared.into_iter().chain(charts).collect();
+        let path = (scenario.cast.clients() > 0).then_some("path");
+        let known: Vec<&str> = shared.into_iter().chain(path).chain(charts).collect();
         for view in step.start_view.iter().chain(&step.view) {
             if !known.iter().chain(&VIEWS).any(|name| *name == view.name) {
                 self.fail(view.at.refuse(unknown(text!("view"), &view.name, &known)));

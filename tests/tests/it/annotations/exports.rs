@@ -141,10 +141,12 @@ fn tables_have_the_names_and_no_formula() {
                     cell.starts_with(['=', '+', '-', '@']) && cell.parse::<f64>().is_err();
                 assert!(!formula, "{format}: {cell}");
             }
-            assert!(
-                format == "charts-csv" || table.contains(",'=1+1"),
-                "{table}"
-            );
+            let lists_first_node = match format {
+                "charts-csv" => false,
+                "critical-path-csv" => table.lines().any(|it| it.split(',').nth(6) == Some("0")),
+                _ => true,
+            };
+            assert!(!lists_first_node || table.contains(",'=1+1"), "{table}");
         }
         let events = written("events-csv", &scenario);
         assert!(events.contains(",message_name,node_name\r\n"));

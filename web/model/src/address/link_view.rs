@@ -25,11 +25,12 @@ pub(crate) const SIDE_PANELS: [(&str, Panel); Panel::ALL.len()] = [
     ("gallery", Panel::Presets),
 ];
 /// The panels below the stage, by their stored names.
-pub(crate) const BOTTOM_PANELS: [(&str, BottomPanel); 12] = [
+pub(crate) const BOTTOM_PANELS: [(&str, BottomPanel); 13] = [
     ("spacetime", BottomPanel::SpaceTime),
     ("ledger", BottomPanel::Table),
     ("hidden", BottomPanel::Hidden),
     ("both", BottomPanel::Both),
+    ("path", BottomPanel::Path),
     ("chart-1", BottomPanel::Chart(0)),
     ("chart-2", BottomPanel::Chart(1)),
     ("chart-3", BottomPanel::Chart(2)),
@@ -64,6 +65,9 @@ pub fn encode_panels(ui: &Ui, scenario: &Scenario) -> Option<Value> {
     );
     if let Some(node) = ui.selection.viewpoint {
         view.insert("through".into(), node.0.into());
+    }
+    if let (BottomPanel::Path, Some((client, number))) = (ui.bottom.panel, ui.bottom.request) {
+        view.insert("request".into(), json!([client.0, number]));
     }
     if ui.mode.audits {
         let is_pooled = |node: &u16| ui.selection.witnesses >> node & 1 == 1;
@@ -130,6 +134,10 @@ pub fn restore(view: &Value, nodes: u16, ui: &mut Ui) {
     set_by_name(&mut ui.side.panel, &SIDE_PANELS, &view["panel"]);
     set_by_name(&mut ui.preferences.level, &LEVELS, &view["level"]);
     set_by_name(&mut ui.bottom.panel, &BOTTOM_PANELS, &view["deck"]);
+    let number = view["request"][1]
+        .as_u64()
+        .and_then(|it| it.try_into().ok());
+    ui.bottom.request = node(&view["request"][0], nodes).zip(number);
     ui.selection.viewpoint = node(&view["through"], nodes);
     if let Some(pooled) = view["audit"].as_array() {
         let pooled = pooled.iter().filter_map(|it| node(it, nodes.min(64)));

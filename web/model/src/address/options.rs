@@ -15,7 +15,7 @@ use quorumscope_core::t;
 const MAX_SECONDS: f64 = 1e6;
 
 /// The valid values of `hide`.
-pub const PARTS: [&str; 17] = [
+pub const PARTS: [&str; 18] = [
     "header",
     "phases",
     "stage",
@@ -33,11 +33,12 @@ pub const PARTS: [&str; 17] = [
     "spacetime",
     "table",
     "charts",
+    "path",
 ];
 
 /// The tabs of the bottom panel and of the side panel.
 const TAB_GROUPS: [&[&str]; 2] = [
-    &["spacetime", "table", "charts"],
+    &["spacetime", "table", "charts", "path"],
     &["settings", "faults", "log", "inspect", "scenarios"],
 ];
 
@@ -45,13 +46,14 @@ const TAB_GROUPS: [&[&str]; 2] = [
 pub(crate) const COMPARISON: &str = "comparison";
 
 /// The valid values of `view`.
-pub const VIEWS: [&str; 11] = [
+pub const VIEWS: [&str; 12] = [
     "stage",
     "overview",
     COMPARISON,
     "spacetime",
     "table",
     "charts",
+    "path",
     "settings",
     "faults",
     "log",
@@ -195,6 +197,10 @@ pub fn options(pairs: &[(String, String)]) -> Options {
         options
             .errors
             .push(t!("view=overview has no effect in a lesson.").into());
+    }
+    // A host that hides the charts wants no other analysis either, unless it asks for it.
+    if options.hidden.contains(&"charts") && !options.views.contains(&"path") {
+        options.hidden.push("path");
     }
     let unnamed = displaced_tabs(&options.views);
     options.hidden.extend(unnamed);
@@ -386,6 +392,7 @@ mod tests {
             "scenarios",
             "spacetime",
             "charts",
+            "path",
         ];
         assert_eq!(options.hidden, hidden);
         assert!(options.locked);
@@ -429,7 +436,7 @@ mod tests {
             hidden("?view=stage,log"),
             ["settings", "faults", "inspect", "scenarios"]
         );
-        assert_eq!(hidden("?view=spacetime,table"), ["charts"]);
+        assert_eq!(hidden("?view=spacetime,table"), ["charts", "path"]);
     }
 
     #[test]

@@ -95,7 +95,8 @@ pub const METHODS: [(&str, &[&str], ParamsParser); 13] = [
         Ok(Call::GetMetrics(parse_time_range(params)?))
     }),
     ("exportTrace", &["format", "from_ms", "to_ms"], |params| {
-        let all = || export::NAMES.iter().chain(export::LOGICAL_NAMES).copied();
+        let lists = [&export::NAMES, export::LOGICAL_NAMES, export::CLIENT_NAMES];
+        let all = || lists.into_iter().flatten().copied();
         let named = |field: Field<'_>| field.name(text!("format"), all());
         let name = params.or("format", "events-jsonl", named)?;
         Ok(Call::Export(name, parse_time_range(params)?))

@@ -31,7 +31,8 @@ mod time_axis;
 mod timestamps;
 
 use super::measure::{SMALL, abridged, width};
-use super::{Align, Ink, Scene};
+use super::overlay::Overlay;
+use super::{Align, Ink, Mark, Scene};
 use crate::geometry::{Point, at, rect};
 use crate::run::focus::Focus;
 use crate::run::marks::Marks;
@@ -290,6 +291,16 @@ impl Grid {
 /// Draws the window.
 #[must_use]
 pub fn spacetime(sources: &Sources<'_>, window: Window, size: (f32, f32)) -> Scene {
+    spacetime_with(sources, None, window, size)
+}
+
+/// Draws the window, with what a feature highlights.
+pub(crate) fn spacetime_with(
+    sources: &Sources<'_>,
+    overlay: Option<&dyn Overlay>,
+    window: Window,
+    size: (f32, f32),
+) -> Scene {
     let window = window.at(sources.now, &sources.marks.scale);
     let mut figure = Figure::new(Grid::new(window, size, sources), sources);
     let cone = cone::of_selection(sources);
@@ -322,10 +333,16 @@ pub fn spacetime(sources: &Sources<'_>, window: Window, size: (f32, f32)) -> Sce
     time_axis::draw(&mut scene, &grid);
     stays::draw(&mut scene, &figure, &stays);
     cuts::draw(&mut scene, &figure, &cuts);
-    exhibits::dim_others(&mut figure);
+    exhibits::dim_others(&mut figure, overlay.is_some());
     figure.draw(&mut scene);
     exhibits::draw(&mut scene, &mut labels, &figure);
     draw_playhead(&mut scene, sources, &grid);
+    if let Some(overlay) = overlay {
+        let first = scene.marks.len();
+        overlay.on_diagram(&mut scene, &|at, node| grid.point(at, node), grid.left());
+        let texts = scene.marks[first..].iter().filter_map(Mark::text_bounds);
+        texts.for_each(|it| labels.reserve(it.inflate(3.0)));
+    }
     let intervals = exhibits::intervals(&mut scene, &mut labels, sources.exhibits, &grid);
     if let Some(detail) = detail {
         // In a crowded diagram only the selected event has a timestamp, which may cover markers.

@@ -43,6 +43,10 @@ pub fn draw_stage(present: &Present, layout: &Layout, view: &StageView<'_>) -> S
             &mut taken,
         );
     }
+    let mut highlight = Scene::default();
+    if let Some(overlay) = view.overlay {
+        overlay.on_stage(&mut highlight, layout, &mut taken);
+    }
     // Message labels have priority over link labels.
     let (mut trails, mut messages) = (Scene::default(), Scene::default());
     match present.is_dense() {
@@ -51,6 +55,7 @@ pub fn draw_stage(present: &Present, layout: &Layout, view: &StageView<'_>) -> S
         false => messages = token::draw(&mut trails, present, (layout, view), &mut taken),
     }
     links::draw(&mut scene, present, (layout, view), &mut taken);
+    scene.append(&mut highlight);
     traffic::ghosts(&mut scene, present, layout, view);
     traffic::selected_path(&mut scene, present, layout, view);
     scene.append(&mut trails);

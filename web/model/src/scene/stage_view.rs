@@ -1,5 +1,6 @@
 //! View options of the stage: time, viewpoint and selection.
 
+use super::overlay::Overlay;
 use crate::geometry::Stroke;
 use crate::run::focus::Focus;
 use crate::run::knowledge::LastReceived;
@@ -22,6 +23,8 @@ pub struct StageView<'a> {
     pub focus: Focus,
     /// The line being dragged to partition the network or to select a link.
     pub stroke: Option<Stroke>,
+    /// What a feature highlights.
+    pub overlay: Option<&'a dyn Overlay>,
     /// The viewpoint node and its last message from each peer. Only its knowledge is shown.
     pub viewpoint: Option<(NodeId, &'a [Option<LastReceived>])>,
 }
@@ -37,6 +40,7 @@ impl StageView<'_> {
             fact_micros: f64::INFINITY,
             focus: Focus::default(),
             stroke: None,
+            overlay: None,
             viewpoint: None,
         }
     }

@@ -2,7 +2,7 @@
 
 use super::{Controller, Signal, State};
 use crate::scene::Scene;
-use crate::scene::spacetime::{Extent, Sources, spacetime};
+use crate::scene::spacetime::{Extent, Sources, spacetime_with};
 use crate::study::Study;
 use crate::ui::BottomPanel;
 use crate::view::Ui;
@@ -47,6 +47,11 @@ fn compress_idle_time(state: &mut State) {
 /// Fits the diagram's time range to the events that a lesson step highlights, or else to the runs.
 fn fit_window(state: &mut State) {
     let (ui, track) = (&mut state.ui, &state.track);
+    let interval = track.path.overlay.as_ref().map(|it| it.interval());
+    if let Some(window) = interval.and_then(|it| ui.bottom.window.framing(it, &track.marks.scale)) {
+        ui.bottom.window = window;
+        return;
+    }
     let stop = ui
         .place
         .study
@@ -117,7 +122,12 @@ pub fn scene(State { track, ui, .. }: &State, size: (f32, f32)) -> Scene {
                 hides_future: ui.hides_future(),
                 exhibits: &ui.exhibits()[0],
             };
-            spacetime(&sources, ui.bottom.window, size)
+            spacetime_with(
+                &sources,
+                track.path.overlay.as_deref(),
+                ui.bottom.window,
+                size,
+            )
         })
     };
     match ghost {

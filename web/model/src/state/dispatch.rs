@@ -103,6 +103,7 @@ impl State {
             UiAction::Expand(name, open) => self.ui.expand(name, open),
             UiAction::ChartCursor(position) => self.ui.bottom.cursor = position,
             UiAction::Reveal(on) => self.ui.bottom.revealed = on,
+            UiAction::ShowPathOf(request) => self.ui.bottom.request = Some(request),
             UiAction::Timestamps(on) => self.ui.bottom.timestamps = Some(on),
             UiAction::ScrollTo(position) => self.emit(Effect::ScrollTo(position)),
             UiAction::ShowDialog(dialog) => self.show_dialog(dialog),

@@ -9,6 +9,7 @@ use crate::action::Action;
 use crate::address::RequestedRun;
 use crate::narration::narrator::Line;
 use crate::narration::narrator::caption::Violation;
+use crate::view::critical_path::PathPanel;
 use crate::view::{ComparisonRun, Explanation, Harmless};
 use quorumscope_core::engine::base::problem::Problem;
 use quorumscope_core::engine::base::time::Time;
@@ -111,6 +112,7 @@ pub(crate) struct SharedClock {
 /// What controllers contribute to the next view.
 #[derive(Default)]
 pub(crate) struct Derived {
+    pub(crate) path: Option<Rc<PathPanel>>,
     pub(crate) violations: Rc<[Violation]>,
     pub(crate) explanation: Option<Rc<Explanation>>,
     pub(crate) harmless: Option<Harmless>,

@@ -88,6 +88,7 @@ impl State {
             flash_micros: FLASH_MS * self.playback.micros_per_ms(),
             focus: track.focus.1,
             stroke: ui.tools.stroke,
+            overlay: track.path.overlay.as_deref(),
             viewpoint: ui.selection.viewpoint.zip(track.last_received.as_deref()),
         }
     }
@@ -116,6 +117,7 @@ impl State {
         self.track.is_stale()
             || self.track.is_sweeping()
             || self.track.is_searching()
+            || self.track.path.is_measuring
             || self.track.explanations().any(|it| !it.is_seen)
             || self.view.present.now != self.track.session.now()
             || self.view.clock.playing != self.playback.playing

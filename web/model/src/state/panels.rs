@@ -98,6 +98,7 @@ impl State {
         let part = match panel {
             BottomPanel::Chart(_) => "charts",
             BottomPanel::Table => "table",
+            BottomPanel::Path => "path",
             BottomPanel::SpaceTime | BottomPanel::Both => "spacetime",
             BottomPanel::Hidden => "",
         };

@@ -4,6 +4,7 @@ mod aligned;
 mod audit;
 mod conclusions;
 mod course;
+mod critical_path;
 mod editing;
 mod experiments;
 mod journeys;
@@ -36,7 +37,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 const SITE: &str = "https://quorumscope.example/";
-const CONTROLLERS: [&dyn Controller; 8] = [
+const CONTROLLERS: [&dyn Controller; 9] = [
     &super::links::Links,
     &super::comparison::Comparing,
     &super::editing::Editing,
@@ -45,6 +46,7 @@ const CONTROLLERS: [&dyn Controller; 8] = [
     &super::audit::Auditing,
     &super::diagram::Diagram,
     &course::Lessons,
+    &super::critical_path::CriticalPaths,
 ];
 const LINKS: usize = 0;
 const EDITING: usize = 2;

@@ -2,6 +2,7 @@
 //!
 //! Playback, the selection and the panels are elsewhere, because a comparison run shares them.
 
+use super::critical_path::PathState;
 use crate::address::RunFingerprint;
 use crate::edit::variation::Variation;
 use crate::narration::narrator::caption::{
@@ -104,6 +105,8 @@ pub struct Track {
     /// The event at which a Byzantine node awaits the user, and the search over its choices.
     pub(crate) search: Option<(u64, Option<AdversarySearch>)>,
     pub(crate) captioner: Captioner,
+    /// The critical path that is shown.
+    pub(crate) path: PathState,
     /// The last explanation of an outcome.
     pub(crate) explanation: Option<Explained>,
     /// The rest that the last change has asked for.
@@ -160,6 +163,7 @@ impl Track {
             plot_skips: 0,
             sweep: None,
             search: None,
+            path: PathState::default(),
             captioner: Captioner::default(),
             explanation: None,
             rest: None,

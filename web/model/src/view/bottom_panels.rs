@@ -30,6 +30,13 @@ impl View {
                 *title = text!("Table of replica logs");
             }
         }
+        let has_paths = self.scenario.cast.clients() > 0 && shown("path") && !ui.mode.hides_faults;
+        if has_paths || chosen == BottomPanel::Path {
+            all.insert(
+                all.len() - 1,
+                (BottomPanel::Path, text!("Where the time goes")),
+            );
+        }
         // Omit "No diagram" in an embed, whose parts the host chooses, and if the stage is hidden
         // too.
         if chosen != BottomPanel::Hidden && (ui.mode.embed || !shown("stage")) {

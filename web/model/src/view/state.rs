@@ -362,6 +362,8 @@ pub struct BottomState {
     pub revealed: bool,
     /// The chart's cursor, as fractions of its width and height.
     pub cursor: Option<(f64, f64)>,
+    /// The client and the number of the request whose critical path is shown at its response.
+    pub request: Option<(NodeId, u32)>,
 }
 
 impl BottomState {
@@ -378,6 +380,7 @@ impl BottomState {
             sort_by_lag: false,
             revealed: false,
             cursor: None,
+            request: None,
         }
     }
 

@@ -289,6 +289,7 @@ fn capture(view: &View) -> Capture {
     let name = match view.ui.bottom.panel {
         BottomPanel::SpaceTime | BottomPanel::Both => "spacetime",
         BottomPanel::Table => "table",
+        BottomPanel::Path => "path",
         BottomPanel::Chart(_) | BottomPanel::Hidden => {
             view.chart().map_or("stage", |chart| chart.name)
         }

@@ -58,6 +58,7 @@ impl Feature for Entry {
                     now: run.session.now(),
                     focus: run.focus,
                     stroke: None,
+                    overlay: None,
                     viewpoint: None,
                     ..state.stage_view()
                 };

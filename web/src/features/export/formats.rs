@@ -175,6 +175,11 @@ pub(super) const EXPORT_FORMATS: [(&str, &[ExportFormat]); 5] = [
                 text!("All charts at the end of the time range, as tables."),
             ),
             export_format(
+                "critical-path-csv",
+                text!("Critical paths (CSV)"),
+                text!("Where the time of each response went, segment by segment."),
+            ),
+            export_format(
                 "shiviz",
                 text!("ShiViz log"),
                 text!("Vector clocks, for ShiViz."),

@@ -142,7 +142,7 @@ fn is_offered(format: &ExportFormat, context: &PageContext, saved: &PageContext)
         name if name.starts_with("chart") => {
             !saved.view.charts().is_empty() && (is_main || !format.is_on_screen())
         }
-        _ => true,
+        name => supports(saved.view.scenario.spec, name),
     }
 }
 

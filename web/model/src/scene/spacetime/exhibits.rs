@@ -4,6 +4,7 @@ use super::figure::{Arrow, Figure};
 use super::labels::Labels;
 use super::{FOOTER, Grid, HEADER, SPAN_LIMITS, Window, arrows};
 use crate::geometry::{Rect, at};
+use crate::run::time_scale::TimeScale;
 use crate::scene::measure::width;
 use crate::scene::{Ink, Scene};
 use quorumscope_core::analysis::space_time;
@@ -68,6 +69,16 @@ impl Window {
         })
     }
 
+    /// The window that shows an interval, unless the user has panned or zoomed it.
+    pub(crate) fn framing(self, (from, to): (Time, Time), scale: &TimeScale) -> Option<Self> {
+        self.default_span.filter(|_| self.follow)?;
+        let [first, last] = [from, to].map(|it| scale.position(it.0 as f64));
+        let margin = (last - first) * MARGIN;
+        let from = (first - margin).max(0.0);
+        let span = (last + margin - from).max(SPAN_LIMITS.0);
+        Some(Self { from, span, ..self })
+    }
+
     /// Widens the window to these `positions` on its axis, unless the user has panned or zoomed it.
     #[must_use]
     pub fn including(self, positions: impl Iterator<Item = f64>) -> Self {
@@ -90,12 +101,13 @@ impl Window {
 }
 
 /// Dims all messages if some are about to be highlighted.
-pub(super) fn dim_others(figure: &mut Figure<'_>) {
-    if figure
-        .sources
-        .exhibits
-        .iter()
-        .any(|it| messages(it).next().is_some())
+pub(super) fn dim_others(figure: &mut Figure<'_>, has_overlay: bool) {
+    if has_overlay
+        || figure
+            .sources
+            .exhibits
+            .iter()
+            .any(|it| messages(it).next().is_some())
     {
         figure.arrows.iter_mut().for_each(|it| it.alpha *= DIMMED);
     }

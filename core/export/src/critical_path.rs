@@ -1,0 +1,224 @@
+//! The critical path of a response: the messages, work and waits that determined its latency.
+//!
+//! The path follows the response's causal chain backwards. An event has one cause, the input that
+//! came last, so that chain may lead to another request or to a periodic timer. There this request
+//! was waiting, and the path continues with the message that had brought it to that node.
+
+mod quorum;
+mod request;
+pub mod trials;
+mod walk;
+
+pub use quorum::Quorum;
+
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::model::protocol::{Claim, Label, NodeId, Op};
+use quorumscope_engine::trace::event_log::RequestRecord;
+use quorumscope_engine::trace::{Event, EventId, EventKind, Transit};
+use quorumscope_engine::world::World;
+use request::Request;
+
+/// What the time of a segment is spent on.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum SegmentKind {
+    /// A message is transmitted or in flight.
+    Network,
+    /// A node handles a message, or does work.
+    Processing,
+    /// A message, a piece of work or the request waits for its turn.
+    Queue,
+    /// Nothing happens until a set time.
+    Timer,
+}
+
+impl SegmentKind {
+    /// All kinds.
+    pub const ALL: [Self; 4] = [Self::Network, Self::Processing, Self::Queue, Self::Timer];
+
+    /// Its name in files.
+    #[must_use]
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Network => "network",
+            Self::Processing => "processing",
+            Self::Queue => "queue",
+            Self::Timer => "timer",
+        }
+    }
+}
+
+/// What a segment is about.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Subject {
+    /// A message, and the event of its delivery.
+    Message(Transit, EventId),
+    /// The piece of work with this name.
+    Work(&'static str),
+    /// The timer with this name.
+    Timer(&'static str),
+    /// Whatever the node had to finish first, such as an earlier request.
+    Turn,
+    /// A restart or another action of the script.
+    Action,
+}
+
+/// An interval of a critical path. It is never empty.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Segment {
+    /// What its time is spent on.
+    pub kind: SegmentKind,
+    /// What it is about.
+    pub subject: Subject,
+    /// Its start.
+    pub from: Time,
+    /// Its end.
+    pub to: Time,
+    /// Where it starts and ends. The two differ only on the network.
+    pub nodes: [NodeId; 2],
+    /// The quorum that its message completed, if it is on the network and did.
+    pub quorum: Option<Quorum>,
+}
+
+impl Segment {
+    /// Its length.
+    #[must_use]
+    pub fn span(&self) -> Span {
+        self.to.since(self.from)
+    }
+}
+
+/// The critical path of one response.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct CriticalPath {
+    /// The request.
+    pub op: Op,
+    /// When it was issued.
+    pub from: Time,
+    /// When its client accepted the response.
+    pub to: Time,
+    /// The segments, which cover that interval without a gap or an overlap.
+    pub segments: Vec<Segment>,
+}
+
+impl CriticalPath {
+    /// The time spent on one kind of segment.
+    #[must_use]
+    pub fn total(&self, kind: SegmentKind) -> Span {
+        let segments = self.segments.iter().filter(|it| it.kind == kind);
+        Span(segments.map(|it| it.span().0).sum())
+    }
+
+    /// The nodes that are not on the path, and that none of its quorums waited for.
+    #[must_use]
+    pub fn never_awaited(&self) -> Vec<NodeId> {
+        let quorums = || self.segments.iter().filter_map(|it| it.quorum.as_ref());
+        let is_needed = |node: &NodeId| {
+            self.segments.iter().any(|it| it.nodes.contains(node))
+                || quorums().any(|it| it.heard.contains(node))
+        };
+        let mut nodes = (quorums().next()).map_or_else(Vec::new, |it| it.not_awaited.clone());
+        nodes.retain(|it| !is_needed(it));
+        nodes
+    }
+}
+
+/// An index of a time range of a recorded run, from which critical paths are read.
+pub struct Paths<'a> {
+    world: &'a dyn World,
+    events: &'a [Event],
+    /// For each node, the messages that it sent and received, and the actions that hit it.
+    by_node: Vec<Vec<&'a Event>>,
+}
+
+impl<'a> Paths<'a> {
+    /// Prepares for the requests that were issued and answered between two instants.
+    #[must_use]
+    pub fn between(world: &'a dyn World, from: Time, to: Time) -> Self {
+        let events = during(&world.event_log().events, from, to);
+        let mut by_node = vec![Vec::new(); world.nodes()];
+        for event in events {
+            if let EventKind::Sent { .. }
+            | EventKind::Delivered(_)
+            | EventKind::Ordered(_)
+            | EventKind::Repaired = event.what
+                && let Some(list) = by_node.get_mut(event.node.index())
+            {
+                list.push(event);
+            }
+        }
+        Self {
+            world,
+            events,
+            by_node,
+        }
+    }
+
+    /// The path of a request; `None` if it has no response, or its events are not in the log.
+    #[must_use]
+    pub fn of(&self, record: &RequestRecord) -> Option<CriticalPath> {
+        let (op, from, (to, _)) = (record.op, record.at, record.answered?);
+        let at_client = |at| (during(self.events, at, at).iter()).filter(|it| it.node == op.client);
+        let issued =
+            at_client(from).find(|it| it.what == EventKind::Asked { number: op.number })?;
+        let response = at_client(to).find(|it| {
+            matches!(it.what, EventKind::Claimed(Claim::Answered { op: it, .. }) if it.number == op.number)
+        })?;
+        let request = Request::new(self, op, issued, response);
+        let mut segments = walk::segments(&request);
+        quorum::annotate(&request, &mut segments);
+        Some(CriticalPath {
+            op,
+            from,
+            to,
+            segments,
+        })
+    }
+
+    fn cause(&self, event: &Event) -> Option<&'a Event> {
+        self.world.event_log().event(event.cause)
+    }
+
+    /// The input of the step in which an event happened.
+    fn input(&self, event: &Event) -> Option<&'a Event> {
+        let mut chain = self.world.event_log().causal_chain(event.cause);
+        chain.find(|it| !matches!(it.what, EventKind::Because(..)))
+    }
+
+    /// The events of the step that an input triggered.
+    fn effects(&self, input: &'a Event) -> impl Iterator<Item = &'a Event> {
+        let later = (input.id + 1..).map_while(|id| self.world.event_log().event(id));
+        later.take_while(|it| {
+            (it.at, it.node) == (input.at, input.node) && (input.id..it.id).contains(&it.cause)
+        })
+    }
+
+    /// Whether a delivered message was sent because a timer expired.
+    fn is_timed(&self, delivery: &Event) -> bool {
+        let input = self.cause(delivery).and_then(|sent| self.input(sent));
+        input.is_some_and(|it| matches!(it.what, EventKind::TimerFired { .. }))
+    }
+}
+
+/// The events between two instants, inclusive.
+fn during(events: &[Event], from: Time, to: Time) -> &[Event] {
+    let events = &events[events.partition_point(|it| it.at < from)..];
+    &events[..events.partition_point(|it| it.at <= to)]
+}
+
+/// The kind and the label of the message that an event sends.
+const fn sent(event: &Event) -> Option<(u8, Label)> {
+    match event.what {
+        EventKind::Sent { kind, label, .. } => Some((kind, label)),
+        _ => None,
+    }
+}
+
+/// The message that an event delivers.
+const fn delivered(event: &Event) -> Option<&Transit> {
+    match &event.what {
+        EventKind::Delivered(transit) => Some(transit),
+        _ => None,
+    }
+}

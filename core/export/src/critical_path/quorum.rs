@@ -1,0 +1,138 @@
+//! The quorums on a critical path: whom a node had heard from when it went on, and whom not.
+
+use super::request::Request;
+use super::{Segment, SegmentKind, Subject, delivered, sent};
+use quorumscope_engine::model::protocol::{About, NodeId};
+use quorumscope_engine::trace::{Event, EventKind, Recipients, Transit};
+
+/// The votes or replies of one kind at a node, when the last one that it needed arrived.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Quorum {
+    /// The other nodes whose message had arrived, in ascending order.
+    pub heard: Vec<NodeId>,
+    /// Those whose message had not, in ascending order.
+    pub not_awaited: Vec<NodeId>,
+}
+
+/// A message on the path.
+#[derive(Clone, Copy)]
+struct Hop<'a> {
+    transit: Transit,
+    delivery: &'a Event,
+    is_vote: bool,
+}
+
+/// Gives each message that completed a quorum that quorum.
+pub(super) fn annotate(request: &Request<'_>, segments: &mut [Segment]) {
+    let world = request.run.world;
+    let mut hops: Vec<Hop<'_>> = Vec::new();
+    for segment in segments {
+        if let (SegmentKind::Network, Subject::Message(transit, id)) =
+            (segment.kind, segment.subject)
+            && let Some(delivery) = world.event_log().event(id)
+        {
+            let mut hop = Hop {
+                transit,
+                delivery,
+                is_vote: false,
+            };
+            segment.quorum = match world.scenario().spec.quorums {
+                Some(_) => of_votes(request, hop, hops.last()),
+                None => of_replies(request, hop, &hops),
+            };
+            hop.is_vote = segment.quorum.is_some();
+            hops.push(hop);
+        }
+    }
+}
+
+/// Divides the sender's peers that `may_send` by whether a message that `matches` had arrived.
+fn divide(
+    request: &Request<'_>,
+    Hop {
+        transit, delivery, ..
+    }: Hop<'_>,
+    matches: impl Fn(&Transit) -> bool,
+    may_send: impl Fn(NodeId) -> bool,
+) -> Quorum {
+    let arrived = request.at(transit.to, delivery.id + 1);
+    let votes = (arrived.filter_map(delivered)).filter(|it| it.kind == transit.kind && matches(it));
+    let senders = Vec::from_iter(votes.map(|it| it.from));
+    let membership = &request.run.world.scenario().cast;
+    let peers = membership.nodes_of(membership.role_index(transit.from));
+    let peers = (peers.map(NodeId)).filter(|it| *it != transit.to && may_send(*it));
+    let (heard, not_awaited) = peers.partition(|it| senders.contains(it));
+    Quorum { heard, not_awaited }
+}
+
+/// The quorum in a consensus protocol, where every server may vote.
+fn of_votes(request: &Request<'_>, hop: Hop<'_>, previous: Option<&Hop<'_>>) -> Option<Quorum> {
+    let (run, vote, about) = (request.run, hop.transit, request.about(hop.transit.kind));
+    let to_client = run.world.scenario().cast.is_client(vote.to);
+    let may_count = match about {
+        About::Request => to_client && run.input(request.response) == Some(hop.delivery),
+        About::Number => vote.label.sequence > 0,
+        About::View => true,
+        About::State => false,
+    };
+    if !may_count {
+        return None;
+    }
+    let has_voted = |node| {
+        let mut sends = request.at(node, hop.delivery.id).filter_map(sent);
+        sends.any(|it| it == (vote.kind, vote.label))
+    };
+    let is_unicast = matches!(
+        run.cause(hop.delivery).map(|it| &it.what),
+        Some(EventKind::Sent {
+            to: Recipients::One(_),
+            ..
+        })
+    );
+    let proposer = previous.filter(|it| !it.is_vote).map(|it| it.transit.from);
+    // An acknowledgement names no value, and covers the log up to its sequence number.
+    let acknowledged = request.slot.map(|it| it.0).filter(|slot| {
+        let is_reply = about == About::Number && is_unicast && proposer == Some(vote.to);
+        is_reply && vote.label.digest == 0 && vote.label.sequence >= *slot
+    });
+    let matches = |Transit { label, .. }: &Transit| match acknowledged {
+        Some(slot) => label.view == vote.label.view && label.sequence >= slot,
+        None if about == About::View => label.view == vote.label.view,
+        None if to_client => {
+            (label.sequence, label.digest) == (vote.label.sequence, vote.label.digest)
+        }
+        None => *label == vote.label,
+    };
+    // A proposal may stand for its sender's vote.
+    let may_send = |node| about != About::Number || proposer != Some(node) || has_voted(node);
+    let quorum = divide(request, hop, matches, may_send);
+    (quorum.heard.len() > 1 || acknowledged.is_some() || has_voted(vote.to)).then_some(quorum)
+}
+
+/// The quorum of a node that asked several others at once.
+fn of_replies(request: &Request<'_>, hop: Hop<'_>, earlier: &[Hop<'_>]) -> Option<Quorum> {
+    let reply = hop.transit;
+    let mut earlier = earlier.iter().map(|it| it.transit);
+    let question = earlier.rfind(|it| it.from == reply.to)?;
+    if question.to != reply.from || request.is_job {
+        return None;
+    }
+    let copies =
+        Vec::from_iter(request.at(reply.to, hop.delivery.id).filter(|it| {
+            it.at == question.sent && sent(it) == Some((question.kind, question.label))
+        }));
+    let was_asked = |node| {
+        copies.iter().any(|it| match &it.what {
+            EventKind::Sent { to, .. } => match to {
+                Recipients::One(one) => *one == node,
+                Recipients::These(all) => all.contains(&node),
+                Recipients::Role { .. } => true,
+            },
+            _ => false,
+        })
+    };
+    let matches = |it: &Transit| it.label == reply.label && it.sent >= question.sent;
+    let quorum = divide(request, hop, matches, was_asked);
+    (quorum.heard.len() + quorum.not_awaited.len() > 1).then_some(quorum)
+}

@@ -1,0 +1,163 @@
+//! Which messages belong to a request, and when it reached a node.
+
+use super::{Paths, delivered, sent};
+use quorumscope_engine::model::protocol::{About, Claim, Label, NodeId, Op};
+use quorumscope_engine::trace::{Event, EventId, EventKind, Recipients};
+
+/// Whose progress a message serves.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Owner {
+    /// This request's.
+    This,
+    /// That of another request, or of an earlier slot of the log.
+    Other,
+    /// Possibly any request's, as with a leader change, a heartbeat or a later block of a chain.
+    Any,
+}
+
+/// An answered request in a run.
+pub(super) struct Request<'a> {
+    pub(super) run: &'a Paths<'a>,
+    pub(super) issued: &'a Event,
+    pub(super) response: &'a Event,
+    op: Op,
+    /// The label under which its client sent it.
+    label: Option<Label>,
+    /// The sequence number and the digest of the value that holds it in a replicated log.
+    pub(super) slot: Option<(u64, u64)>,
+    /// Whether it is a job, whose messages are labelled by block or task.
+    pub(super) is_job: bool,
+}
+
+impl<'a> Request<'a> {
+    pub(super) fn new(run: &'a Paths<'a>, op: Op, issued: &'a Event, response: &'a Event) -> Self {
+        let mut request = Self {
+            run,
+            issued,
+            response,
+            op,
+            label: None,
+            slot: None,
+            is_job: run.world.scenario().spec.extensions().jobs,
+        };
+        let mut sends = request.at(op.client, response.id).filter_map(sent);
+        let numbered = sends.find(|(kind, label)| {
+            request.about(*kind) == About::Request && label.sequence == u64::from(op.number)
+        });
+        let first = numbered.or_else(|| run.effects(issued).find_map(sent));
+        request.label = first.map(|it| it.1);
+        request.slot = run.world.event_log().executed.iter().find_map(|log| {
+            let since = log[log.partition_point(|it| it.at < issued.at)..].iter();
+            let mut meanwhile = since.take_while(|it| it.at <= response.at);
+            let entry = meanwhile.find(|it| it.ops.iter().any(|op| request.is(*op)))?;
+            Some((entry.sequence, entry.digest))
+        });
+        request
+    }
+
+    fn is(&self, op: Op) -> bool {
+        (op.client, op.number) == (self.op.client, self.op.number)
+    }
+
+    pub(super) fn about(&self, kind: u8) -> About {
+        let kind = self.run.world.kinds().get(usize::from(kind));
+        kind.map_or(About::State, |it| it.about)
+    }
+
+    /// A node's indexed events since the request was issued, and before event `end`.
+    pub(super) fn at(
+        &self,
+        node: NodeId,
+        end: EventId,
+    ) -> impl DoubleEndedIterator<Item = &'a Event> + use<'a> {
+        let all = self.run.by_node.get(node.index());
+        let all = all.map_or(&[][..], Vec::as_slice);
+        let all = &all[all.partition_point(|it| it.id < self.issued.id)..];
+        all[..all.partition_point(|it| it.id < end)].iter().copied()
+    }
+
+    /// The owner of the message that an event sends or delivers.
+    pub(super) fn owner(&self, event: &Event) -> Owner {
+        let (kind, label, to_client) = match &event.what {
+            EventKind::Delivered(it) => (it.kind, it.label, it.to == self.op.client),
+            EventKind::Sent {
+                kind, label, to, ..
+            } => (*kind, *label, *to == Recipients::One(self.op.client)),
+            _ => return Owner::Any,
+        };
+        let name = (label.sequence, label.digest);
+        if self
+            .label
+            .is_some_and(|it| (it.sequence, it.digest) == name)
+        {
+            return Owner::This;
+        }
+        match (self.about(kind), self.slot) {
+            (About::Request, _) if to_client && name.0 == u64::from(self.op.number) => Owner::This,
+            (About::Request, _) if name.0 > 0 => Owner::Other,
+            (About::Number, Some(slot)) if name == slot => Owner::This,
+            (About::Number, Some(slot)) if (1..slot.0).contains(&name.0) => Owner::Other,
+            _ if self.is_job && !self.run.is_timed(event) => Owner::This,
+            _ => Owner::Any,
+        }
+    }
+
+    /// Whether the step that an input triggered received or sent something of this request.
+    pub(super) fn is_handled_by(&self, input: &'a Event) -> bool {
+        let is_own = |event: &Event| self.owner(event) == Owner::This;
+        let sends = || !self.is_job && self.run.effects(input).any(is_own);
+        input.id == self.issued.id || is_own(input) || sends()
+    }
+
+    /// Whether finished work was that of another request.
+    pub(super) fn is_others_work(&self, done: &'a Event) -> bool {
+        let mut effects = self.run.effects(done);
+        effects
+            .any(|it| matches!(it.what, EventKind::Claimed(Claim::Worked { op }) if !self.is(op)))
+    }
+
+    /// The input since which the request has been waiting at the node of `event`, if it was there.
+    pub(super) fn arrival_before(&self, event: &Event) -> Option<&'a Event> {
+        let at_client = event.node == self.op.client;
+        let is_request = |kind| !at_client && self.about(kind) == About::Request;
+        let mut earlier = self.at(event.node, event.id).rev();
+        // A vote or a reply that changed nothing was not waited for.
+        let latest = earlier.find_map(|it| {
+            let transit = delivered(it).filter(|_| self.owner(it) == Owner::This)?;
+            let counts = self.is_job
+                || is_request(transit.kind)
+                || transit.from == self.op.client
+                || self.run.effects(it).next().is_some();
+            counts.then_some((it, transit))
+        });
+        let Some((mut arrival, transit)) = latest else {
+            return Some(self.issued).filter(|it| at_client && it.id < event.id);
+        };
+        if self.is_job || !is_request(transit.kind) {
+            return Some(arrival);
+        }
+        // Nor was a retransmission, unless the node has refused or lost the earlier copy.
+        let is_logged = self.slot.is_some();
+        for it in earlier {
+            match &it.what {
+                EventKind::Repaired => break,
+                EventKind::Ordered(index) if self.is_outage(*index) => break,
+                _ if self.owner(it) != Owner::This => {}
+                EventKind::Sent { to, .. } if *to == Recipients::One(transit.from) => break,
+                EventKind::Delivered(copy)
+                    if is_logged && is_request(copy.kind)
+                        || (copy.kind, copy.from) == (transit.kind, transit.from) =>
+                {
+                    arrival = it;
+                }
+                _ => {}
+            }
+        }
+        Some(arrival)
+    }
+
+    fn is_outage(&self, action: u32) -> bool {
+        let action = self.run.world.scenario().script.get(action as usize);
+        action.is_some_and(|it| matches!(it.fault.name, "crash" | "restart"))
+    }
+}

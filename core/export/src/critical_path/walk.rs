@@ -1,0 +1,197 @@
+//! The walk from a response back to its request, which cuts the time between them into segments.
+
+use super::SegmentKind::{Network, Processing, Queue, Timer};
+use super::request::{Owner, Request};
+use super::{Segment, SegmentKind, Subject};
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::trace::{Event, EventKind, Transit};
+
+/// The segments of a request's path, in order of time.
+pub(super) fn segments(request: &Request<'_>) -> Vec<Segment> {
+    let mut walk = Walk {
+        request,
+        segments: Vec::new(),
+        fork: None,
+    };
+    let mut event = request.response;
+    // Each step leads to an earlier event.
+    while event.id != request.issued.id {
+        event = walk.step(event);
+    }
+    walk.segments.reverse();
+    walk.segments.dedup_by(|next, last| {
+        let is_same =
+            (next.kind, next.subject, next.nodes) == (last.kind, last.subject, last.nodes);
+        if is_same {
+            last.to = next.to;
+        }
+        is_same
+    });
+    walk.segments
+}
+
+/// Where the walk left a node that had the request, along a message that may not be due to it.
+#[derive(Clone, Copy)]
+struct Fork<'a> {
+    /// What had brought the request there.
+    arrival: &'a Event,
+    /// The number of segments until then.
+    kept: usize,
+}
+
+struct Walk<'a> {
+    request: &'a Request<'a>,
+    /// The latest first.
+    segments: Vec<Segment>,
+    fork: Option<Fork<'a>>,
+}
+
+impl<'a> Walk<'a> {
+    /// Extends the path back to an instant.
+    fn extend(&mut self, from: Time, kind: SegmentKind, subject: Subject, nodes: [NodeId; 2]) {
+        let to = (self.segments.last()).map_or(self.request.response.at, |it| it.from);
+        let from = from.max(self.request.issued.at);
+        if from < to {
+            self.segments.push(Segment {
+                kind,
+                subject,
+                from,
+                to,
+                nodes,
+                quorum: None,
+            });
+        }
+    }
+
+    /// Accounts for the time before an event, and returns the event to go on from.
+    fn step(&mut self, event: &'a Event) -> &'a Event {
+        let (request, here) = (self.request, [event.node; 2]);
+        let mut cause = request.run.cause(event);
+        // A deadline that yields to a message of the same instant is set again, for no time.
+        while let Some(set) = cause
+            .filter(|it| matches!(it.what, EventKind::TimerSet { until, .. } if until == it.at))
+        {
+            match request.run.cause(set) {
+                Some(it) if !matches!(it.what, EventKind::TimerSet { .. }) => break,
+                earlier => cause = earlier,
+            }
+        }
+        let since = cause.map_or(Time::ZERO, |it| it.at);
+        match event.what {
+            EventKind::Delivered(transit) => {
+                match request.owner(event) {
+                    Owner::Other => return self.wait_for_turn(event),
+                    Owner::This => self.fork = None,
+                    Owner::Any => self.note_fork(event),
+                }
+                self.hop(event, transit);
+            }
+            EventKind::Asked { .. } => return self.wait_for_turn(event),
+            EventKind::WorkDone { .. } if self.frees_core(event) => {
+                return self.wait_for_turn(event);
+            }
+            EventKind::WorkDone { piece } => {
+                self.extend(since, Processing, Subject::Work(piece), here);
+            }
+            EventKind::WorkBegun { piece, .. } => {
+                self.extend(since, Queue, Subject::Work(piece), here);
+            }
+            EventKind::TimerFired { timer } => {
+                self.extend(since, Timer, Subject::Timer(timer), here);
+                if let Some(arrival) = self.arrival_while_running(event, cause) {
+                    return self.rejoin(Some(arrival), event.node);
+                }
+            }
+            _ if cause.is_none_or(is_action) => {
+                self.extend(Time::ZERO, Timer, Subject::Action, here);
+                return self.rejoin(request.arrival_before(event), event.node);
+            }
+            _ => self.extend(since, Queue, Subject::Turn, here),
+        }
+        let cause = cause.filter(|it| it.id >= request.issued.id);
+        cause.unwrap_or_else(|| self.rejoin(None, event.node))
+    }
+
+    /// Splits the time from the sending of a message to its delivery.
+    fn hop(&mut self, delivery: &Event, transit: Transit) {
+        let (subject, Transit { from, to, .. }) = (Subject::Message(transit, delivery.id), transit);
+        let waits = self.request.run.world.event_log().waits(delivery.id);
+        let taken = Time(delivery.at.0.saturating_sub(waits.processing.0));
+        let arrived = Time(taken.0.saturating_sub(waits.receiver_queue.0));
+        self.extend(taken, Processing, subject, [to; 2]);
+        self.extend(arrived, Queue, subject, [to; 2]);
+        self.extend(
+            transit.sent + waits.sender_queue,
+            Network,
+            subject,
+            [from, to],
+        );
+        self.extend(transit.sent, Queue, subject, [from; 2]);
+    }
+
+    fn note_fork(&mut self, delivery: &Event) {
+        if let Some(arrival) = self.request.arrival_before(delivery) {
+            let kept = self.segments.len();
+            self.fork = Some(Fork { arrival, kept });
+        }
+    }
+
+    /// Whether finished work only made room for the request. A job's pieces build on each other.
+    fn frees_core(&self, done: &'a Event) -> bool {
+        let starts_work = |it: &Segment| matches!(it.subject, Subject::Work(_));
+        !self.request.is_job
+            && (self.segments.last().is_some_and(starts_work) || self.request.is_others_work(done))
+    }
+
+    /// The request's arrival at a node whose timer was already running for another reason.
+    fn arrival_while_running(&self, fired: &Event, set: Option<&Event>) -> Option<&'a Event> {
+        let request = self.request;
+        let input = set.and_then(|it| request.run.input(it));
+        if input.is_some_and(|it| it.id >= request.issued.id && request.is_handled_by(it)) {
+            return None;
+        }
+        let arrival = request.arrival_before(fired)?;
+        set.is_none_or(|it| it.id < arrival.id).then_some(arrival)
+    }
+
+    /// Leaves the chain at an input that belongs to another request.
+    fn wait_for_turn(&mut self, input: &'a Event) -> &'a Event {
+        // If that input only reset a timer, the request had been waiting for the timer.
+        let timer = self.segments.last().filter(|it| {
+            it.kind == Timer && it.nodes[0] == input.node && !self.request.is_handled_by(input)
+        });
+        let (kind, subject) = timer.map_or((Queue, Subject::Turn), |it| (Timer, it.subject));
+        self.extend(Time::ZERO, kind, subject, [input.node; 2]);
+        self.rejoin(self.request.arrival_before(input), input.node)
+    }
+
+    /// Goes on from the request's arrival at `node` or at the fork, whichever came later.
+    fn rejoin(&mut self, arrival: Option<&'a Event>, node: NodeId) -> &'a Event {
+        let is_later = |fork: &Fork<'_>| arrival.is_none_or(|it| it.id < fork.arrival.id);
+        let fork = self.fork.take().filter(is_later);
+        let arrival = fork.map(|it| it.arrival).or(arrival);
+        let node = arrival.map_or(node, |it| it.node);
+        let arrival = arrival.unwrap_or(self.request.issued);
+        self.segments.retain(|it| it.to > arrival.at);
+        if let Some(first) = self.segments.last_mut() {
+            first.from = first.from.max(arrival.at);
+        }
+        // Messages that were under way anyway are not the request's: it was queued behind them.
+        if let Some(Fork { kept, .. }) = fork
+            && self.segments.iter().skip(kept).all(|it| it.kind != Timer)
+        {
+            self.segments.truncate(kept);
+        }
+        self.extend(arrival.at, Queue, Subject::Turn, [node; 2]);
+        arrival
+    }
+}
+
+/// Whether an event comes from outside the protocol.
+const fn is_action(event: &Event) -> bool {
+    matches!(
+        event.what,
+        EventKind::Ordered(_) | EventKind::Lifted(_) | EventKind::Repaired
+    )
+}

@@ -1,0 +1,194 @@
+//! A critical path in words: its segments, and whom its quorums did not wait for.
+
+use crate::run::regions::title_of;
+use quorumscope_core::engine::base::time::Span;
+use quorumscope_core::engine::model::protocol::{Kind, NodeId};
+use quorumscope_core::engine::network::latency::Latency;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::text::template::{capital, list};
+use quorumscope_core::export::critical_path::{CriticalPath, Segment, SegmentKind, Subject};
+use quorumscope_core::t;
+
+/// A longer list of nodes ends in a count.
+const MAX_NAMED: usize = 4;
+
+/// The name of a kind of segment.
+#[must_use]
+pub fn kind_title(kind: SegmentKind) -> &'static str {
+    match kind {
+        SegmentKind::Network => t!("Network"),
+        SegmentKind::Processing => t!("Processing"),
+        SegmentKind::Queue => t!("Queue"),
+        SegmentKind::Timer => t!("Timer"),
+    }
+}
+
+/// A duration, rounded unless that would make it zero.
+#[must_use]
+pub fn duration(span: Span) -> String {
+    let rounded = span.rounded();
+    if rounded == Span::ZERO { span } else { rounded }.to_string()
+}
+
+/// Describes the critical paths of one run.
+#[derive(Clone, Copy, Debug)]
+pub struct PathWords<'a> {
+    /// The run's scenario.
+    pub scenario: &'a Scenario,
+    /// Its kinds of message.
+    pub kinds: &'a [Kind],
+}
+
+impl PathWords<'_> {
+    fn region(self, node: NodeId) -> Option<String> {
+        match &self.scenario.latency {
+            Latency::Regions(regions) if regions.places.len() > 1 => title_of(regions, node),
+            _ => None,
+        }
+    }
+
+    fn node(self, id: NodeId) -> String {
+        let node = self.scenario.cast.short(id);
+        match self.region(id) {
+            Some(name) => t!("{node} in {name}", node, name),
+            None => node,
+        }
+    }
+
+    fn nodes(self, nodes: &[NodeId]) -> String {
+        let mut names = Vec::from_iter(nodes.iter().take(MAX_NAMED).map(|it| self.node(*it)));
+        let count = nodes.len() - names.len();
+        names.extend((count > 0).then(|| t!("{count} more", count)));
+        list(&names)
+    }
+
+    fn subject(self, segment: &Segment) -> String {
+        match segment.subject {
+            Subject::Message(transit, _) => {
+                let kind = self.kinds.get(usize::from(transit.kind));
+                kind.map_or("", |it| t(it.title)).into()
+            }
+            Subject::Work(name) | Subject::Timer(name) => t(self.scenario.spec.word(name)).into(),
+            Subject::Turn | Subject::Action => String::new(),
+        }
+    }
+
+    /// A segment's label in the bar.
+    #[must_use]
+    pub fn title(self, segment: &Segment) -> String {
+        let name = self.subject(segment);
+        match (segment.kind, segment.subject) {
+            (SegmentKind::Network, _) => name,
+            (_, Subject::Timer(_)) => capital(&t!("{name} timer", name)),
+            (kind, _) => kind_title(kind).into(),
+        }
+    }
+
+    /// Where a segment is: between regions, between nodes, or at a node.
+    #[must_use]
+    pub fn place(self, segment: &Segment) -> String {
+        let [from, to] = match segment.nodes.map(|it| self.region(it)) {
+            _ if segment.kind != SegmentKind::Network => return self.node(segment.nodes[0]),
+            [Some(from), Some(to)] if from != to => [from, to],
+            _ => segment.nodes.map(|it| self.scenario.cast.short(it)),
+        };
+        format!("{from} → {to}")
+    }
+
+    /// A segment in a sentence, and its quorum in another.
+    #[must_use]
+    pub fn describe(self, segment: &Segment) -> String {
+        let [sender, node] = segment.nodes.map(|it| self.node(it));
+        let (name, time) = (self.subject(segment), duration(segment.span()));
+        let sentence = match (segment.kind, segment.subject) {
+            (SegmentKind::Network, _) => t!(
+                "The {name} takes {time} from {sender} to {node}.",
+                name,
+                time,
+                sender,
+                node
+            ),
+            (SegmentKind::Processing, Subject::Message(..)) => {
+                t!("{node} processes the {name} for {time}.", node, name, time)
+            }
+            (SegmentKind::Processing, _) => t!("{node} works for {time}.", node, time),
+            (_, Subject::Message(..)) => t!(
+                "The {name} is queued at {node} for {time}.",
+                name,
+                node,
+                time
+            ),
+            (_, Subject::Timer(_)) => t!(
+                "{node} waits {time} for its {name} timer.",
+                node,
+                time,
+                name
+            ),
+            (_, Subject::Action) => t!(
+                "{node} waits {time} for a restart or another action.",
+                node,
+                time
+            ),
+            _ => t!(
+                "The request waits {time} for its turn at {node}.",
+                time,
+                node
+            ),
+        };
+        match self.quorum(segment) {
+            Some(quorum) => format!("{sentence} {quorum}"),
+            None => sentence,
+        }
+    }
+
+    fn quorum(self, segment: &Segment) -> Option<String> {
+        let (quorum, name) = (segment.quorum.as_ref()?, self.subject(segment));
+        let [sender, node] = segment.nodes.map(|it| self.scenario.cast.short(it));
+        Some(match &quorum.not_awaited[..] {
+            [] => t!(
+                "{node} waits for every {name}, and that of {sender} comes last.",
+                node,
+                name,
+                sender
+            ),
+            others => t!(
+                "{node} goes on after the {name} from {sender}, and does not wait for {some}.",
+                name,
+                sender,
+                node,
+                some = self.nodes(others)
+            ),
+        })
+    }
+
+    /// The longest segment, unless it is a message like the others, and whom the quorums left out.
+    #[must_use]
+    pub fn summary(self, path: &CriticalPath) -> String {
+        let quorums = self.quorums(path);
+        let longest = path.segments.iter().max_by_key(|it| it.span());
+        let longest = longest.filter(|it| it.kind != SegmentKind::Network || quorums.is_none());
+        let sentences = longest
+            .map(|it| self.describe(it))
+            .into_iter()
+            .chain(quorums);
+        Vec::from_iter(sentences).join(" ")
+    }
+
+    fn quorums(self, path: &CriticalPath) -> Option<String> {
+        // The servers' last quorum says more than the client's.
+        let all = path.segments.iter().filter(|it| it.quorum.is_some());
+        let last = all.max_by_key(|it| it.nodes[1] != path.op.client)?;
+        let (heard, spared) = (last.quorum.as_ref()?.heard.len(), path.never_awaited());
+        // A change of membership or a fast read has quorums of another size.
+        let sizes = self.scenario.quorums();
+        match sizes.filter(|it| (heard..=heard + 1).contains(&(it.quorum as usize))) {
+            Some(sizes) if !spared.is_empty() => Some(t!(
+                "A quorum is the fastest {quorum} of {n}, and none on this path waits for {some}.",
+                quorum = sizes.quorum,
+                n = sizes.n,
+                some = self.nodes(&spared)
+            )),
+            _ => self.quorum(last),
+        }
+    }
+}

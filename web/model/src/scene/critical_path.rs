@@ -1,0 +1,98 @@
+//! A critical path on the stage and in the diagram. Its messages are numbered as in its bar.
+
+use super::lane::Lane;
+use super::layout::Layout;
+use super::measure::{SMALL, width};
+use super::overlay::Overlay;
+use super::token::is_free;
+use super::{Ink, Scene};
+use crate::geometry::{Point, Rect};
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::export::critical_path::{CriticalPath, SegmentKind};
+
+/// A path with more messages has thin arrows without numbers.
+const MAX_NUMBERED: usize = 20;
+/// Where a number may stand on its arrow, best first.
+const POSITIONS: [f32; 7] = [0.5, 0.38, 0.62, 0.27, 0.73, 0.16, 0.84];
+
+impl Overlay for CriticalPath {
+    fn interval(&self) -> (Time, Time) {
+        (self.from, self.to)
+    }
+
+    fn on_stage(&self, scene: &mut Scene, layout: &Layout, taken: &mut Vec<Rect>) {
+        let mut numbers = Scene::default();
+        let is_numbered = is_numbered(self);
+        let weight = if is_numbered { 2.5 } else { 1.25 };
+        let hops = (self.segments.iter()).filter(|it| it.kind == SegmentKind::Network);
+        for (number, hop) in (1..).zip(hops) {
+            let Some(lane) = Lane::between(layout, hop.nodes[0], hop.nodes[1]) else {
+                continue;
+            };
+            for line in [lane.up_to(1.0), lane.head()] {
+                scene.path(line, None, Some((Ink::Accent, weight)));
+            }
+            let mut places = POSITIONS.iter().map(|it| badge(lane.at(*it), number));
+            let covers_node = |bounds: Rect| {
+                let mut dots = layout.nodes.iter().filter(|it| it.card.is_none());
+                dots.any(|it| bounds.inflate(it.radius).contains(it.at))
+            };
+            if is_numbered
+                && let Some(bounds) =
+                    places.find(|it| is_free(*it, layout, taken) && !covers_node(*it))
+            {
+                draw_badge(&mut numbers, bounds, number);
+                taken.push(bounds);
+            }
+        }
+        scene.append(&mut numbers);
+    }
+
+    fn on_diagram(&self, scene: &mut Scene, point: &dyn Fn(Time, NodeId) -> Point, left: f32) {
+        let (mut numbers, mut number, mut free_from) = (Scene::default(), 0, left);
+        let is_numbered = is_numbered(self);
+        let weight = if is_numbered { 3.0 } else { 1.5 };
+        for segment in &self.segments {
+            let is_hop = segment.kind == SegmentKind::Network;
+            number += u32::from(is_hop);
+            let from = point(segment.from, segment.nodes[0]);
+            let to = point(segment.to, segment.nodes[1]);
+            if to.x <= left {
+                continue;
+            }
+            let from = from.lerp(to, ((left - from.x) / (to.x - from.x).max(0.01)).max(0.0));
+            match segment.kind {
+                SegmentKind::Network => scene.line(from, to, Ink::Accent, weight),
+                SegmentKind::Processing => scene.line(from, to, Ink::Ink, 7.0),
+                SegmentKind::Queue => scene.line(from, to, Ink::Bad, 4.0),
+                SegmentKind::Timer => scene.line(from, to, Ink::Muted, 4.0).dashed(),
+            };
+            let bounds = badge(from.lerp(to, 0.5), number);
+            if is_numbered && is_hop && bounds.x >= free_from && from.distance(to) > 1.5 * bounds.w
+            {
+                draw_badge(&mut numbers, bounds, number);
+                free_from = bounds.right();
+            }
+        }
+        scene.append(&mut numbers);
+    }
+}
+
+fn is_numbered(path: &CriticalPath) -> bool {
+    let hops = path
+        .segments
+        .iter()
+        .filter(|it| it.kind == SegmentKind::Network);
+    hops.count() <= MAX_NUMBERED
+}
+
+fn badge(middle: Point, number: u32) -> Rect {
+    let across = width(&number.to_string(), SMALL, true) + 6.0;
+    Rect::from_center(middle, (across.max(16.0), 16.0))
+}
+
+fn draw_badge(scene: &mut Scene, bounds: Rect, number: u32) {
+    scene.rounded_rect(bounds, 8.0, Some(Ink::Accent), None);
+    scene.bold(bounds.center(), number.to_string(), SMALL, Ink::Paper);
+}

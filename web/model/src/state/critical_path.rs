@@ -1,0 +1,142 @@
+//! Chooses the response whose critical path is shown, and runs the trials of regions.
+
+use super::{Controller, SLICE_MS, Signal, State};
+use crate::edit::placement::{Placement, placement};
+use crate::scene::overlay::Overlay;
+use crate::ui::{BottomPanel, Target};
+use crate::view::critical_path::{PathPanel, Response};
+use quorumscope_core::analysis::outcome::slices::{Sliced, advance};
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::trace::event_log::RequestRecord;
+use quorumscope_core::engine::world::{World, issued_requests};
+use quorumscope_core::export::critical_path::{CriticalPath, Paths};
+use quorumscope_core::t;
+use std::rc::Rc;
+use std::task::Poll;
+
+/// During playback, a path stays for at least this many milliseconds, so that it can be read.
+const READING_MS: f64 = 1500.0;
+
+/// What is kept of a run while the panel is open.
+#[derive(Default)]
+pub(crate) struct PathState {
+    /// The scenario that the rest belongs to.
+    scenario: Option<Rc<Scenario>>,
+    /// The path, and the wall time since which it is shown.
+    shown: Option<(Rc<CriticalPath>, f64)>,
+    /// The same path, for the pictures.
+    pub(super) overlay: Option<Rc<dyn Overlay>>,
+    trials: Option<Sliced<'static, Option<Placement>>>,
+    placement: Option<Rc<Placement>>,
+    /// Whether the view still lacks the results of the trials.
+    pub(super) is_measuring: bool,
+}
+
+/// Keeps the panel "Where the time goes" up to date.
+pub struct CriticalPaths;
+
+impl Controller for CriticalPaths {
+    fn on(&self, state: &mut State, signal: Signal<'_>) {
+        match signal {
+            Signal::Refreshing => state.derived.path = refresh(state).map(Rc::new),
+            Signal::Advanced => run_trials(state),
+            _ => {}
+        }
+    }
+}
+
+fn run_trials(state: &mut State) {
+    let (stop, kept) = (state.deadline(SLICE_MS), &mut state.track.path);
+    while let Some(trials) = &mut kept.trials {
+        if let Poll::Ready(found) = advance(trials) {
+            (kept.trials, kept.placement) = (None, found.map(Rc::new));
+        } else if stop.passed() {
+            break;
+        }
+    }
+}
+
+/// The panel; `None` if it is closed, or would reveal what is hidden.
+fn refresh(state: &mut State) -> Option<PathPanel> {
+    let (ui, track) = (&state.ui, &mut state.track);
+    let is_secret =
+        ui.mode.hides_faults || ui.selection.viewpoint.is_some() || ui.withholds_chart();
+    if ui.bottom.panel != BottomPanel::Path || is_secret {
+        track.path = PathState::default();
+        return None;
+    }
+    let kept = &mut track.path;
+    if !(kept.scenario.as_ref()).is_some_and(|it| Rc::ptr_eq(it, &track.scenario)) {
+        (kept.scenario, kept.shown) = (Some(Rc::clone(&track.scenario)), None);
+        kept.trials = Some(Box::pin(placement(Rc::clone(&track.scenario))));
+    }
+    kept.is_measuring = kept.trials.is_some();
+    let panel = (track.session.reader()).with_world(|world| panel(state, world));
+    let (kept, path) = (&mut state.track.path, panel.path.clone().ok());
+    if kept.shown.as_ref().map(|it| it.0.op) != path.as_ref().map(|it| it.op) {
+        kept.shown = path.clone().map(|it| (it, state.environment.now_ms()));
+    }
+    kept.overlay = path.map(|it| it as Rc<dyn Overlay>);
+    Some(panel)
+}
+
+/// The responses to choose from: those of the selected client, or else all.
+fn responses<'a>(
+    state: &State,
+    world: &'a dyn World,
+) -> impl Iterator<Item = (Response, &'a RequestRecord)> + Clone {
+    let all = &world.event_log().asked[..];
+    let lists = match state.ui.selection.current {
+        Some(Target::Node(node)) if all.get(node.index()).is_some_and(|it| !it.is_empty()) => {
+            &all[node.index()..=node.index()]
+        }
+        _ => all,
+    };
+    let until = state.ui.hides_future().then(|| state.track.session.now());
+    lists.iter().flatten().filter_map(move |it| {
+        let (at, _) = it
+            .answered
+            .filter(|it| until.is_none_or(|now| it.0 <= now))?;
+        Some(((at, (it.op.client, it.op.number)), it))
+    })
+}
+
+fn panel(state: &State, world: &dyn World) -> PathPanel {
+    let (kept, now) = (&state.track.path, state.track.session.now());
+    let all = responses(state, world);
+    let wanted = match &kept.shown {
+        Some((path, since))
+            if state.playback.playing && state.environment.now_ms() - since < READING_MS =>
+        {
+            Some((path.to, (path.op.client, path.op.number)))
+        }
+        _ => state.ui.bottom.request.map(|it| (now, it)),
+    };
+    let chosen = (all.clone().find(|it| Some(it.0) == wanted))
+        .or_else(|| all.clone().filter(|it| it.0.0 >= now).min_by_key(|it| it.0))
+        .or_else(|| all.clone().max_by_key(|it| it.0));
+    let path = match (chosen, &kept.shown) {
+        (Some((_, record)), Some((path, _))) if path.op == record.op => Ok(Rc::clone(path)),
+        (Some(((at, _), record)), _) => (Paths::between(world, record.at, at).of(record))
+            .map(Rc::new)
+            .ok_or(t!("The events of this request are not in memory. The export of critical paths has them.")),
+        _ if world.scenario().cast.clients() == 0 => Err(t!("This run has no clients, so it has no responses.")),
+        _ => Err(t!("No request has a response so far.")),
+    };
+    let (chosen, keys) = (chosen.map(|it| it.0), all.clone().map(|it| it.0));
+    let slowest = all.max_by_key(|(response, record)| response.0.since(record.at));
+    let is_over = world.ended() || state.track.steady_since().is_some_and(|it| it <= now);
+    let is_lost = |it: &&RequestRecord| {
+        it.answered.is_none() && (is_over || it.failed.is_some_and(|(at, _)| at <= now))
+    };
+    let may_compare = !state.ui.hides_future();
+    PathPanel {
+        path,
+        previous: keys.clone().filter(|it| Some(*it) < chosen).max(),
+        next: keys.filter(|it| Some(*it) > chosen).min(),
+        slowest: slowest.map(|it| it.0).filter(|it| Some(*it) != chosen),
+        unanswered: issued_requests(world).filter(is_lost).count(),
+        placement: kept.placement.clone().filter(|_| may_compare),
+        is_measuring: kept.is_measuring,
+    }
+}

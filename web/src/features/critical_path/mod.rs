@@ -1,0 +1,184 @@
+//! "Where the time goes": the critical path of a response, as a bar and in words.
+
+mod regions;
+
+use crate::features::{Feature, Slot};
+use crate::widgets::{PageContext, icon_button};
+use quorumscope_core::engine::text::template::capital;
+use quorumscope_core::export::critical_path::{CriticalPath, SegmentKind, Subject};
+use quorumscope_core::t;
+use quorumscope_model::action::{Navigation, UiAction};
+use quorumscope_model::narration::critical_path::{PathWords, duration, kind_title};
+use quorumscope_model::state::Controller;
+use quorumscope_model::state::critical_path::CriticalPaths;
+use quorumscope_model::ui::{BottomPanel, Target};
+use quorumscope_model::view::critical_path::{PathPanel, Response};
+use std::rc::Rc;
+use web_sys::HtmlElement;
+use yew::prelude::*;
+
+pub(super) struct Entry;
+
+impl Feature for Entry {
+    fn style(&self) -> &'static str {
+        include_str!("style.css")
+    }
+
+    fn controller(&self) -> Option<&'static dyn Controller> {
+        Some(&CriticalPaths)
+    }
+
+    fn view(&self, slot: Slot, context: &PageContext) -> Option<Html> {
+        let is_open = context.view.ui.bottom.panel == BottomPanel::Path;
+        match (slot, context.view.path.as_deref()) {
+            (Slot::BottomBar, Some(panel)) => Some(chooser(context, panel)),
+            (Slot::Bottom, Some(panel)) => Some(contents(context, panel)),
+            (Slot::Bottom, None) if is_open => Some(html! {
+                <div class="critical-path"><p class="path-missing">{ t!("The critical path is not shown while a part of the run is hidden.") }</p></div>
+            }),
+            _ => None,
+        }
+    }
+}
+
+/// The response's latency, and the buttons that lead to other responses.
+fn chooser(context: &PageContext, panel: &PathPanel) -> Html {
+    let show = |response: Option<Response>| {
+        response.map_or_else(Callback::noop, |(at, request)| {
+            context.on_all(vec![
+                UiAction::ShowPathOf(request).into(),
+                Navigation::PauseAt(at).into(),
+            ])
+        })
+    };
+    let title = panel.path.as_ref().ok().map(|path| {
+        let name = context.view.operations(|it| it.name(path.op));
+        capital(&t!(
+            "{name} takes {time}",
+            name,
+            time = duration(path.to.since(path.from))
+        ))
+    });
+    html! {
+        <div class="path-chooser">
+            <b aria-live={if context.view.clock.playing { "off" } else { "polite" }}>{ title }</b>
+            { icon_button("left", t!("Previous response"), panel.previous.is_none(), show(panel.previous)) }
+            { icon_button("right", t!("Next response"), panel.next.is_none(), show(panel.next)) }
+            <button type="button" class="button bare" aria-disabled={panel.slowest.is_none().to_string()} onclick={show(panel.slowest)}>{ t!("Slowest") }</button>
+        </div>
+    }
+}
+
+fn contents(context: &PageContext, panel: &PathPanel) -> Html {
+    let path = match &panel.path {
+        Ok(path) => html! { <Breakdown context={context.clone()} path={Rc::clone(path)} /> },
+        Err(why) => html! { <p class="path-missing">{ *why }</p> },
+    };
+    let count = panel.unanswered;
+    html! {
+        <div class="critical-path">
+            { path }
+            <div class="path-more">
+                if count > 0 { <p>{ t!("{count:One request has|# requests have} no response, and so no path.", count) }</p> }
+                { panel.placement.as_ref().map(|it| regions::table(context, it, panel.is_measuring)) }
+            </div>
+        </div>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct BreakdownProps {
+    context: PageContext,
+    path: Rc<CriticalPath>,
+}
+
+/// The bar, the sum of each kind, and a sentence. Segments can be too narrow to hit, so the bar is
+/// one slider over them.
+#[function_component]
+fn Breakdown(BreakdownProps { context, path }: &BreakdownProps) -> Html {
+    let state = use_state_eq(|| None::<usize>);
+    let chosen = state.filter(|it| *it < path.segments.len());
+    let words = PathWords {
+        scenario: &context.view.scenario,
+        kinds: context.view.present.kinds,
+    };
+    let (act, shown) = (context.act.clone(), Rc::clone(path));
+    let choose = Callback::from(move |index: Option<usize>| {
+        let target = index
+            .and_then(|it| shown.segments.get(it))
+            .map(|it| match it.subject {
+                Subject::Message(transit, _) => Target::Message(transit.message, transit.to),
+                _ => Target::Node(it.nodes[0]),
+            });
+        state.set(index);
+        act.emit(UiAction::Hover(target).into());
+    });
+    let (index, last) = (chosen.unwrap_or(0), path.segments.len().saturating_sub(1));
+    let onkeydown = arrow_keys(index, last, choose.clone());
+    let on_tab = choose.clone();
+    let onfocus = Callback::from(move |event: FocusEvent| {
+        let bar = event.target_unchecked_into::<HtmlElement>();
+        if bar.matches(":focus-visible") == Ok(true) {
+            on_tab.emit(Some(index));
+        }
+    });
+    // What a finger has chosen stays until the bar loses the focus.
+    let onpointerleave = choose
+        .reform(move |event: PointerEvent| chosen.filter(|_| event.pointer_type() == "touch"));
+    let described = path.segments.get(index).map(|it| words.describe(it));
+    let kinds = SegmentKind::ALL
+        .into_iter()
+        .filter(|it| path.total(*it).0 > 0);
+    let totals = kinds.map(|kind| html! {
+        <li><i data-kind={kind.name()}></i>{ kind_title(kind) }{ " " }<b>{ duration(path.total(kind)) }</b></li>
+    });
+    html! {
+        <>
+            <div class="path-bar" role="slider" tabindex="0" aria-label={t!("Segment of the critical path")}
+                aria-valuemin="0" aria-valuemax={last.to_string()} aria-valuenow={index.to_string()} aria-valuetext={described.clone()}
+                {onkeydown} {onfocus} onblur={choose.reform(|_| None)} {onpointerleave}>
+                { segments(path, words, chosen, &choose) }
+            </div>
+            <ul class="path-totals">{ for totals }</ul>
+            <p class="path-sentence">{ chosen.and(described).unwrap_or_else(|| words.summary(path)) }</p>
+        </>
+    }
+}
+
+fn arrow_keys(
+    index: usize,
+    last: usize,
+    choose: Callback<Option<usize>>,
+) -> Callback<KeyboardEvent> {
+    Callback::from(move |event: KeyboardEvent| {
+        choose.emit(Some(match &*event.key() {
+            "ArrowRight" | "ArrowUp" => last.min(index + 1),
+            "ArrowLeft" | "ArrowDown" => index.saturating_sub(1),
+            "Home" => 0,
+            "End" => last,
+            _ => return,
+        }));
+        event.prevent_default();
+    })
+}
+
+fn segments(
+    path: &CriticalPath,
+    words: PathWords<'_>,
+    chosen: Option<usize>,
+    choose: &Callback<Option<usize>>,
+) -> Html {
+    let mut hops = 0;
+    let all = path.segments.iter().enumerate().map(|(index, segment)| {
+        let is_hop = segment.kind == SegmentKind::Network;
+        hops += u32::from(is_hop);
+        html! {
+            <div class={classes!((chosen == Some(index)).then_some("chosen"))} data-kind={segment.kind.name()}
+                style={format!("flex-grow:{}", segment.span().0)} onmouseover={choose.reform(move |_| Some(index))}>
+                <p>if is_hop { <i>{ hops }</i> }<b>{ words.title(segment) }</b><span>{ duration(segment.span()) }</span></p>
+                <small>{ words.place(segment) }</small>
+            </div>
+        }
+    });
+    all.collect()
+}
