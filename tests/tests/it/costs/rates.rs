@@ -39,11 +39,11 @@ fn processing_allows_one_request_for_the_messages_that_the_busiest_server_receiv
         assert_rates(
             &format!("n={n}&processing_ms=1"),
             &[
-                ("pbft", 2.0 * n - 1.0),
+                ("pbft&checkpoint_interval=1000", 2.0 * n - 1.0),
                 ("tendermint", 2.0 * n - 1.0 / n),
                 ("hotstuff&views_per_leader=1000", n),
                 (
-                    "raft&concurrency=1&heartbeat_ms=2000&election_min_ms=3000&election_max_ms=6000",
+                    "raft&heartbeat_ms=2000&election_min_ms=3000&election_max_ms=6000",
                     n,
                 ),
             ],
@@ -59,14 +59,14 @@ fn bandwidth_allows_one_request_for_the_bytes_that_the_leader_sends() {
         assert_rates(
             &format!("n={n}&bandwidth_mbit=8&request_bytes=1000"),
             &[
-                ("pbft", time(2.0 * 128.0, 128.0)),
+                ("pbft&checkpoint_interval=1000", time(2.0 * 128.0, 128.0)),
                 ("hotstuff&views_per_leader=1000", time(162.0 + 96.0, 128.0)),
                 (
                     "hotstuff&views_per_leader=1000&aggregate_signatures=false",
                     time(162.0 + 64.0 * quorum, 128.0),
                 ),
                 (
-                    "raft&concurrency=1&heartbeat_ms=2000&election_min_ms=3000&election_max_ms=6000",
+                    "raft&heartbeat_ms=2000&election_min_ms=3000&election_max_ms=6000",
                     time(48.0, 32.0),
                 ),
             ],

@@ -42,6 +42,17 @@ pub(crate) struct Transferee {
     pub(crate) timeout_now_sent: bool,
 }
 
+/// Which entries an AppendEntries carries.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Entries {
+    /// None: it is a heartbeat.
+    None,
+    /// All from the follower's nextIndex on.
+    Unacknowledged,
+    /// Only the last, on the assumption that the others will arrive (pipelining) [10].
+    Newest,
+}
+
 /// The leader's replication state for one follower.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct FollowerProgress {
@@ -220,7 +231,10 @@ impl Server {
         leader_state.last_appended.insert(op.session(), op.number);
         out.because(rules::APPEND, self.next_label());
         self.append_entry(Rc::new([op]), None, out);
-        self.broadcast_append(moment, out);
+        match self.context.has_limited_bandwidth() {
+            true => self.send_append(self.other_members(), Entries::Newest, moment, out),
+            false => self.broadcast_append(moment, out),
+        }
         self.advance_commit_index(moment, out);
     }
 
@@ -230,19 +244,19 @@ impl Server {
             return;
         };
         let others = Rc::clone(&leader_state.others);
-        self.send_append(others, true, moment, out);
+        self.send_append(others, Entries::Unacknowledged, moment, out);
     }
 
-    /// Sends AppendEntries; an empty one (a heartbeat) if `with_entries` is false. A follower whose
-    /// next entry is compacted gets InstallSnapshot instead.
+    /// Sends AppendEntries. A follower whose next entry is compacted gets InstallSnapshot instead.
     pub(crate) fn send_append(
         &mut self,
         to: Rc<[NodeId]>,
-        with_entries: bool,
+        entries: Entries,
         moment: &Moment,
         out: &mut Out<Raft>,
     ) {
         let all = self.broadcast_target();
+        let with_entries = entries != Entries::None;
         let Role::Leader(leader_state) = &mut self.role else {
             return;
         };
@@ -264,7 +278,8 @@ impl Server {
                 peer.unacked_since = Some(moment.monotonic());
             }
         }
-        let next = |node: &NodeId| leader_state.peers[node.index()].next_index;
+        let least = if entries == Entries::Newest { last } else { 0 };
+        let next = |node: &NodeId| leader_state.peers[node.index()].next_index.max(least);
         let upto = |next: u64| if with_entries { last } else { next - 1 };
         let Some(first) = to.first().map(next) else {
             return;
@@ -317,10 +332,10 @@ impl Server {
         let retransmit: Vec<NodeId> = others.clone().filter(retransmit).copied().collect();
         let idle: Vec<NodeId> = others.filter(idle).copied().collect();
         if !retransmit.is_empty() {
-            self.send_append(retransmit.into(), true, moment, out);
+            self.send_append(retransmit.into(), Entries::Unacknowledged, moment, out);
         }
         if !idle.is_empty() {
-            self.send_append(idle.into(), false, moment, out);
+            self.send_append(idle.into(), Entries::None, moment, out);
         }
         out.set_timer(Timer::Heartbeat, self.next_heartbeat_delay(now));
     }
@@ -397,7 +412,7 @@ impl Server {
                 let next_index = next.clamp(1, (peer.next_index - 1).max(1));
                 (peer.next_index, peer.outdated_rpc) = (next_index, leader_state.last_rpc);
                 out.because(rules::LOWER_NEXT_INDEX, self.log.label(next_index - 1));
-                self.send_append(Rc::new([from]), true, moment, out);
+                self.send_append(Rc::new([from]), Entries::Unacknowledged, moment, out);
             }
             None => {}
         }
