@@ -54,6 +54,7 @@ const LATER: &[&str] = &[
     "accountability",
     "tendermint",
     "hotstuff",
+    "consensus-costs",
 ];
 
 /// The identifiers of all chapters, by number. It links none of their text.
