@@ -3,6 +3,7 @@
 mod check;
 mod commands;
 mod compatibility;
+mod costs;
 mod describe;
 mod figures;
 mod input;

@@ -201,12 +201,14 @@ impl Outcome {
         }
     }
 
-    /// Adds what limits the throughput. In a run without faults, that is the main reason.
+    /// Adds what limits the throughput. That is the main reason if nothing else went wrong, or a
+    /// saturated server has left work undone.
     fn with_bottleneck(mut self, bottleneck: Option<Bottleneck>) -> Self {
-        if let Some(Bottleneck { says, .. }) = &bottleneck {
+        if let Some(Bottleneck { says, node, .. }) = &bottleneck {
             let Reason { fact, cause, .. } = &mut self.reason;
-            match self.kind {
-                OutcomeKind::Normal => {
+            match (self.kind, node) {
+                (OutcomeKind::Normal, _)
+                | (OutcomeKind::OutOfTime | OutcomeKind::Stuck, Some(_)) => {
                     (self.brief, *cause) = (joined(&[fact, says]), joined(&[says, cause]));
                 }
                 _ => *cause = joined(&[cause, says]),

@@ -4,7 +4,7 @@
 
 use crate::engine::base::time::Span;
 use crate::engine::model::knob::{Args, Value, defaults};
-use crate::engine::model::workload::{GAP, PLAIN, READS, REQUESTS};
+use crate::engine::model::workload::{GAP, READS, REQUESTS};
 use crate::systems::pbft;
 use serde::Serialize;
 
@@ -121,7 +121,7 @@ impl Default for Workload {
 
 impl From<Workload> for Args {
     fn from(workload: Workload) -> Self {
-        let mut args = defaults(PLAIN);
+        let mut args = defaults(pbft::SPEC.workload);
         let (requests, reads) = (workload.requests.into(), workload.reads_per_mille.into());
         args.0.insert(REQUESTS.name, Value::Number(requests));
         args.0.insert(GAP.name, Value::Span(workload.gap));

@@ -9,14 +9,13 @@ use quorumscope_core::engine::base::time::{Span, Time};
 use quorumscope_core::engine::model::decision::DELAY;
 use quorumscope_core::engine::model::spec::Spec;
 use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::systems::declared;
 use serde_json::{Value, json};
 
 /// The requests in flight, unless a flag gives them.
 const CONCURRENCY: u32 = 32;
 /// How many requests each identity of the client issues. The first warms the system up.
 const WAVES: u32 = 6;
-/// The factor on all timeouts, so that no queue is taken for a crash.
+/// The factor on all timers, so that no queue is taken for a crash or a loss.
 const PATIENCE: u64 = 100;
 
 #[derive(Clone, Copy, Default, PartialEq, clap::Args)]
@@ -91,7 +90,12 @@ impl Costs {
         else {
             return Ok(None);
         };
-        let mut scenario = timeouts::scaled(&loaded, declared::timeouts(spec.name), PATIENCE);
+        let timers = Vec::from_iter(
+            spec.knobs
+                .iter()
+                .map(|it| timeouts::Timeout::new(it.name, 0)),
+        );
+        let mut scenario = timeouts::scaled(&loaded, &timers, PATIENCE);
         // Heartbeats never end, so the time limit is raised only as far as needed.
         while scenario.until < Time::ZERO + Span::from_ms(10_000_000) {
             let world = runner.run(&scenario)?;
@@ -115,7 +119,7 @@ impl Costs {
             false => "\nProcessing is free here: set --processing-ms.",
         };
         format!(
-            "Responses/s: {count} requests in flight, batch size 1, and timeouts times {PATIENCE}.{free}"
+            "Responses/s: {count} requests in flight, batch size 1, and all timers times {PATIENCE}.{free}"
         )
     }
 }

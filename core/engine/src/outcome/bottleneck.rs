@@ -29,7 +29,8 @@ const CLIENT_GAIN: f64 = 1.3;
 pub(super) struct Bottleneck {
     /// Its name in reports.
     kind: &'static str,
-    node: Option<NodeId>,
+    /// The saturated server, if one is.
+    pub(super) node: Option<NodeId>,
     pub(super) says: String,
 }
 

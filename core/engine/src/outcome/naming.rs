@@ -144,6 +144,7 @@ fn action(scenario: &Scenario, action: &FaultInjection, nodes: &[NodeId]) -> Str
     let template = match behaviour {
         Some(_) if !nodes.is_empty() => "{who} as {who:a traitor|traitors} (“{how}”)",
         _ if has_lost_state(action) => "the loss of state[ of {who}]",
+        _ if action.args.number("capacity").is_some() => "the limited queue[ at {who}]",
         _ if action.corrupts_messages() => "the undetected corruption[ at {who}]",
         _ if action.args.flag("both") && !node("from").is_empty() && !node("to").is_empty() => {
             "{fault}[ of {amount}] between {from} and {to}"

@@ -49,6 +49,8 @@ fn a_full_document_is_read_and_written_back() {
     filled["workload"]["reads_per_mille"] = json!(0);
     filled["workload"]["arrivals"] = json!("closed");
     filled["workload"]["rate_per_s"] = json!(10);
+    filled["workload"]["concurrency"] = json!(1);
+    filled["workload"]["request_bytes"] = json!(0);
     filled["settings"]["tentative"] = json!(false);
     filled["settings"]["read_only"] = json!(false);
     filled["settings"]["reply_quorum"] = json!(false);

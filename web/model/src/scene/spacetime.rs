@@ -416,7 +416,7 @@ fn draw_lanes(scene: &mut Scene, labels: &mut Labels, sources: &Sources<'_>, gri
                 Align::End,
             );
             labels.reserve(rect(0.0, y - LINE / 2.0, grid.left(), LINE));
-        } else if y - last_label_y >= LINE {
+        } else if y - last_label_y >= LINE && y + LINE / 4.0 <= grid.size.1 - FOOTER {
             last_label_y = y;
             let name = sources.present.short(actor);
             let (size, margin) = match width(&name, 12.0, false) <= grid.left() - 9.0 {
