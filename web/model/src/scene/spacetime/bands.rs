@@ -47,10 +47,14 @@ pub(super) fn draw(scene: &mut Scene, figure: &Figure<'_>) -> Vec<PhaseLabel> {
         let (hue, shape) = style(figure.sources.present.spec, kind);
         let ink = Ink::Kind(hue);
         let (top, bottom) = (HEADER, figure.grid.size.1 - FOOTER);
-        rect(scene, (left, top), (right, bottom), ink, 0.07);
         // Phases overlap: each has a bar of its own.
-        let lane = lanes.iter().position(|end| *end <= left).unwrap_or(0);
-        lanes[lane] = right;
+        let free = lanes.iter().position(|end| *end <= left);
+        let lane = free.unwrap_or(0);
+        // The tints of many concurrent requests would add up, and hide the arrows.
+        if free.is_some() {
+            rect(scene, (left, top), (right, bottom), ink, 0.07);
+            lanes[lane] = right;
+        }
         let bar = top - BAR_HEIGHT * (lane + 1) as f32;
         rect(scene, (left, bar), (right, bar + BAR_HEIGHT), ink, 0.95);
         let kinds = figure.sources.present.kinds;
