@@ -18,7 +18,6 @@ test('a processing time and a bandwidth are settings that a reload keeps', async
   assert.equal(await note.count(), 0);
   await page.reload();
   await hasStarted(page);
-  await openPanel(page, 'All settings');
   assert.equal(await page.locator('#bandwidth_mbit').inputValue(), '2.5');
 });
 

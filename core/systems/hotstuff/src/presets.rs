@@ -105,7 +105,7 @@ const UPLINK: Preset = Preset {
     story: "An experiment by Berger, Ben Toumia and Reiser (2024): one leader sends each block of 400 \
         operations, with its quorum certificate, to 127 replicas. To keep the run small, one request \
         stands for 400 operations.",
-    watch: "The leader's uplink needs 0.75 s for a block, which allows about 530 operations a second. \
+    watch: "The leader's uplink needs 0.75 s for a block of 400, which allows about 530 operations a second. \
         Turn on signature aggregation in the settings, and it needs 0.53 s.",
     document: r#"
 {

@@ -183,7 +183,7 @@ impl PathWords<'_> {
         let sizes = self.scenario.quorums();
         match sizes.filter(|it| (heard..=heard + 1).contains(&(it.quorum as usize))) {
             Some(sizes) if !spared.is_empty() => Some(t!(
-                "A quorum is the fastest {quorum} of {n}, and none on this path waits for {some}.",
+                "A quorum is the fastest {quorum} of {n}, so this path does not wait for {some}.",
                 quorum = sizes.quorum,
                 n = sizes.n,
                 some = self.nodes(&spared)

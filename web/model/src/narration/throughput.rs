@@ -110,9 +110,9 @@ impl Conditions {
                 bytes
             )
         });
-        let assumed = self.is_assumed.then(|| {
-            t!("Set a processing time to measure with that and with your latency.").into()
-        });
+        let assumed = self
+            .is_assumed
+            .then(|| t!("These times are assumed: set a processing time to use your own.").into());
         Vec::from_iter([Some(load), uplink, assumed].into_iter().flatten()).join(" ")
     }
 }

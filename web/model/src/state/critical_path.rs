@@ -129,7 +129,8 @@ fn panel(state: &State, world: &dyn World) -> PathPanel {
     let is_lost = |it: &&RequestRecord| {
         it.answered.is_none() && (is_over || it.failed.is_some_and(|(at, _)| at <= now))
     };
-    let may_compare = !state.ui.hides_future();
+    // In a lesson, the trials would answer the questions of later steps.
+    let may_compare = !state.ui.hides_future() && state.ui.place.study.is_none();
     PathPanel {
         path,
         previous: keys.clone().filter(|it| Some(*it) < chosen).max(),

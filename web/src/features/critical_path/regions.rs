@@ -47,7 +47,7 @@ pub(super) fn table(context: &PageContext, placement: &Placement, is_stale: bool
     let time = figure(placement.median);
     let current = match context.view.scenario.cast.clients() {
         1 => t!("Median: {time}", time),
-        _ => t!("Worst median: {time}", time),
+        _ => t!("Slowest client's median: {time}", time),
     };
     let crashes = regions().map(|it| {
         let label = |time| t!("Crash the servers in {name}: {time}", name = it.title, time);
