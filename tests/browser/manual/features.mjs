@@ -34,6 +34,7 @@ claims: all_answered
 export const PICTURES = {
   page: { path: '?t=0.124' },
   'pbft-traitor': { path: '?autoplay=0&speed=55', width: 1180, height: 800, see: addTraitors, gif: animation },
+  'critical-path': { path: '?preset=round-the-world&view=path&autoplay=0', see: (page) => page.locator('.path-regions[aria-busy=false]').waitFor() },
   'lesson-editor': { path: '?autoplay=0&lesson-editor', width: 1100, height: 740, see: editLesson },
   checker: { path: '?checker', width: 1100, height: 670, see: markClass },
   'exam-sheet': { path: '?protocol=logical&preset=named-events&autoplay=0', see: showSheets, crop: 'main' },

@@ -86,7 +86,7 @@ pub(crate) const MEASURED: &[Visit] = &[
         .limit(35_200),
     Visit::new("the world map", &[&["atlas", lab::LAND]])
         .after(&[START, PLAYER, FIRST_SCREEN])
-        .limit(19_400),
+        .limit(21_300),
     Visit::new("the worker", &[&["worker.js", WORKER]]),
     Visit::new("the JavaScript engine of labs", &[&[lab::ENGINE]]).limit(322_000),
     Visit::new("the modules of Node.js", &[&[lab::POLYFILLS]]).limit(36_300),
