@@ -110,7 +110,8 @@ impl Replica {
             let digest = digest(&batch);
             let above = self.last_executed + 1..=self.log.high_watermark();
             let taken = |at: &u64| self.log.get(*at).and_then(Slot::digest);
-            if !self.active || above.clone().any(|at| taken(&at) == Some(digest)) {
+            let mut slots = self.log.after(self.last_executed).iter();
+            if !self.active || slots.any(|it| it.digest() == Some(digest)) {
                 continue;
             }
             let Some(free) = above.clone().find(|at| taken(at).is_none()) else {
