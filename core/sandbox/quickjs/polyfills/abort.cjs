@@ -46,9 +46,11 @@ class AbortSignal {
     return signal;
   }
 
-  /** @param {string} type @param {Listener} listener */
-  addEventListener(type, listener) {
-    if (type === 'abort') this.#listeners.add(listener);
+  /** @param {string} type @param {Listener} listener @param {{signal?: AbortSignal}} [options] */
+  addEventListener(type, listener, options) {
+    if (type !== 'abort' || options?.signal?.aborted) return;
+    this.#listeners.add(listener);
+    options?.signal?.addEventListener('abort', () => this.#listeners.delete(listener));
   }
 
   /** @param {string} type @param {Listener} listener */

@@ -1,7 +1,7 @@
 // The methods of a timer. A timer stays a number, which a program can compare, store and send, so
-// they are methods of all numbers.
+// they are methods of all numbers. The runtime itself has `close`.
 
-const { clearTimer, emit, hint, timers, watchTimers } = require('sandbox:runtime');
+const { emit, hint, timers, watchTimers } = require('sandbox:runtime');
 
 /** A number cannot keep its callback alive, so only this many timers can be refreshed after firing. */
 const MAX_FIRED = 1000;
@@ -44,7 +44,6 @@ const chained = (action) => /** @this {number} */ function () {
 // A server runs until the end of the run, so `unref` changes nothing but `hasRef`.
 const methods = {
   refresh: chained(refresh),
-  close: chained(clearTimer),
   ref: chained((id) => unreferenced.delete(id)),
   unref: chained((id) => unreferenced.add(id)),
   hasRef() {

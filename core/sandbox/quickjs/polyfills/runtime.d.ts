@@ -7,7 +7,6 @@ declare module 'sandbox:runtime' {
   export const stdout: Stream;
   export const stderr: Stream;
   export const timers: Map<number, Timer>;
-  export function clearTimer(id: number): void;
   export function emit(line: string): void;
   export function format(value: unknown): string;
   export function formatAll(values: unknown[]): string;
@@ -17,5 +16,4 @@ declare module 'sandbox:runtime' {
   export function watchTimers(listener: (id: number, timer?: Timer) => void): void;
 }
 
-declare module '@ungap/structured-clone';
 declare module 'path-browserify';

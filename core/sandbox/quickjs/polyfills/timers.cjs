@@ -1,6 +1,7 @@
 // The modules `timers` and `timers/promises`.
 
 const { provide } = require('sandbox:runtime');
+const { abortError } = require('./abort-error.cjs');
 
 const { setTimeout, setInterval, setImmediate, clearTimeout, clearInterval, clearImmediate } = globalThis;
 
@@ -9,8 +10,7 @@ function sleep(ms, value, { signal } = {}) {
   return new Promise((resolve, reject) => {
     const abort = () => {
       clearTimeout(timer);
-      const error = new Error('The operation was aborted', { cause: signal?.reason });
-      reject(Object.assign(error, { name: 'AbortError', code: 'ABORT_ERR' }));
+      reject(abortError(signal));
     };
     const timer = setTimeout(() => {
       signal?.removeEventListener('abort', abort);

@@ -25,6 +25,8 @@ provide('util', {
   promisify: Object.assign(promisify, { custom: CUSTOM }),
   /** @param {unknown[]} values */
   format: (...values) => formatAll(values),
+  /** @param {unknown} _options @param {unknown[]} values */
+  formatWithOptions: (_options, ...values) => formatAll(values),
   inspect: Object.assign(
     (/** @type {unknown} */ value) => (typeof value === 'string' ? `'${value}'` : format(value)),
     { custom: Symbol.for('nodejs.util.inspect.custom'), defaultOptions: {} },

@@ -11,7 +11,7 @@ use anyhow::{Result, ensure};
 use crate::{PACKAGE_VARIABLE, install, sha256};
 
 /// The hash of the files that [`PACKAGES`] lists, in that order.
-const SHA256: &str = "4bd246a9e878e9e11ce2a4943f082f3bee69a07d1658396ad54c4b7cd9b1febe";
+const SHA256: &str = "d4a32aa862fd9bf36653a6c6b1d48ca433f246022f78f4bf025f2dbaae5af967";
 const BANNER: &str = "// Modules of Node.js for programs in the sandbox; see lab-licences.txt.";
 
 /// An npm package.
@@ -62,17 +62,6 @@ const PACKAGES: &[Source] = &[
         files: &[("dequal", "dist/index.js")],
     },
     Source {
-        name: "@ungap/structured-clone",
-        version: "1.4.1",
-        licence: "LICENSE",
-        files: &[
-            ("./types.js", "cjs/types.js"),
-            ("./serialize.js", "cjs/serialize.js"),
-            ("./deserialize.js", "cjs/deserialize.js"),
-            ("@ungap/structured-clone", "cjs/index.js"),
-        ],
-    },
-    Source {
         name: "@noble/hashes",
         version: "1.8.0",
         licence: "LICENSE",
@@ -96,8 +85,20 @@ macro_rules! files {
 
 /// The files that make modules and globals of the packages, or stand in where none fits.
 const OWN_FILES: &[(&str, &str)] = files![
-    "abort", "assert", "buffer", "clone", "crypto", "events", "fs", "handles", "hashes", "path",
-    "text", "timers", "util"
+    "abort",
+    "abort-error",
+    "assert",
+    "buffer",
+    "clone",
+    "crypto",
+    "events",
+    "fs",
+    "handles",
+    "hashes",
+    "path",
+    "text",
+    "timers",
+    "util"
 ];
 
 /// The polyfills, ready to ship.

@@ -5,12 +5,12 @@ import { consoleGlobal, format, formatAll, stderr, stdout } from './console.js';
 import { emit, hint } from './output.js';
 import { performanceGlobal, processGlobal } from './process.js';
 import { LineSource } from './stdin.js';
-import { clearTimer, random, timers, watchTimers } from './timers.js';
+import { random, timers, watchTimers } from './timers.js';
 
 const POLYFILLED = 'assert assert/strict buffer crypto events fs fs/promises path timers timers/promises util';
 /** These would reach outside the server. */
 const OUTSIDE = 'child_process cluster dgram dns http http2 https inspector net sqlite tls worker_threads';
-const LEFT_OUT = 'async_hooks constants diagnostics_channel domain punycode querystring repl stream string_decoder test tty v8 vm zlib';
+const LEFT_OUT = 'async_hooks constants diagnostics_channel domain punycode querystring repl stream string_decoder test v8 vm zlib';
 
 const readline = { createInterface: () => new LineSource('line', '') };
 /** @type {Map<string, object>} */
@@ -21,12 +21,13 @@ const builtins = new Map(Object.entries({
   process: processGlobal,
   readline,
   'readline/promises': readline,
+  tty: { isatty: () => false },
 }));
 
 /** @type {Map<string, unknown>} The exports of each file of the polyfills, which programs cannot ask for. */
 const polyfills = new Map();
 polyfills.set('sandbox:runtime', {
-  clearTimer, emit, format, formatAll, hint, random, stderr, stdout, timers, watchTimers, provide: builtins.set.bind(builtins),
+  emit, format, formatAll, hint, random, stderr, stdout, timers, watchTimers, provide: builtins.set.bind(builtins),
 });
 
 /** Runs a file of the polyfills, after those that it requires. @param {string} name @param {string} source */

@@ -11,7 +11,7 @@ import { describe, parse, stringify, takeOutput } from './output.js';
 import { performanceGlobal, processGlobal, startProcess } from './process.js';
 import { setSecret } from './signatures.js';
 import { receive } from './stdin.js';
-import { clearTimer, fire, random, setMoment, setTimer } from './timers.js';
+import { clearTimer, closeTimer, fire, random, setMoment, setTimer } from './timers.js';
 
 /** @import { Callback } from './cluster.js' */
 
@@ -55,6 +55,7 @@ function backtrace() {
 
 Error.stackTraceLimit = 20;
 Math.random = random;
+Object.defineProperty(Number.prototype, 'close', { value: closeTimer, writable: true, configurable: true });
 Object.assign(globalThis, {
   global: globalThis,
   console: consoleGlobal,

@@ -11,7 +11,7 @@ let seedHigh = 0;
 let seedLow = 0;
 let draws = 0;
 let lastTimer = 0;
-/** @type {Map<number, {callback: Callback, args: unknown[], ms: number, repeats: boolean}>} */
+/** @type {Map<number, {callback: Callback, args: unknown[], ms: number, repeats: boolean, receiver?: object}>} */
 export const timers = new Map();
 /** @type {Callback | undefined} */
 let timerWatcher;
@@ -49,10 +49,20 @@ export function setTimer(repeats, callback, delay, ...args) {
   return lastTimer;
 }
 
-/** @param {number} id */
-export function clearTimer(id) {
+/** @param {any} timer Its number, also as a string or as the `this` of its callback. */
+export function clearTimer(timer) {
+  const id = typeof timer === 'string' || (typeof timer === 'object' && timer instanceof Number) ? +timer : timer;
   if (timers.delete(id)) emit(`clear\t${id}`);
   timerWatcher?.(id);
+}
+
+/**
+ * The method `close` of a timer. Its name is too common to ask for a polyfill, as the others do.
+ * @this {number}
+ */
+export function closeTimer() {
+  clearTimer(this);
+  return this;
 }
 
 /** @param {number} id */
@@ -63,6 +73,8 @@ export function fire(id) {
     timers.delete(id);
     timerWatcher?.(id, timer);
   }
-  timer.callback.apply(undefined, timer.args);
+  // An object keeps the fields that the callback sets on `this` until its next call.
+  timer.receiver ??= Object(id);
+  timer.callback.apply(timer.receiver, timer.args);
   if (timer.repeats && timers.has(id)) emit(`timer\t${id}\t${timer.ms}`);
 }

@@ -279,3 +279,104 @@ fn listeners_of_the_process_are_called_or_reported() {
     assert!(log(&step)[0].contains("never called"));
     assert_eq!(log(&step)[1..], ["0"]);
 }
+
+#[test]
+fn a_timer_is_cancelled_in_every_way() {
+    for cancel in ["timer.close()", "clearTimeout(String(+timer))"] {
+        let (_, step) = start(&format!("const timer = setTimeout(() => {{}}); {cancel};"));
+        assert!(step.outputs.contains(&Output::ClearTimer(1)), "{cancel}");
+    }
+    for mode in ["", "'use strict';"] {
+        for cancel in ["clearInterval(this)", "this.close()"] {
+            let (mut process, _) = start(&format!(
+                "setInterval(function () {{ {mode} if (this.hasFired) {cancel}; this.hasFired = true; }}, 5);"
+            ));
+            let [first, second] = [0, 1].map(|seed| fire(&mut process, 1, seed));
+            assert_eq!(first.outputs, [Output::SetTimer { id: 1, ms: 5 }]);
+            assert_eq!(second.outputs, [Output::ClearTimer(1)], "{mode}{cancel}");
+        }
+    }
+}
+
+#[test]
+fn a_wait_for_events_ends_and_leaves_no_listener() {
+    for (wait, then, result) in [
+        ("once(e, 'a', stop)", "stop.abort()", "AbortError"),
+        (
+            "once(e, 'a', { signal: AbortSignal.abort() })",
+            "",
+            "AbortError",
+        ),
+        (
+            "once(e, 'a')",
+            "e.emit('error', RangeError())",
+            "RangeError",
+        ),
+        ("once(stop.signal, 'abort')", "stop.abort()", ""),
+        (
+            "read(stop)",
+            "e.emit('a', 1); stop.abort(); e.emit('a', 2)",
+            "1,AbortError",
+        ),
+        ("read({ signal: AbortSignal.abort() })", "", "AbortError"),
+        ("read()", "e.emit('error', RangeError())", "RangeError"),
+        (
+            "read({ close: ['end'] })",
+            "e.emit('a', 1); e.emit('end')",
+            "1",
+        ),
+        ("(e.all = on(e, 'a')).next()", "e.all.return()", ""),
+    ] {
+        let (_, step) = start(&format!(
+            "const {{ EventEmitter, on, once }} = require('events');
+             const [e, stop, seen] = [new EventEmitter(), new AbortController(), []];
+             const read = async (options) => {{ for await (const args of on(e, 'a', options)) seen.push(args); }};
+             {wait}.catch((error) => seen.push(error.name)).then(() => console.log(e.eventNames().length + ':' + seen));
+             {then};"
+        ));
+        assert_eq!(log(&step), [format!("0:{result}")], "{wait}; {then}");
+    }
+}
+
+#[test]
+fn a_clone_keeps_the_shape_of_its_original() {
+    assert_values(&[
+        (
+            "(c => Object.keys(c) + ' ' + c.length)(structuredClone([Object.assign([, 1, ,], { base: 2 })])[0])",
+            "1,base 3",
+        ),
+        (
+            "(b => (([x, y]) => [x.buffer === y.buffer, x.buffer !== b, x.length, y.byteOffset])(structuredClone([new Int16Array(b), new DataView(b, 2)])))(new ArrayBuffer(4)).join()",
+            "true,true,2,2",
+        ),
+        (
+            "(c => [c, c.cause])(structuredClone(RangeError('a', { cause: 1 }))).join()",
+            "RangeError: a,1",
+        ),
+        (
+            "(([d, r, n, o]) => [+d, r, typeof n, n, o.x, o.constructor.name])(structuredClone([new Date(5), /a/g, Object(1n), new (class { x = 2 })])).join()",
+            "5,/a/g,object,1,2,Object",
+        ),
+        (
+            "Object.keys(structuredClone({ ['__proto__']: {} })).join()",
+            "__proto__",
+        ),
+        (
+            "[() => {}, Promise.resolve()].map((it) => { try { structuredClone(it); } catch (error) { return error.name; } }).join()",
+            "DataCloneError,DataCloneError",
+        ),
+    ]);
+    assert_stops(
+        SMALL,
+        Exception,
+        &[("structuredClone(Symbol());", "could not be cloned")],
+    );
+}
+
+#[test]
+fn logging_packages_find_what_they_use() {
+    assert_values(&[
+        ("require('node:tty').isatty(2)", "false"),
+        ("require('util').formatWithOptions({}, '%d!', 1)", "1!"),
+    ]);
+}
