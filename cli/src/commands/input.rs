@@ -1,6 +1,9 @@
 //! Where a scenario comes from: a file, a link, standard input or a preset.
 
-mod program;
+mod main_file;
+pub(super) mod program;
+
+pub(super) use main_file::MainFile;
 
 use super::style;
 use clap::builder::{PossibleValuesParser, TypedValueParser};
@@ -56,6 +59,15 @@ impl Input {
 
     /// The same, and the link that it was read from, if any.
     pub(super) fn read_with_link(&self) -> Result<(Scenario, Option<String>), String> {
+        self.read_all().map(|(scenario, link, _)| (scenario, link))
+    }
+
+    /// The scenario, and where its program's main file is.
+    pub(super) fn read_with_main(&self) -> Result<(Scenario, MainFile), String> {
+        self.read_all().map(|(scenario, _, main)| (scenario, main))
+    }
+
+    fn read_all(&self) -> Result<(Scenario, Option<String>, MainFile), String> {
         let (mut scenario, link) = match (&self.source.scenario, self.source.preset) {
             (Some(input), _) => scenario(input)?,
             (None, Some(preset)) => {
@@ -64,12 +76,13 @@ impl Input {
             }
             (None, None) => (Scenario::default(), None),
         };
-        if let Some(code) = program::read(&self.code)? {
+        let (code, main) = program::read(&self.code)?.unzip();
+        if let Some(code) = code {
             scenario = scenario
                 .with_code(&code)
                 .map_err(|problem| problem.to_string())?;
         }
-        Ok((scenario, link))
+        Ok((scenario, link, main.unwrap_or_default()))
     }
 }
 

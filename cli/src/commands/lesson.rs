@@ -1,8 +1,9 @@
-//! `quorumscope lesson`: start a lesson, check it, query its runs, and make its links.
+//! `quorumscope lesson`: start a lesson, check it, query its runs, test a program, and make its links.
 
 mod check;
 pub(super) mod files;
 mod show;
+mod test;
 mod variants;
 
 use super::link::Page;
@@ -24,6 +25,8 @@ pub(crate) enum Command {
     Check(check::Args),
     /// Print a step's text with its figures filled in, or the values of queries on its runs
     Show(show::Args),
+    /// Test a program against a lab, as the page does
+    Test(test::Args),
     /// Print a link that contains a lesson or course, with its images
     Link {
         /// A lesson or course file
@@ -43,6 +46,7 @@ impl Command {
         let text = match self {
             Self::Check(args) => return args.perform(),
             Self::Show(args) => return args.perform(),
+            Self::Test(args) => return args.perform(),
             Self::Variants(args) => return args.perform(),
             Self::New { from: None } => TEMPLATE.to_owned(),
             Self::New { from: Some(name) } => copy(&name)?,

@@ -10,7 +10,7 @@ mod summary;
 mod timeline;
 pub(super) mod warnings;
 
-use super::input::Input;
+use super::input::{Input, MainFile};
 use super::limits::{Exceeded, Limits};
 use super::link::Page;
 use super::runner::Runner;
@@ -54,12 +54,12 @@ type Printed = Result<Box<dyn World>, Exceeded>;
 
 impl Args {
     pub(super) fn perform(self, allocated: fn() -> usize) -> Outcome {
-        let mut scenario = self.input.read()?;
+        let (mut scenario, main) = self.input.read_with_main()?;
         scenario.seed = self.seed.unwrap_or(scenario.seed);
         let runner = Runner::new(self.limits, allocated);
         let for_people = self.summary || !self.json && !self.trace && io::stdout().is_terminal();
         let printed = match (for_people, self.trace) {
-            (true, _) => print_summary(&scenario, runner, &self.page)?,
+            (true, _) => print_summary(&scenario, runner, &self.page, &main)?,
             (_, true) => print_trace(&scenario, runner)?,
             _ => print_report(&scenario, runner)?,
         };
@@ -68,10 +68,11 @@ impl Args {
             Err(exceeded) => return Ok(exceeded.exit()),
         };
         if self.log {
-            console::print(world.as_ref());
+            console::print(world.as_ref(), &main);
         }
         warnings::warn(world.as_ref(), Time::NEVER);
         if !for_people {
+            console::note_bundling(world.as_ref(), &main);
             warnings::note_stall(world.as_ref());
         }
         let kept = world.properties().iter().all(PropertyStatus::holds);
@@ -79,11 +80,16 @@ impl Args {
     }
 }
 
-fn print_summary(scenario: &Scenario, runner: Runner, page: &Page) -> Result<Printed, String> {
+fn print_summary(
+    scenario: &Scenario,
+    runner: Runner,
+    page: &Page,
+    main: &MainFile,
+) -> Result<Printed, String> {
     let mut moments = Moments::default();
     let run = runner.follow(scenario, |world, events| moments.read(world, events));
     if let Ok(world) = &run {
-        let text = summary::summary(scenario, world.as_ref(), &moments, page);
+        let text = summary::summary(scenario, world.as_ref(), &moments, page, main);
         print(|_| style::print(&text))?;
     }
     Ok(run)

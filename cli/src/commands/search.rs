@@ -1,6 +1,6 @@
 //! `quorumscope search`: looks for a counterexample, and shrinks it.
 
-use super::input::Input;
+use super::input::{Input, MainFile};
 use super::link::Page;
 use super::progress::{Progress, speed};
 use super::run::warnings::warn_of_ignored;
@@ -80,7 +80,7 @@ impl Args {
         if self.workers.shard.is_some() && self.runs.is_none() {
             return Err("--shard needs --runs, the number of runs of all shards together".into());
         }
-        let scenario = self.input.read()?;
+        let (scenario, main) = self.input.read_with_main()?;
         let mut search = Search::new(&scenario).against(removable_rules(scenario.spec.name));
         search.guaranteed_only = self.guaranteed_only;
         let mut document = search.to_value();
@@ -108,7 +108,7 @@ impl Args {
             );
         }
         let (began, mut coverage) = (Instant::now(), Coverage::default());
-        if self.explore(&search, &mut coverage)? {
+        if self.explore(&search, &main, &mut coverage)? {
             return Ok(status(1));
         }
         let runs = coverage.runs;
@@ -131,7 +131,12 @@ impl Args {
     }
 
     /// Runs the trials and prints their counterexamples; returns whether there were any.
-    fn explore(&self, search: &Search, coverage: &mut Coverage) -> Result<bool, String> {
+    fn explore(
+        &self,
+        search: &Search,
+        main: &MainFile,
+        coverage: &mut Coverage,
+    ) -> Result<bool, String> {
         let runs = self.runs.unwrap_or(MAX_RUNS);
         let time = self.seconds.or(self.runs.is_none().then_some(USUAL_TIME));
         let (began, document) = (Instant::now(), search.to_value());
@@ -168,7 +173,9 @@ impl Args {
             if let Some(finding) = finding {
                 progress = Progress::new(false);
                 is_decided.store(!self.all, Ordering::Relaxed);
-                outcome = self.report(search, &finding, &mut is_read).map(|()| true);
+                outcome = self
+                    .report(search, main, &finding, &mut is_read)
+                    .map(|()| true);
             }
             if outcome == Ok(false)
                 || self.all && is_read && outcome.is_ok() && !is_late() && !must_stop()
@@ -204,7 +211,13 @@ impl Args {
 
     /// Shrinks a finding, prints its scenario, and explains it on standard error. Clears `is_read`
     /// if standard output has been closed.
-    fn report(&self, search: &Search, finding: &Value, is_read: &mut bool) -> Result<(), String> {
+    fn report(
+        &self,
+        search: &Search,
+        main: &MainFile,
+        finding: &Value,
+        is_read: &mut bool,
+    ) -> Result<(), String> {
         let finding = Finding::from_value(finding).map_err(|problem| problem.to_string())?;
         let (shrinking, is_minimal) = self.shrink(search, &finding);
         let rules = removable_rules(search.scenario.spec.name);
@@ -229,15 +242,19 @@ impl Args {
             eprintln!("{label}");
         }
         if let Some(example) = example.filter(|_| !self.all) {
-            self.explain(&example);
+            self.explain(&example, main);
         }
         Ok(())
     }
 
-    fn explain(&self, example: &Counterexample) {
+    fn explain(&self, example: &Counterexample, main: &MainFile) {
         eprintln!("Shrunk, it has these steps:");
         for step in &example.steps {
-            eprintln!("{:>14}  {}", step.at.to_string(), style::plain(&step.text));
+            eprintln!(
+                "{:>14}  {}",
+                step.at.to_string(),
+                style::plain(&main.with_path(&step.text))
+            );
         }
         let bug = match example.scenario.spec.is_programmable() {
             true => "The workload requires this property, so this is a bug in the program.",

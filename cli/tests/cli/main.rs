@@ -9,6 +9,7 @@ mod figures;
 mod input;
 #[cfg(unix)]
 mod interrupt;
+mod lab;
 mod lesson;
 mod programs;
 mod run;

@@ -9,7 +9,7 @@ const ECHO: &str = "import { on, reply } from 'quorumscope';
     on('echo', (msg) => reply(msg, { echo: msg.body.echo }));";
 
 /// A new folder with these files.
-fn folder(name: &str, files: &[(&str, &str)]) -> PathBuf {
+pub(crate) fn folder(name: &str, files: &[(&str, &str)]) -> PathBuf {
     let root = Path::new(env!("CARGO_TARGET_TMPDIR"))
         .join("code")
         .join(name);
@@ -29,7 +29,7 @@ fn run(folder: &Path, code: &[&str]) -> Output {
     command.output().expect("it ends by itself")
 }
 
-fn errors(output: &Output) -> String {
+pub(crate) fn errors(output: &Output) -> String {
     String::from_utf8_lossy(&output.stderr).into()
 }
 
@@ -174,6 +174,42 @@ fn what_cannot_run_is_named() {
         assert!(errors(&output).contains(cause), "{}", errors(&output));
     }
     assert!(program_error(&run(&root, &["go/main.go"])).contains("main.go is Go"));
+}
+
+#[test]
+fn the_bundling_command_has_the_path_as_it_was_typed() {
+    let files = [
+        ("src/index.ts", "let a: number;"),
+        ("app/main.js", "require('copier');"),
+    ];
+    let root = folder("typed-path", &files);
+    for (line, path) in [
+        (
+            "run ?protocol=own --summary --log --code src/index.ts",
+            "src/index.ts",
+        ),
+        ("run ?protocol=own --summary --code app", "app/main.js"),
+        (
+            "search ?protocol=own --runs 1 --code app/main.js",
+            "app/main.js",
+        ),
+        ("lesson test echo --code app", "app/main.js"),
+    ] {
+        let mut command = Command::new(env!("CARGO_BIN_EXE_quorumscope"));
+        let output = command
+            .current_dir(&root)
+            .args(line.split(' '))
+            .output()
+            .unwrap();
+        let text = errors(&output) + &String::from_utf8_lossy(&output.stdout);
+        // The scenario that a search prints does not depend on paths.
+        let prose = text.split("\n{").next().unwrap();
+        let commands = prose.split("esbuild").skip(1);
+        let mut paths = Vec::from_iter(commands.filter_map(|it| it.split_whitespace().next()));
+        paths.dedup();
+        assert_eq!(paths, [path], "{line}: {text}");
+    }
+    assert!(errors(&run(&root, &["src/index.ts"])).contains("npx esbuild src/index.ts"));
 }
 
 #[test]

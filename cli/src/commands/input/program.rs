@@ -1,6 +1,7 @@
 //! The program that `--code` names for the system `own`: files, folders, and what they import.
 
 use super::super::style;
+use super::MainFile;
 use quorumscope_core::engine::scenario::code::Code;
 use quorumscope_core::export::source;
 use quorumscope_core::systems::own::{folder, foreign};
@@ -32,7 +33,7 @@ struct Source {
 }
 
 /// The program at these paths, with names from its topmost folder. The first gives the main file.
-pub(super) fn read(paths: &[PathBuf]) -> Result<Option<Code>, String> {
+pub(in crate::commands) fn read(paths: &[PathBuf]) -> Result<Option<(Code, MainFile)>, String> {
     let mut given: Vec<Source> = Vec::new();
     let mut bounds = Vec::from_iter(fs::canonicalize(".").ok());
     for path in paths {
@@ -57,6 +58,10 @@ pub(super) fn read(paths: &[PathBuf]) -> Result<Option<Code>, String> {
         return Err(format!("{}: the program is empty", paths[0].display()));
     }
     main.is_loose = false;
+    let typed = match fs::canonicalize(&paths[0]) {
+        Ok(root) if root.is_dir() => paths[0].join(name_in(&root, &main.path)),
+        _ => paths[0].clone(),
+    };
     // A loose file stands in for an import with its base name, so the second pass leaves that out.
     let (mut loose, _) = with_imports(given.clone(), &bounds, &[])?;
     loose.retain(|it| it.is_loose);
@@ -68,7 +73,8 @@ pub(super) fn read(paths: &[PathBuf]) -> Result<Option<Code>, String> {
         ));
     }
     let files = named(files);
-    Ok(Some(Code::new(&files[0].0.clone(), files)))
+    let main = MainFile::new(&files[0].0, &typed);
+    Ok(Some((Code::new(&main.name, files), main)))
 }
 
 /// A path with a canonical folder. The file itself may be a link or a pipe.

@@ -1,6 +1,7 @@
 //! `run --log`: the console of the system `own`.
 
 use super::warnings;
+use crate::commands::input::MainFile;
 use crate::commands::style;
 use quorumscope_core::engine::world::World;
 use quorumscope_core::systems::own;
@@ -24,11 +25,21 @@ pub(super) fn warn_of_stopped_traitors(world: &dyn World) {
     }
 }
 
+/// Repeats an error whose bundling command needs the main file's path, which no report has.
+pub(super) fn note_bundling(world: &dyn World, main: &MainFile) {
+    if let Some(error) = own::errors(world).first() {
+        let message = main.with_path(&error.message);
+        if *message != *error.message {
+            eprintln!("note: {}", style::plain(&message));
+        }
+    }
+}
+
 /// Prints what the servers' programs logged, without control characters.
-pub(super) fn print(world: &dyn World) {
+pub(super) fn print(world: &dyn World, main: &MainFile) {
     let mut out = io::BufWriter::new(io::stderr().lock());
     for line in own::full_console(world) {
-        let text = style::plain(&line.text);
+        let text = style::plain(&main.with_path(&line.text));
         if writeln!(out, "{:>10.3} ms  n{}  {text}", line.at.ms(), line.node).is_err() {
             return;
         }

@@ -2,6 +2,7 @@
 //!
 //! All text enters through [`plain`], so the only escape sequences are those of the styles.
 
+use crate::commands::input::MainFile;
 use crate::commands::style::{PLAIN, plain};
 use anstyle::Style;
 use console::Term;
@@ -19,16 +20,18 @@ pub(super) const DOT: &str = "\u{a0}· ";
 pub(super) struct Sheet {
     width: usize,
     text: String,
+    main: MainFile,
 }
 
 impl Sheet {
     /// An empty sheet, as wide as the terminal allows.
-    pub(super) fn new() -> Self {
+    pub(super) fn new(main: &MainFile) -> Self {
         let columns = Term::stdout().size_checked();
         let columns = columns.map_or(WIDTHS.1, |(_, columns)| columns.into());
         Self {
             width: columns.clamp(WIDTHS.0, WIDTHS.1),
             text: String::new(),
+            main: main.clone(),
         }
     }
 
@@ -60,7 +63,7 @@ impl Sheet {
     pub(super) fn wrapped(&self, margin: usize, text: &str, most: usize) -> Vec<String> {
         let width = self.width.saturating_sub(margin).max(2);
         let options = Options::new(width).word_splitter(WordSplitter::NoHyphenation);
-        let text = plain(text);
+        let text = plain(&self.main.with_path(text));
         let words: Vec<&str> = text.split(' ').filter(|word| !word.is_empty()).collect();
         let text = words.join(" ");
         let lines = textwrap::wrap(&text, options);

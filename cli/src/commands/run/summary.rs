@@ -5,6 +5,7 @@ use super::moments::{Moments, Rank};
 use super::sheet::{DOT, Sheet, listed};
 use super::timeline::{Entry, entries};
 use super::{audit, properties, warnings};
+use crate::commands::input::MainFile;
 use crate::commands::limits::Resource;
 use crate::commands::link::Page;
 use crate::commands::style::{BAD, CAUTION, FAINT, PLAIN, QUOTED, STRONG};
@@ -36,10 +37,11 @@ pub(super) fn summary(
     world: &dyn World,
     moments: &Moments,
     page: &Page,
+    main: &MainFile,
 ) -> String {
     let mut presets = systems::presets_of(scenario.spec.name).iter().copied();
     let preset = presets.find(|preset| preset.scenario() == *scenario);
-    let mut sheet = Sheet::new();
+    let mut sheet = Sheet::new(main);
     add_head(&mut sheet, world, preset);
     add_removed_rule(&mut sheet, scenario);
     add_ignored(&mut sheet, scenario);

@@ -1,0 +1,111 @@
+//! Fits the files of `--code` to a lab, which may give some files and expect a name for the others.
+
+use crate::commands::input::{MainFile, program};
+use crate::commands::style;
+use quorumscope_core::course::lesson::{Goal, Step};
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::scenario::code::Code;
+use quorumscope_core::systems::own::foreign;
+use serde_json::{Value, json};
+use std::path::{Path, PathBuf};
+
+/// A file's name and text.
+type File = (String, String);
+
+/// The lab's first run with the program at these paths, of which there is at least one.
+pub(super) fn read(step: &Step, paths: &[PathBuf]) -> Result<(Scenario, MainFile), String> {
+    let runs = step.scenarios().map_err(|error| error.to_string())?;
+    let (Some(goal), Some(starter)) = (step.goal(), runs.first().and_then(Scenario::code)) else {
+        return Err("a lab needs runs with \"protocol: own\"".into());
+    };
+    let mut names = starter.files().iter().map(|it| it.0.as_str());
+    let expected = names.find(|it| !goal.given_files().is_empty() && !goal.is_given(it));
+    let in_folder = expected
+        .map(|it| paths[0].join(it))
+        .filter(|it| it.is_file());
+    let paths = [in_folder.as_slice(), paths].concat();
+    let (mut code, mut main) = program::read(&paths)?.ok_or("--code names no file")?;
+    if let Some(refusal) = foreign::refusal(&main.path, &[]) {
+        return Err(refusal);
+    }
+    if let Some(expected) = expected {
+        let files = fitted(goal, &starter, &code, expected)?;
+        code = goal.program(&starter, &Code::new(starter.main(), files));
+        main.name = code.main().into();
+    }
+    let attempt = runs[0].with_code(&code).map_err(|it| it.to_string())?;
+    Ok((attempt, main))
+}
+
+/// The learner's files without those that are given, the first under a name that the lab has.
+fn fitted(goal: &Goal, starter: &Code, code: &Code, expected: &str) -> Result<Vec<File>, String> {
+    let is_asked =
+        |name: &str| !goal.is_given(name) && starter.files().iter().any(|it| it.0 == name);
+    let has_asked = code.files().iter().any(|it| is_asked(&it.0));
+    let home = code.main().trim_end_matches(|it| it != '/');
+    let mut files = code.files().to_vec();
+    files.retain(|(name, text)| {
+        let is_copy =
+            |it: &File| goal.is_given(&it.0) && it.1.split_whitespace().eq(text.split_whitespace());
+        // A learner may have saved the solution under the name of a given file, such as main.js.
+        let is_solution = name == code.main() && !has_asked && !starter.files().iter().any(is_copy);
+        let is_ignored = goal.is_given(name.strip_prefix(home).unwrap_or(name)) && !is_solution;
+        if is_ignored {
+            style::warn(&format!("{name} is ignored: the lab gives this file"));
+        }
+        !is_ignored
+    });
+    let has_main = files.first().is_some_and(|it| it.0 == code.main());
+    if is_asked(code.main()) || has_asked && !has_main {
+        return Ok(files);
+    }
+    let mut scripts = (0..files.len()).filter(|it| !files[*it].0.ends_with(".json"));
+    let Some(index) = scripts
+        .next()
+        .filter(|_| has_main || scripts.next().is_none())
+    else {
+        return Err(format!(
+            "--code: the lab asks for {expected}; name your file for it first"
+        ));
+    };
+    let name = &files[index].0;
+    if files.iter().any(|it| it.0 == expected) {
+        return Err(format!(
+            "--code: both {name} and {expected} could be the lab's {expected}; name {expected} first, or rename it"
+        ));
+    }
+    eprintln!(
+        "{}",
+        style::plain(&format!("Testing {name} as {expected}."))
+    );
+    match goal.is_given(name) || can_rename(&files, name, expected) {
+        true => files[index].0 = expected.into(),
+        false => files.push((expected.into(), loader(&files, name, expected))),
+    }
+    Ok(files)
+}
+
+/// Whether all imports survive a file's new name: it stays in its folder, and no other names it.
+fn can_rename(files: &[File], old: &str, new: &str) -> bool {
+    let path = Path::new(old);
+    let stem = format!("/{}", path.file_stem().unwrap_or_default().display());
+    let is_imported = files.iter().any(|it| it.0 != old && it.1.contains(&stem));
+    files.len() == 1 || path.parent() == Path::new(new).parent() && !is_imported
+}
+
+/// The text of a file called `name` that only loads the file `target`.
+fn loader(files: &[File], target: &str, name: &str) -> String {
+    let path = json!(format!(
+        "./{}{target}",
+        "../".repeat(name.matches('/').count())
+    ));
+    let package = files.iter().find(|it| it.0 == "package.json");
+    let package: Value = package.and_then(|it| it.1.parse().ok()).unwrap_or_default();
+    let is_module = package["type"]
+        .as_str()
+        .map_or(target.ends_with(".mjs"), |it| it == "module");
+    match is_module || name.ends_with(".mjs") {
+        true => format!("export * from {path};\n"),
+        false => format!("module.exports = require({path});\n"),
+    }
+}
