@@ -1,6 +1,7 @@
 // The tests of a lab: in a worker or on the main thread, stopped, shrunk, outdated, and for marking.
 
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { deflateRawSync } from 'node:zlib';
 import { accessible, becomes, openPage, withoutWaiting } from './harness.mjs';
@@ -198,7 +199,7 @@ test('a given file can be read but not changed, and the student starts in their 
   await accessible(page);
   await button(page, 'Files').click();
   await button(page, 'Test it').click();
-  await reply(page, /Agreement.*must be violated/);
+  await reply(page, /Agreement.*must be violated.*n3 sent “vote value=7” to n0, n1, n2 at 10 ms/);
   await button(page, 'traitor.js').click();
   await editor(page).fill('const node = require("quorumscope");\nnode.on("vote", (msg) => node.send(msg.src, msg.body));');
   await button(page, 'Test it').click();
@@ -219,4 +220,20 @@ test('a stored draft cannot change a given file', async () => {
   await page.locator('.cm-line', { hasText: 'my traitor' }).waitFor();
   await button(page, 'main.js').click();
   await page.locator('.cm-line', { hasText: 'The first vote of each server' }).waitFor();
+});
+
+test('a failed broadcast opens at its votes, and a line leads to the violation', async () => {
+  const page = await openPage({ path: '?autoplay=0&chapter=lab-bracha&step=1', calm: true });
+  const correct = readFileSync(new URL('../tests/it/labs/bracha.js', import.meta.url), 'utf8');
+  await page.locator('.cm-line', { hasText: 'const delivered' }).waitFor();
+  await editor(page).press('Control+a');
+  await page.keyboard.insertText(correct.replace('readies >= JOIN', 'false'));
+  await button(page, 'Test it').click();
+  await reply(page, /n0 got .*“ready 22” from n\d, n\d.* no “ready”/);
+  const isViolated = async () => /violated/.test(await page.locator('.verdict').first().textContent());
+  assert.equal(await isViolated(), false);
+  assert.ok(await page.locator('.phase', { hasText: 'echo' }).isVisible());
+  await accessible(page, '.lesson');
+  await page.locator('.lab-clues button', { hasText: 'shows the violation' }).click();
+  await becomes(isViolated, true);
 });

@@ -177,7 +177,8 @@ test('on a phone, one button finds a counterexample and lists its requests', asy
   await accessible(page);
   // The broadcast precedes the violation.
   await page.locator('.lab-violation li button', { hasText: 'broadcast' }).first().click();
-  await page.locator('.lab-violation').waitFor({ state: 'detached' });
+  await becomes(async () => /violated/.test(await page.locator('.verdict').first().textContent()), false);
+  assert.ok(await page.locator('.lab-violation').isVisible());
 });
 
 test('the header switches between Labs, Course and Explore', async () => {

@@ -2,6 +2,7 @@
 
 pub(crate) mod annotated;
 pub(crate) mod audit;
+pub(crate) mod clues;
 mod context;
 pub(crate) mod counterexample;
 pub(crate) mod dialog;

@@ -261,3 +261,17 @@ fn the_task_of_shrinking_gives_the_same_counterexample_in_any_order() {
     let expected = shrinking.counterexample().explained(rules);
     assert_eq!(replay.counterexample(rules).scenario, expected.scenario);
 }
+
+#[test]
+fn the_deadline_is_named_only_if_the_update_arrives_late() {
+    let step = lab("broadcast", &[], "goal: holds\nsearch: 0");
+    for (delay, is_late) in [("11000", true), ("1e9", false)] {
+        let program = SENDS_ONCE.replace("node.send(", &format!("setTimeout(node.send, {delay}, "));
+        let reports = feedback(&step, &program);
+        let [_, (run, outcome)] = failures(&reports);
+        let late = outcome.clues.iter().find(|it| it.1.contains("settle_ms"));
+        assert_eq!(late.is_some(), is_late, "{:?}", outcome.clues);
+        assert!(late.is_none_or(|it| (Time(11_000_000)..run.until).contains(&it.0)));
+        assert!(!outcome.failure.as_ref().unwrap().contains("settle_ms"));
+    }
+}

@@ -52,6 +52,9 @@ impl Args {
         for line in main.with_path(failure).lines() {
             print(|out| writeln!(out, "{}", style::plain(line)))?;
         }
+        for (_, clue) in &outcome.clues {
+            print(|out| writeln!(out, "- {}", style::plain(&main.with_path(clue))))?;
+        }
         match (&outcome.verdict, &self.output) {
             (Some(Verdict::FailedTest(run)), Some(path)) => save(run, path)?,
             (Some(_), None) => eprintln!("To save the failing scenario, add --output FILE."),

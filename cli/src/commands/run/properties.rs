@@ -13,6 +13,8 @@ use quorumscope_core::engine::world::World;
 
 /// The most lines of a list of names, a witness or a reason.
 const LINES: usize = 16;
+/// The most clues to a program's violation.
+const CLUES: usize = 5;
 
 /// Adds every property's verdict, and whether theory guarantees it in this run.
 pub(super) fn add(sheet: &mut Sheet, world: &dyn World) {
@@ -70,8 +72,8 @@ fn concerns_workload(scenario: &Scenario, property: &Property) -> bool {
 /// Adds the violations, grouped by the reason why theory does not guarantee the property.
 fn add_violations(sheet: &mut Sheet, world: &dyn World) {
     let verdicts = verdicts(world);
-    let mut groups: Vec<(Option<&str>, Vec<String>)> = Vec::new();
-    for (status, verdict) in world.properties().iter().zip(&verdicts) {
+    let mut groups: Vec<(Option<&str>, Vec<_>)> = Vec::new();
+    for (index, (status, verdict)) in world.properties().iter().zip(&verdicts).enumerate() {
         let Some(witness) = status.witnesses.first() else {
             continue;
         };
@@ -79,13 +81,19 @@ fn add_violations(sheet: &mut Sheet, world: &dyn World) {
         let text = format!("{title}: {}.", Operations::of(world).witness(witness));
         let why_not = verdict.given.why_not();
         match groups.iter_mut().find(|(known, _)| *known == why_not) {
-            Some((_, texts)) => texts.push(text),
-            None => groups.push((why_not, vec![text])),
+            Some((_, texts)) => texts.push((index, text)),
+            None => groups.push((why_not, vec![(index, text)])),
         }
     }
     for (why_not, texts) in groups {
-        for text in texts {
+        for (index, text) in texts {
             sheet.row((BAD, "  VIOLATED     "), (PLAIN, &text), LINES);
+            let clues = programmable::diagnose(world, index)
+                .unwrap_or_default()
+                .clues;
+            for (_, line) in clues.iter().take(CLUES) {
+                sheet.row((PLAIN, "             - "), (PLAIN, line), LINES);
+            }
         }
         let theory = match why_not {
             Some(why) => format!("Not guaranteed. {why}"),

@@ -86,8 +86,11 @@ pub struct Outcome {
     pub ruling: Option<Ruling>,
     /// The verdict on an attempt at a goal.
     pub verdict: Option<Verdict>,
-    /// Why a program fails a lab, for the learner. `stop` is then the time of the failure.
+    /// Why a program fails a lab, for the learner. `stop` is then the moment that shows its cause.
     pub failure: Option<String>,
+    /// The lines that explain that failure, each with its moment in the failing run.
+    #[doc(hidden)]
+    pub clues: Vec<(Time, String)>,
     /// The properties that no run of a lab has checked, if that is why the program fails.
     pub(super) unchecked: Vec<String>,
     /// An error for each of the lesson's assertions (`claims`) that is false in these runs.

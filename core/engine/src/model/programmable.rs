@@ -39,6 +39,19 @@ const MAX_NAME: usize = 100;
 #[doc(hidden)]
 pub type Story = fn(&dyn World, Time) -> Vec<(Time, NodeId, String)>;
 
+/// What shows the cause of a property's first violation.
+#[doc(hidden)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Diagnosis {
+    /// The moment at which the stage shows the cause. It can be long before the violation.
+    pub at: Time,
+    /// Lines about the run, the most telling first, each with its moment.
+    pub clues: Vec<(Time, String)>,
+    /// Whether something is missing that may yet arrive in a longer run.
+    pub may_be_late: bool,
+}
+
 /// What makes a system programmable. The engine calls this module through its fields, so that only
 /// such a system links that code.
 #[derive(Clone, Copy, Debug)]
@@ -60,6 +73,7 @@ pub struct Programmable {
     applies: fn(&Scenario, &Property) -> bool,
     first_unanswered: fn(&dyn World) -> Option<(Time, String)>,
     account: fn(&dyn World) -> Option<(Time, String)>,
+    diagnose: fn(&dyn World, usize) -> Option<Diagnosis>,
     pub story: Story,
     pub(crate) workload_default: WorkloadDefault,
 }
@@ -91,6 +105,7 @@ impl Programmable {
             settling_time: |_| Span::ZERO,
             reliable_links: |_| None,
             account: |_| None,
+            diagnose: |_, _| None,
             applies: |_, _| true,
             first_unanswered: |_| None,
             story: |_, _| Vec::new(),
@@ -164,6 +179,16 @@ impl Programmable {
         Self { account, ..self }
     }
 
+    /// Finds the cause of the first violation of the property with an index.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn with_diagnosis(
+        self,
+        diagnose: fn(&dyn World, usize) -> Option<Diagnosis>,
+    ) -> Self {
+        Self { diagnose, ..self }
+    }
+
     /// Tells a lab which properties apply to a scenario, and which request of a run was the first to
     /// go unanswered.
     #[doc(hidden)]
@@ -206,6 +231,13 @@ pub fn first_unanswered(world: &dyn World) -> Option<(Time, String)> {
 #[must_use]
 pub fn account(world: &dyn World) -> Option<(Time, String)> {
     (world.scenario().spec.extensions().programmable?.account)(world)
+}
+
+/// The cause of a program's first violation of the property with this index.
+#[doc(hidden)]
+#[must_use]
+pub fn diagnose(world: &dyn World, property: usize) -> Option<Diagnosis> {
+    (world.scenario().spec.extensions().programmable?.diagnose)(world, property)
 }
 
 impl Spec {

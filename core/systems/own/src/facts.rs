@@ -53,7 +53,10 @@ fn delivery(read: &Operation, instance: &Instance) -> Fact {
 fn answer(operation: &Operation, workload: Workload) -> Fact {
     let mut request = operation.request_type().to_owned();
     if let Some(argument) = workload.argument(&operation.request) {
-        request = format!("{request} {}", quoted(argument));
+        request = match operation.request.get("from") {
+            Some(from) => format!("{request}({}, {})", quoted(from), quoted(argument)),
+            None => format!("{request} {}", quoted(argument)),
+        };
     }
     let reply = match (operation.result(workload), operation.error_code()) {
         (Some(result), _) => quoted(result),

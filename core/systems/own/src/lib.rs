@@ -14,6 +14,7 @@ mod history;
 mod message;
 mod needs;
 mod node;
+mod outbox;
 mod overview;
 mod presets;
 mod rates;
@@ -23,6 +24,7 @@ mod spec;
 mod stage;
 mod topology;
 mod traitor;
+mod votes;
 
 use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::registry::{Extras, System};

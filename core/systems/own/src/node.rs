@@ -114,7 +114,7 @@ impl Protocol for Node {
 
     fn end_step(&mut self, now: Time) -> bool {
         match &mut self.role {
-            Role::Server(it) => it.end_step(self.context.id(), now),
+            Role::Server(it) => it.end_step(&self.context, now),
             Role::Client(it) => {
                 it.end_step(now);
                 false

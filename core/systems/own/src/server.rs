@@ -6,10 +6,12 @@ use crate::message::{Msg, node_at, parsed};
 use crate::node::{Context, Node, Timer};
 use crate::rates::Rates;
 use crate::spec::STOPPED;
+use crate::spec::workload::Workload;
 use crate::stage::console::{LogLine, ProgramError};
 use crate::stage::story::Change;
 use crate::topology;
 use crate::traitor::Traitor;
+use crate::votes::Votes;
 use quorumscope_engine::base::persistent_list::PersistentList;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::model::protocol::{Claim, DiskState, Input, Label, Moment, NodeId, Out};
@@ -47,6 +49,7 @@ pub(crate) struct Server {
     /// Why no server may go on in this run, even after a restart.
     pub(crate) halt: Option<Failure>,
     pub(crate) changes: PersistentList<Change>,
+    pub(crate) votes: Votes,
     /// Its messages to itself, by the number of their timer.
     loopback: PersistentList<Msg>,
     /// The requests that it may forward.
@@ -291,10 +294,18 @@ impl Server {
     }
 
     /// Logs the last step's lines and error with the true time; returns whether that step failed.
-    pub(crate) fn end_step(&mut self, node: NodeId, at: Time) -> bool {
-        let Some((_, step)) = self.last_step.take() else {
+    pub(crate) fn end_step(&mut self, context: &Context, at: Time) -> bool {
+        let Some((input, step)) = self.last_step.take() else {
             return false;
         };
+        let node = context.id();
+        if let Some(traitor) = &mut self.traitor {
+            traitor
+                .outbox
+                .note(Address::Server(node.0.into()), at, &step);
+        } else if Workload::named(context.settings.workload) == Workload::ByzantineBroadcast {
+            self.votes.note(at, &input, &step);
+        }
         let changed = std::mem::take(&mut self.changed);
         // What a server shows at time zero is its initial state.
         if !changed.is_empty() && at > Time::ZERO {

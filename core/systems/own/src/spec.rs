@@ -2,6 +2,7 @@
 
 mod account;
 pub(crate) mod behaviours;
+pub(crate) mod diagnosis;
 pub(crate) mod metrics;
 pub(crate) mod no_errors;
 pub(crate) mod properties;
@@ -61,6 +62,7 @@ pub(crate) const EXTENSIONS: &Extensions = &Extensions::NONE
             .tested(properties::applies, first_unanswered)
             .with_workload_default(scripted::workload_default)
             .with_account(account::of)
+            .with_diagnosis(diagnosis::of)
             .with_story(crate::stage::story::changes),
     ));
 

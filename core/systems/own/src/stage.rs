@@ -1,6 +1,7 @@
 //! The user's program on the stage, in the inspector and in reports.
 
 mod cards;
+mod tallies;
 
 pub(crate) mod console;
 pub(crate) mod services;
@@ -127,6 +128,7 @@ fn headline(run: &Run<'_>) -> Headline {
         let sent: u64 = servers.map(|it| it.sent_to_services).sum();
         (headline.figures).push(Figure::new(t!("to services"), sent.to_string()));
     }
+    headline.figures.extend(tallies::figure(run));
     headline
 }
 

@@ -4,6 +4,7 @@
 use crate::history::{Event, Operation};
 use crate::message::{Msg, address, parsed};
 use crate::node::Context;
+use crate::outbox::Outbox;
 use crate::rates::Rates;
 use crate::server::Fields;
 use crate::spec::behaviours::with_file;
@@ -28,6 +29,7 @@ pub(crate) struct Traitor {
     /// The correct program, which gets the same inputs until the two differ.
     correct: Option<Process>,
     pub(crate) has_deviated: bool,
+    pub(crate) outbox: Outbox,
     /// Its index among the twins of a two-faced server.
     pub(crate) twin: u8,
     /// What the other twins show after their last step, by index. Only the first twin has this.

@@ -97,7 +97,7 @@ fn a_missing_violation_is_explained_by_the_answers_or_the_error() {
         why.contains("“Agreement” must be violated") && why.contains("n2: 7"),
         "{why}"
     );
-    assert!(!why.contains("n3"), "{why}");
+    assert!(!why.contains("n3: "), "{why}");
     let why = failure(&step, &attempt(&step, "\nmissing();"));
     assert!(
         why.contains("traitor.js:2") && why.contains("missing"),
@@ -153,4 +153,26 @@ fn the_students_copy_keeps_the_given_files_and_only_a_lab_has_any() {
     assert_eq!(goal.search_runs(), 0);
     let error = Lesson::parse(&LESSON.replace("allow: code\n", "")).unwrap_err();
     assert!(error.to_string().contains("\"given\" does not apply"));
+}
+
+#[test]
+fn a_traitor_that_fails_is_told_what_it_sent() {
+    let step = lab("traitor");
+    for (action, expected) in [
+        ("{}", "n3 sent nothing"),
+        ("vote('4')", "n3 sent “vote value=\"4\"” to n0 at 10 ms."),
+        (
+            "setTimeout(vote, 250, 4)",
+            "to n0 at 260 ms. By 220 ms, the correct servers had answered",
+        ),
+        ("[1, 2, 3, 5, 6, 8].forEach(vote)", "; 2 more messages."),
+    ] {
+        let program = format!(
+            "const node = require('quorumscope');
+            const vote = (value) => node.send('n0', {{ type: 'vote', value }});
+            node.on('propose', () => {action});"
+        );
+        let why = failure(&step, &attempt(&step, &program));
+        assert!(why.contains(expected), "{why}");
+    }
 }

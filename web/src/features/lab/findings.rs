@@ -1,11 +1,12 @@
-//! What went wrong in the run: the program's error, violations with their requests, and traitors
+//! What went wrong in the run: the program's error, violations with their causes, and traitors
 //! that never attacked.
 
 use super::{clipped, pause_at};
-use crate::widgets::PageContext;
+use crate::widgets::{PageContext, clues};
 use quorumscope_core::engine::check::no_effect::warning;
-use quorumscope_core::engine::check::property::PropertyStatus;
-use quorumscope_core::systems::{self, own, own::ProgramError};
+use quorumscope_core::engine::check::property::Witness;
+use quorumscope_core::engine::model::programmable::{Diagnosis, diagnose};
+use quorumscope_core::systems::{self, own::ProgramError};
 use quorumscope_core::t;
 use quorumscope_model::text::ms;
 use yew::prelude::*;
@@ -27,12 +28,64 @@ pub(super) fn error(
     html! { <div class="lab-error">{ finding(&title, &ms(error.at), &error.message, onclick) }</div> }
 }
 
-/// The first violation of each property so far. An error of the program is shown by [`error`].
-pub(super) fn violations(context: &PageContext) -> Html {
-    let all = context.view.present.properties.iter();
-    all.filter(|it| it.promise.name != "no-errors")
-        .filter_map(|it| violation(context, it))
-        .collect()
+/// The first violation of each property. They stay when the user goes back to their causes.
+#[derive(Default)]
+pub(super) struct Violations(Vec<Violation>);
+
+struct Violation {
+    property: usize,
+    witness: Witness,
+    diagnosis: Diagnosis,
+}
+
+impl Violations {
+    /// Adds those of the present. An error of the program is shown by [`error`].
+    pub(super) fn follow(&mut self, context: &PageContext) {
+        let view = &context.view;
+        if view.is_over() {
+            // Only now is it known whether a missing update came late.
+            self.0.retain(|it| !it.diagnosis.may_be_late);
+        }
+        for (property, status) in view.present.properties.iter().enumerate() {
+            if let Some(witness) = status.witnesses.first()
+                && self.0.iter().all(|it| it.property != property)
+                && let Some(diagnosis) = view.reader.with_world(|it| diagnose(it, property))
+            {
+                let witness = witness.clone();
+                self.0.push(Violation {
+                    property,
+                    witness,
+                    diagnosis,
+                });
+            }
+        }
+    }
+
+    /// Empty where the lesson explains the run as a failed test.
+    pub(super) fn view(&self, context: &PageContext) -> Html {
+        let shown = self
+            .0
+            .iter()
+            .filter(|_| clues::of_failed_test(context).is_empty());
+        shown.filter_map(|it| it.view(context)).collect()
+    }
+}
+
+impl Violation {
+    fn view(&self, context: &PageContext) -> Option<Html> {
+        let (present, witness) = (&context.view.present, &self.witness);
+        let (spec, name) = (
+            present.spec,
+            present.properties.get(self.property)?.promise.name,
+        );
+        let title = systems::overview(spec.name).violation(name, &spec.property_title(name));
+        Some(html! {
+            <div class="lab-violation">
+                { finding(&title, &ms(witness.at), &witness.says, pause_at(context, witness.at)) }
+                { clues::list(context, &self.diagnosis.clues) }
+            </div>
+        })
+    }
 }
 
 /// At the end of the run, each Byzantine server that has done nothing wrong, and what it would need.
@@ -46,36 +99,6 @@ pub(super) fn idle_traitors(context: &PageContext) -> Html {
         Some(html! { <p class="lab-idle"><b>{ node }</b>{ " " }{ why }</p> })
     });
     notes.collect()
-}
-
-fn violation(context: &PageContext, status: &PropertyStatus) -> Option<Html> {
-    let (spec, name, witness) = (
-        context.view.present.spec,
-        status.promise.name,
-        status.witnesses.first()?,
-    );
-    let title = systems::overview(spec.name).violation(name, &spec.property_title(name));
-    Some(html! {
-        <div class="lab-violation">
-            { finding(&title, &ms(witness.at), &witness.says, pause_at(context, witness.at)) }
-            <ul aria-label={t!("Requests involved")}>{ for witness.values.iter().map(|line| request(context, line)) }</ul>
-        </div>
-    })
-}
-
-/// A request of a witness. The cause of a violation often lies at one of these, long before it.
-fn request(context: &PageContext, line: &str) -> Html {
-    let (context, described) = (context.clone(), line.to_owned());
-    let onclick = Callback::from(move |_| {
-        if let Some(at) = context
-            .view
-            .reader
-            .with_world(|world| own::request_time(world, &described))
-        {
-            pause_at(&context, at).emit(());
-        }
-    });
-    html! { <li><button type="button" title={t!("Go to this moment")} {onclick}>{ clipped(line) }</button></li> }
 }
 
 fn finding(title: &str, time: &str, text: &str, onclick: Callback<MouseEvent>) -> Html {

@@ -115,6 +115,7 @@ struct Lab {
     revision: u32,
     /// The run's first error. It stays when the user goes back in time.
     error: Option<ProgramError>,
+    violations: findings::Violations,
     refusal: Option<String>,
     /// The stored drafts, while the list of files is open.
     listed: Option<Drafts>,
@@ -138,6 +139,7 @@ impl Component for Lab {
             open: 0,
             revision: 0,
             error: None,
+            violations: findings::Violations::default(),
             refusal: None,
             listed: None,
             editor: None,
@@ -146,7 +148,7 @@ impl Component for Lab {
             _listeners: input::listen(ctx.link()).filter(|_| is_editable),
         };
         lab.follow_program();
-        lab.follow_error();
+        lab.follow_findings();
         lab
     }
 
@@ -154,11 +156,11 @@ impl Component for Lab {
         self.context = ctx.props().clone();
         self.follow_given();
         if !self.context.view.reader.ptr_eq(&old.view.reader) {
-            self.error = None;
+            (self.error, self.violations) = Default::default();
             self.follow_program();
             self.show_file();
         }
-        self.follow_error();
+        self.follow_findings();
         true
     }
 
@@ -263,7 +265,7 @@ impl Component for Lab {
                     { for self.refusal.as_deref().into_iter().chain(unsaved).map(|text| html! { <p role="alert">{ text }</p> }) }
                     if context.view.is_global_view() {
                         if let Some(error) = &self.error { { findings::error(context, error, link.callback(|_| Message::GoToError)) } }
-                        { findings::violations(context) }
+                        { self.violations.view(context) }
                         { findings::idle_traitors(context) }
                     }
                 </div>
@@ -304,7 +306,8 @@ impl Lab {
         }
     }
 
-    fn follow_error(&mut self) {
+    fn follow_findings(&mut self) {
+        self.violations.follow(&self.context);
         if self.error.is_none() {
             let errors = self.context.view.reader.with_world(own::errors);
             self.error = errors.into_iter().min_by_key(|it| it.at);

@@ -8,6 +8,7 @@ use super::{Page, learn};
 use crate::browser::icons::icon;
 use crate::browser::window;
 use crate::widgets::PageContext;
+use crate::widgets::clues;
 use crate::widgets::lesson::prose::prose;
 use quorumscope_core::course::lesson::{Figures, Number, Step, Task};
 use quorumscope_core::engine::text::language::decimal;
@@ -129,7 +130,9 @@ fn verdict(page: &Page<'_>, step: &Step) -> Verdict {
     };
     if let Some(failure) = failure {
         return Verdict {
-            detail: Some(html! { <p>{ failure }</p> }),
+            detail: Some(
+                html! { <><p>{ failure }</p>{ clues::list(page.context, clues::of_failed_test(page.context)) }</> },
+            ),
             ..Verdict::new(Some(false), t!("Not passed yet."))
         };
     }

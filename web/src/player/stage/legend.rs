@@ -62,7 +62,11 @@ fn entries(context: &PageContext, present: &Present, second: bool) -> Vec<Entry>
     let mut all = Vec::new();
     for (index, kind) in present.kinds.iter().enumerate() {
         let sent = present.stats.sent.get(index).copied().unwrap_or(0);
-        let on_normal_path = present.spec.path.contains(&kind.name);
+        // A program declares no normal path, so its most frequent types stand for one.
+        let is_frequent =
+            sent > 0 && sent * present.kinds.len() as u64 >= present.stats.sent.iter().sum();
+        let on_normal_path =
+            present.spec.path.contains(&kind.name) || present.spec.is_programmable() && is_frequent;
         if !seen.map_or(sent > 0 || on_normal_path, |seen| (seen >> index) & 1 == 1) {
             continue;
         }

@@ -131,10 +131,7 @@ impl Tests {
         let failure = Failure {
             scenario: self.fixed[0].clone(),
             heading: t!("The tests prove nothing.").into(),
-            cause: Cause {
-                at: self.fixed[0].until,
-                description: description.into(),
-            },
+            cause: Cause::new(self.fixed[0].until, description.into()),
         };
         Some(Outcome {
             unchecked: self.exercised.unchecked().map(|it| it.0.into()).collect(),
@@ -164,10 +161,8 @@ impl Tests {
         if run_slice(world) || !self.compares_runs && fatal_violation(&self.step, world).is_some() {
             self.ended += 1;
         } else if world.events() > MAX_EVENTS {
-            let cause = Cause {
-                at: world.now(),
-                description: t!("The run has more than {most} events.", most = MAX_EVENTS),
-            };
+            let description = t!("The run has more than {most} events.", most = MAX_EVENTS);
+            let cause = Cause::new(world.now(), description);
             return Some(self.failure_of(self.ended, cause));
         }
         None
@@ -204,10 +199,7 @@ impl Tests {
     fn continue_search(&mut self) -> Option<Failure> {
         if let Some((finding, world)) = &mut self.found {
             let is_over = run_slice(&mut **world);
-            let at_end = || Cause {
-                at: world.now(),
-                description: String::new(),
-            };
+            let at_end = || Cause::new(world.now(), String::new());
             return Some(Failure {
                 cause: first_violation(&**world).or_else(|| is_over.then(at_end))?,
                 scenario: finding.scenario.clone(),
@@ -236,7 +228,8 @@ impl Failure {
         Outcome {
             verdict: Some(Verdict::FailedTest(Box::new(self.scenario.clone()))),
             failure: Some(format!("{} {cause}.", self.heading)),
-            stop: self.cause.at,
+            stop: self.cause.diagnosis.at,
+            clues: self.cause.diagnosis.clues.clone(),
             ..Outcome::default()
         }
     }

@@ -5,13 +5,14 @@ use super::workload::Workload;
 use crate::history::quoted;
 use crate::node::Node;
 use crate::stage::console::errors;
-use quorumscope_engine::base::time::Time;
+use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::t;
 use quorumscope_engine::world::World;
 use quorumscope_sandbox::Address;
 use std::collections::BTreeMap;
 
-/// The first error of a program, or else the last result of each correct server.
+/// The first error of a program, or else what the traitors' programs have sent and the last
+/// result of each correct server. The time is one at which their first message is in flight.
 pub(super) fn of(world: &dyn World) -> Option<(Time, String)> {
     if let Some(error) = errors(world).first() {
         let (server, file) = (Address::Server(error.node.0.into()), error.file.as_deref());
@@ -23,6 +24,26 @@ pub(super) fn of(world: &dyn World) -> Option<(Time, String)> {
         let sentence = t!("{server} stopped: {reason}", server, reason);
         return Some((error.at, sentence));
     }
+    let (mut sentences, mut starts) = (Vec::new(), Vec::new());
+    for (index, node) in (0..).zip(world.node_states::<Node>()?) {
+        let traitor = node.server().and_then(|it| it.traitor.as_ref());
+        if let Some(traitor) = traitor.filter(|it| it.program.is_some()) {
+            sentences.push(traitor.outbox.describe(Address::Server(index)));
+            starts.extend(traitor.outbox.start());
+        }
+    }
+    let (answered, sentence) = answers(world).unzip();
+    sentences.extend(sentence);
+    let half_way = Span(world.scenario().latency.p999().0 / 2);
+    let in_flight = starts.into_iter().min().map(|it| it + half_way);
+    Some((
+        in_flight.or(answered).unwrap_or(world.now()),
+        sentences.join(" "),
+    ))
+}
+
+/// When the correct servers last answered, and with what.
+fn answers(world: &dyn World) -> Option<(Time, String)> {
     let (scenario, mut last) = (world.scenario(), BTreeMap::new());
     let traitors = Vec::from_iter(scenario.byzantine_by(world.now()));
     for operation in operations(world.node_states::<Node>()?) {
@@ -35,5 +56,12 @@ pub(super) fn of(world: &dyn World) -> Option<(Time, String)> {
     }
     let at = last.values().map(|it| it.0).max()?;
     let answers = Vec::from_iter(last.into_values().map(|it| it.1)).join(", ");
-    Some((at, t!("The correct servers answered {answers}", answers)))
+    Some((
+        at,
+        t!(
+            "By {at}, the correct servers had answered {answers}",
+            at,
+            answers
+        ),
+    ))
 }

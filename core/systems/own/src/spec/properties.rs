@@ -1,6 +1,7 @@
 //! The properties of the workloads. Their checkers see only the requests and replies of clients.
 
 mod broadcast;
+mod conflict;
 mod convergence;
 mod history_checker;
 mod linearizable;
@@ -18,6 +19,8 @@ use quorumscope_engine::check::property::Property;
 use quorumscope_engine::declarations::facts::Violation;
 use quorumscope_engine::scenario::Scenario;
 use settling::Settling;
+
+pub(crate) use history_checker::Deadline;
 
 /// The operations of a violation of a workload's property.
 pub(crate) fn operations<'a>(violation: &Violation<'a>) -> Option<&'a Clash> {

@@ -1,6 +1,6 @@
 //! The cards of servers, with what their programs show, and of clients, with their last request.
 
-use super::{Run, services, unquoted};
+use super::{Run, services, tallies, unquoted};
 use crate::client::Client;
 use crate::history::{Operation, Outcome, summary};
 use crate::message::node_at;
@@ -86,6 +86,16 @@ fn server_card(run: &Run<'_>, server: &Server) -> Card {
     for index in 1..ROWS {
         let left = field(index).or_else(|| traffic.next());
         rows.push(Row::Line(left.unwrap_or_default(), right(index)));
+    }
+    if let Some(lines) = tallies::lines(run, server) {
+        // The votes replace the last messages. They come first, since a small card drops rows.
+        if server.card_fields.len() < ROWS {
+            rows = vec![Row::Line(
+                field(0).unwrap_or_else(received),
+                field(1).unwrap_or_default(),
+            )];
+        }
+        rows.splice(..0, lines.map(Row::line));
     }
     let mut card = Card {
         rows,

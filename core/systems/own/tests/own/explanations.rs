@@ -36,6 +36,63 @@ fn a_lost_write_is_named_with_the_meaning_of_the_error() {
 }
 
 #[test]
+fn the_two_requests_that_no_order_explains_come_first() {
+    let write = |at, value: u32| {
+        call(
+            at,
+            0,
+            json!({ "type": "write", "key": 0, "value": value }),
+            json!({}),
+        )
+    };
+    let cas = |at, client, to: u32, reply| {
+        call(
+            at,
+            client,
+            json!({ "type": "cas", "key": 0, "from": 24, "to": to }),
+            reply,
+        )
+    };
+    let get = |at, value: u32| {
+        call(
+            at,
+            1,
+            json!({ "type": "read", "key": 0 }),
+            json!({ "value": value }),
+        )
+    };
+    for (later, pair) in [
+        (
+            vec![cas(50, 1, 31, json!({})), cas(55, 2, 32, json!({}))],
+            ["to=31", "to=32"],
+        ),
+        (
+            vec![write(50, 5), write(90, 7), get(130, 24)],
+            ["value=5", "read"],
+        ),
+        (
+            vec![cas(50, 2, 31, error(11)), get(90, 31)],
+            ["to=31", "read"],
+        ),
+    ] {
+        let script = [vec![write(10, 24)], later].concat();
+        let world = run(&read(&document("lin-kv", SCRIPTED, 200, &script)));
+        let witness = world
+            .properties()
+            .iter()
+            .find_map(|it| it.witnesses.first())
+            .unwrap();
+        assert!(
+            pair.iter().all(|it| witness.says.contains(it)),
+            "{}",
+            witness.says
+        );
+        let is_listed = [0, 1].map(|index| witness.values[index].contains(pair[index]));
+        assert_eq!(is_listed, [true; 2], "{:?}", witness.values);
+    }
+}
+
+#[test]
 fn a_counterexample_tells_changes_of_role_before_those_of_a_counter() {
     let code = "const node = require('quorumscope');
         let beats = 0;

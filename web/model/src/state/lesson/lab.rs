@@ -135,7 +135,7 @@ impl State {
         is_too_large
     }
 
-    /// Opens the run that a program has failed, paused at the failure.
+    /// Opens the run that a program has failed, paused at the cause.
     pub(crate) fn show_failed_run(&mut self, scenario: &Scenario, at: Time) {
         self.apply_revision(scenario);
         self.playback.set_playing(false);

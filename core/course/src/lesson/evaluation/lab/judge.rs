@@ -3,7 +3,7 @@
 use crate::lesson::evaluation::scope;
 use crate::lesson::{Goal, Query, Step};
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::model::programmable;
+use quorumscope_engine::model::programmable::{self, Diagnosis};
 use quorumscope_engine::t;
 use quorumscope_engine::world::World;
 use quorumscope_exploration::search::Coverage;
@@ -11,9 +11,21 @@ use quorumscope_export::source::SourceError;
 
 /// When and why a run fails.
 pub(super) struct Cause {
-    pub(super) at: Time,
     /// A clause or sentence for the learner.
     pub(super) description: String,
+    pub(super) diagnosis: Diagnosis,
+}
+
+impl Cause {
+    /// A cause without clues.
+    pub(super) fn new(at: Time, description: String) -> Self {
+        let mut diagnosis = Diagnosis::default();
+        diagnosis.at = at;
+        Self {
+            description,
+            diagnosis,
+        }
+    }
 }
 
 /// Why the run at `index` fails; `None` if it passes.
@@ -35,22 +47,40 @@ pub(super) fn judge(
     let condition = unmet.problem.to_string();
     let unanswered =
         programmable::first_unanswered(world).filter(|_| condition.contains("all_answered"));
-    let unanswered = unanswered.map(|(at, request)| Cause {
-        at,
-        description: t!(
+    let unanswered = unanswered.map(|(at, request)| {
+        let description = t!(
             "Every request must succeed, but one did not: {request}",
             request
-        ),
+        );
+        Cause::new(at, description)
     });
     let is_required = |name: &str| goal.conditions.iter().any(|it| it.requires(name));
     let violation = match goal.needs_violation() {
         true => first_violation_of(world, is_required).or_else(|| missing_violation(goal, world)),
         false => first_violation(world),
     };
-    Ok(violation.or(unanswered).or(Some(Cause {
-        at: world.now(),
-        description: condition,
-    })))
+    let description = match unsent_type(&condition, world) {
+        Some(message_name) => t!(
+            "No message has the type “{message_name}”, which the lab requires: {condition}",
+            message_name,
+            condition
+        ),
+        None => condition,
+    };
+    Ok(violation
+        .or(unanswered)
+        .or(Some(Cause::new(world.now(), description))))
+}
+
+/// A message type that a condition demands by `messages(TYPE) > 0`, and that the run lacks.
+fn unsent_type<'a>(condition: &'a str, world: &dyn World) -> Option<&'a str> {
+    let calls = condition.split("messages(").skip(1);
+    let demands = calls
+        .filter_map(|it| it.split_once(')'))
+        .filter(|it| it.1.starts_with(" > 0"));
+    demands
+        .map(|it| it.0)
+        .find(|name| world.kinds().iter().all(|kind| kind.name != *name))
 }
 
 /// A violation that the goal needs and the run lacks, and what has happened instead.
@@ -76,10 +106,7 @@ fn missing_violation(goal: &Goal, world: &dyn World) -> Option<Cause> {
             reason = instead
         ),
     };
-    Some(Cause {
-        at,
-        description: description.trim_end().into(),
-    })
+    Some(Cause::new(at, description.trim_end().into()))
 }
 
 /// The properties that a lab's runs could check, and whether any run has.
@@ -128,15 +155,15 @@ pub(super) fn first_violation(world: &dyn World) -> Option<Cause> {
 }
 
 fn first_violation_of(world: &dyn World, is_chosen: impl Fn(&str) -> bool) -> Option<Cause> {
-    let properties = world.properties();
+    let properties = world.properties().iter().enumerate();
     let violated = properties
-        .iter()
-        .filter(|it| is_chosen(it.promise.name))
-        .filter_map(|it| Some((it.promise, it.witnesses.first()?)));
-    let (property, witness) = violated.min_by_key(|(_, witness)| witness.at)?;
+        .filter(|(_, it)| is_chosen(it.promise.name))
+        .filter_map(|(index, it)| Some((index, it.promise, it.witnesses.first()?)));
+    let (index, property, witness) = violated.min_by_key(|(.., witness)| witness.at)?;
     let title = world.scenario().spec.property_title(property.name);
+    let cause = Cause::new(witness.at, format!("{title}: {}", witness.says));
     Some(Cause {
-        at: witness.at,
-        description: format!("{title}: {}", witness.says),
+        diagnosis: programmable::diagnose(world, index).unwrap_or(cause.diagnosis),
+        ..cause
     })
 }

@@ -74,7 +74,9 @@ fn write_outcome(outcome: &Outcome) -> Value {
         let at = it.position.unwrap_or(Position::START);
         json!([at.line, at.column, it.problem.to_string()])
     });
+    let clues = outcome.clues.iter().map(|(at, line)| json!([at.0, line]));
     let mut written = json!({ "failure": outcome.failure, "stop": outcome.stop.0,
+        "clues": clues.collect::<Value>(),
         "figures": figures.collect::<Value>(), "exhibits": exhibits.collect::<Value>(),
         "unchecked": outcome.unchecked, "missing": missing.collect::<Value>() });
     match &outcome.verdict {
@@ -110,8 +112,10 @@ fn read_outcome(written: &Value) -> Result<Outcome, Problem> {
         let [line, column] = [0, 1].map(|index| it[index].as_u64().unwrap_or(1) as usize);
         Position::new(line, column).refuse(text(&it[2]).unwrap_or_default())
     });
+    let clue = |it: &Value| Some((Time(it[0].as_u64()?), text(&it[1])?));
     Ok(Outcome {
         verdict,
+        clues: list("clues").filter_map(clue).collect(),
         unchecked: list("unchecked").filter_map(text).collect(),
         missing: missing.collect(),
         failure: text(&written["failure"]),

@@ -5,12 +5,13 @@
 pub use super::report::Report;
 
 use super::{Failure, Tests, fatal_violation, first_violation};
-use crate::lesson::evaluation::{ProgramTests, is_read};
+use crate::lesson::evaluation::{ProgramTests, is_read, run_slice};
 use crate::lesson::{Evaluation, Step};
 use quorumscope_engine::base::json::Field;
 use quorumscope_engine::base::problem::Problem;
+use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::scenario::Scenario;
-use quorumscope_engine::world::World;
+use quorumscope_engine::world::{World, open};
 use quorumscope_exploration::search::Shrinking;
 use quorumscope_exploration::task::{Job, Task, sequence};
 use quorumscope_export::source::SourceError;
@@ -25,6 +26,9 @@ pub const VERDICTS: &str = "lab-verdicts";
 
 /// Shrinking ends once its runs have had this many events, so that a learner need not wait long.
 const MAX_SHRINKING_EVENTS: u64 = 300_000;
+
+/// How much longer a failing run is played, to tell a late update from a lost one.
+const OVERTIME: Span = Span::from_ms(10_000);
 
 /// A program for a lab.
 #[derive(Clone, Debug)]
@@ -44,10 +48,11 @@ impl Program {
         }
     }
 
-    /// A text that is equal for equal programs of the same lab.
+    /// A text that is equal for equal programs with the same tests.
     #[must_use]
     pub fn key(&self) -> String {
-        format!("{} {}", self.step.name, self.attempt.canonical())
+        let Step { name, runs, .. } = &*self.step;
+        format!("{name} {} {}", runs.len(), self.attempt.canonical())
     }
 
     /// About how many instances of the JavaScript engine its tests hold at a time.
@@ -143,6 +148,7 @@ fn feedback(program: &Program) -> Job {
     let mut feedback = Feedback {
         tests,
         shrinking: None,
+        overtime: None,
         report: Report::default(),
     };
     Box::new(move || feedback.advance().then(|| feedback.report.to_value()))
@@ -153,6 +159,8 @@ struct Feedback {
     tests: Tests,
     /// The smallest failing run so far, and the work on a smaller one.
     shrinking: Option<(Failure, Shrinking)>,
+    /// The smallest failing run, and the same with a later end.
+    overtime: Option<(Failure, Box<dyn World>)>,
     report: Report,
 }
 
@@ -164,6 +172,9 @@ impl Feedback {
         }
         if self.shrinking.is_some() {
             return self.shrink();
+        }
+        if self.overtime.is_some() {
+            return self.await_late_update();
         }
         if let Err(error) = self.test() {
             self.report.result = Some(Err(error));
@@ -197,8 +208,38 @@ impl Feedback {
             (failure.scenario, failure.cause) = (shrinking.best().clone(), cause);
             self.report.result = Some(Ok(failure.outcome()));
         }
-        self.report.is_final = !has_more || shrinking.events() >= MAX_SHRINKING_EVENTS;
-        self.report.is_final || shrinking.events() > events
+        if has_more && shrinking.events() < MAX_SHRINKING_EVENTS {
+            return shrinking.events() > events;
+        }
+        let failure = self.shrinking.take().map(|it| it.0);
+        self.overtime = failure
+            .filter(|it| it.cause.diagnosis.may_be_late)
+            .map(|failure| {
+                let until = (failure.scenario.until + OVERTIME).min(Time::ZERO + Span::MAX);
+                let mut world = open(&Scenario {
+                    until,
+                    ..failure.scenario.clone()
+                });
+                world.record(false);
+                (failure, world)
+            });
+        self.report.is_final = self.overtime.is_none();
+        true
+    }
+
+    /// Continues the longer run, which becomes the failing one if the update arrives; true at its end.
+    fn await_late_update(&mut self) -> bool {
+        let Some((failure, world)) = &mut self.overtime else {
+            return false;
+        };
+        self.report.is_final = run_slice(&mut **world) || world.events() > MAX_SHRINKING_EVENTS;
+        if self.report.is_final
+            && let Some(cause) = first_violation(&**world).filter(|it| !it.diagnosis.may_be_late)
+        {
+            (failure.scenario.until, failure.cause) = (world.scenario().until, cause);
+            self.report.result = Some(Ok(failure.outcome()));
+        }
+        self.report.is_final
     }
 }
 

@@ -69,12 +69,10 @@ impl Ledger {
                 continue;
             }
             if !found.contains(instance) {
-                let description = t!(
-                    "{violation}; a delivery is due within {period} (the setting settle_ms)",
-                    violation = describe(instance, earlier),
-                    period = settling.period
-                );
-                return Finding::violation(description, read, [earlier]).about(instance);
+                let description = describe(instance, earlier);
+                return Finding::violation(description, read, [earlier])
+                    .about(instance)
+                    .overdue();
             } else if is_witness(earlier) {
                 finding = Finding::Holds;
             }

@@ -71,20 +71,8 @@ impl HistoryCheck for Convergence {
             }
             _ => Finding::Nothing,
         };
-        with_deadline(finding, settling)
+        finding.overdue()
     }
-}
-
-/// Names the deadline in a violation: the program may only be slower than the scenario assumes.
-fn with_deadline(mut finding: Finding, settling: &Settling) -> Finding {
-    if let Finding::Violated(witness, _) = &mut finding {
-        witness.says = t!(
-            "{violation}; an update must spread within {period} (the setting settle_ms)",
-            violation = witness.says,
-            period = settling.period
-        );
-    }
-    finding
 }
 
 fn check_set(

@@ -1,7 +1,7 @@
 //! Adapts a check of client histories to the engine's `Checker`.
 
 use super::settling::Settling;
-use crate::delivery::Instance;
+use crate::delivery::{Instance, delivered};
 use crate::history::{Event, Operation};
 use crate::spec::workload::Workload;
 use quorumscope_engine::base::time::Time;
@@ -35,6 +35,17 @@ pub(crate) struct Clash {
     pub(crate) last: Operation,
     /// The broadcast that they disagree about, in `byzantine-broadcast`.
     pub(crate) instance: Option<Instance>,
+    /// Set if `last` is a read that lacks what was due after the settling time.
+    pub(crate) deadline: Option<Deadline>,
+}
+
+/// What has become of an update that a read lacked.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Deadline {
+    /// No later read at that server has had it.
+    Missed,
+    /// The read that ended at this time had it, so the program is only slow.
+    MadeUp(Time),
 }
 
 impl Clash {
@@ -44,7 +55,23 @@ impl Clash {
             earlier,
             last,
             instance: None,
+            deadline: None,
         })
+    }
+
+    /// Whether a later read has the element or the delivery that `last` lacked.
+    fn is_in(&self, read: &Operation, workload: Workload) -> bool {
+        if let Some(instance) = &self.instance {
+            return !delivered(read, instance).is_empty();
+        }
+        let element = self
+            .earlier
+            .as_ref()
+            .and_then(|it| workload.argument(&it.request));
+        let elements = read.result(workload).and_then(|it| it.as_array());
+        elements
+            .zip(element)
+            .is_some_and(|(all, it)| all.contains(it))
     }
 }
 
@@ -97,10 +124,27 @@ impl Finding {
         self
     }
 
-    /// Names the operation that the last one of a violation contradicts.
+    /// Marks a violation as a read that lacks what was due after the settling time.
+    pub(super) fn overdue(mut self) -> Self {
+        if let Self::Violated(_, clash) = &mut self {
+            Rc::make_mut(clash).deadline = Some(Deadline::Missed);
+        }
+        self
+    }
+
+    /// Names the operation that the last one of a violation contradicts, and lists these two first.
     pub(super) fn contradicting(self, earlier: Option<&Operation>) -> Self {
         match self {
-            Self::Violated(witness, clash) => {
+            Self::Violated(mut witness, clash) => {
+                let pair = Vec::from_iter(
+                    earlier
+                        .into_iter()
+                        .chain([&clash.last])
+                        .map(Operation::describe),
+                );
+                witness.values.retain(|line| !pair.contains(line));
+                witness.values.splice(..0, pair);
+                witness.values.truncate(MAX_INVOLVED);
                 Self::Violated(witness, Clash::between(earlier, &clash.last))
             }
             other => other,
@@ -160,6 +204,21 @@ pub(super) fn checker<C: HistoryCheck>(scenario: &Scenario) -> Box<dyn Checker> 
     })
 }
 
+impl<C> HistoryChecker<C> {
+    /// Notes if a read has what its server lacked in the first violation. A sum does not show its
+    /// parts, so a counter has caught up only once the property holds again.
+    fn note_late_arrival(&mut self, read: &Operation, finding: &Finding) {
+        let has_sum = self.workload.is_counter() && matches!(finding, Finding::Holds);
+        if let Some(clash) = self.clashes.first_mut()
+            && clash.deadline == Some(Deadline::Missed)
+            && clash.last.server == read.server
+            && (has_sum || clash.is_in(read, self.workload))
+        {
+            Rc::make_mut(clash).deadline = Some(Deadline::MadeUp(read.ended));
+        }
+    }
+}
+
 impl<C: HistoryCheck> Checker for HistoryChecker<C> {
     fn as_any(&self) -> Option<&dyn Any> {
         Some(self)
@@ -215,8 +274,10 @@ impl<C: HistoryCheck> Checker for HistoryChecker<C> {
                     reply: operation.reply.clone().filter(|_| !by_traitor),
                     ..operation.clone()
                 };
-                match Rc::make_mut(&mut self.check).ended(&operation, self.workload, &self.settling)
-                {
+                let finding =
+                    Rc::make_mut(&mut self.check).ended(&operation, self.workload, &self.settling);
+                self.note_late_arrival(&operation, &finding);
+                match finding {
                     Finding::Nothing => {}
                     Finding::Holds => self.has_checked = true,
                     Finding::Violated(witness, clash) => self.witness = Some((witness, clash)),

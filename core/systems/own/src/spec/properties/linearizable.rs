@@ -1,10 +1,12 @@
 //! Checks `lin-kv`: each key is one linearizable register.
 
+use super::conflict::{Entry, conflicting};
 use super::history_checker::{Finding, HistoryCheck, MAX_INVOLVED};
 use super::register::{ABSENT, Access, Completion, Register, Rejection};
 use super::settling::Settling;
 use crate::history::{NO_SUCH_KEY, Operation, Outcome, PRECONDITION_FAILED, summary};
 use crate::spec::workload::Workload;
+use quorumscope_engine::base::persistent_list::PersistentList;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::{t, text};
 use serde_json::Value;
@@ -16,6 +18,7 @@ pub(super) struct Linearizable(BTreeMap<String, Key>);
 #[derive(Clone, Default)]
 struct Key {
     register: Register,
+    history: PersistentList<Entry>,
     /// Whether the register has rejected its history, which ends the check of this key.
     is_closed: bool,
     /// The values so far. The register knows each by its position, from 1.
@@ -80,10 +83,10 @@ impl Key {
         let matters =
             |other: &&Operation| other.ended >= since || other.outcome() == Outcome::Unknown;
         let reads = self.reads.iter().rev().filter(|read| read.ended >= since);
-        let contradicted = latest
-            .into_iter()
-            .chain(reads)
-            .find(|it| contradicts(last, it));
+        // An old value, or one that nobody wrote, conflicts with no single recent reply.
+        let mut recent = latest.into_iter().chain(reads);
+        let contradicted =
+            conflicting(&self.history).or_else(|| recent.find(|it| contradicts(last, it)));
         let description = describe(last, contradicted);
         Finding::violation(
             description,
@@ -135,6 +138,15 @@ fn describe(last: &Operation, contradicted: Option<&Operation>) -> String {
             answer = reply_of(earlier),
             at
         ),
+        _ if earlier.outcome() == Outcome::Fail => t!(
+            "{server} answered “{request}” with “{reply}”, which no order of the requests explains: {other} had refused “{update}” at {at}",
+            server,
+            request,
+            reply,
+            other,
+            update = summary(&earlier.request),
+            at
+        ),
         _ => t!(
             "{server} answered “{request}” with “{reply}”, which no order of the requests explains: {other} had acknowledged “{update}” at {at}",
             server,
@@ -181,6 +193,7 @@ impl HistoryCheck for Linearizable {
         if let Some(key) = self.key(operation) {
             let update = key.update(operation);
             key.register.invoke(operation.id(), update);
+            key.history.push(Entry::Invoked(operation.id(), update));
             if update.is_some() {
                 remember(&mut key.updates, operation);
             }
@@ -193,6 +206,8 @@ impl HistoryCheck for Linearizable {
         };
         key.updates.retain(|update| update.id() != operation.id());
         let completion = key.completion(operation);
+        key.history
+            .push(Entry::Completed(operation.clone(), completion));
         if let Err(rejection) = key.register.complete(operation.id(), completion) {
             (key.is_closed, key.register) = (true, Register::default());
             return match rejection {

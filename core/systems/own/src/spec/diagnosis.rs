@@ -1,0 +1,93 @@
+//! The cause of a violation: the votes of a broadcast, a late arrival, and the requests involved.
+
+use crate::delivery::Instance;
+use crate::node::Node;
+use crate::server::Server;
+use crate::spec::properties::{Deadline, operations};
+use crate::stage::console::request_time;
+use crate::votes::{Poll, ROUNDS};
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::facts::Violation;
+use quorumscope_engine::model::programmable::Diagnosis;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::t;
+use quorumscope_engine::world::World;
+use quorumscope_sandbox::Address;
+
+type Clue = (Time, String);
+
+/// The diagnosis of the first violation of the property with this index.
+pub(crate) fn of(world: &dyn World, property: usize) -> Option<Diagnosis> {
+    let violation = Violation::new(world, property, 0)?;
+    let (clash, witness) = (operations(&violation)?, violation.witness);
+    let votes = clash.instance.as_ref();
+    let votes = votes.map_or_else(Vec::new, |it| polls(world, it, clash.last.server));
+    let mut diagnosis = Diagnosis::default();
+    diagnosis.at = votes
+        .iter()
+        .map(|it| it.0)
+        .max()
+        .map_or(witness.at, |it| it.min(witness.at));
+    diagnosis.may_be_late = clash.deadline == Some(Deadline::Missed);
+    if let Some(Deadline::MadeUp(at)) = clash.deadline {
+        let line = t!(
+            "{server} had caught up by {at}, but the deadline is {period} (the setting settle_ms).",
+            server = clash.last.server_address(),
+            at,
+            period = world.scenario().settings.span("settle_ms")?
+        );
+        diagnosis.clues.push((at, line));
+    }
+    // The votes say all that the requests of a broadcast do.
+    if votes.is_empty() {
+        let timed = |line: &String| {
+            (
+                request_time(world, line).unwrap_or(witness.at),
+                line.clone(),
+            )
+        };
+        diagnosis.clues.extend(witness.values.iter().map(timed));
+    } else {
+        diagnosis.clues.extend(votes);
+        let line = t!(
+            "A client's read shows the violation at {at}.",
+            at = witness.at
+        );
+        diagnosis.clues.push((witness.at, line));
+    }
+    Some(diagnosis)
+}
+
+/// The servers that are not Byzantine.
+pub(crate) fn correct_servers(world: &dyn World) -> impl Iterator<Item = (NodeId, &Server)> {
+    let nodes = (0..)
+        .map(NodeId)
+        .zip(world.node_states::<Node>().into_iter().flatten());
+    let servers = nodes.filter_map(|(id, node)| Some((id, node.server()?)));
+    servers.filter(move |(id, _)| world.node_status(*id).honest)
+}
+
+/// What each correct server has seen of a broadcast, beginning with `first`; empty without votes.
+fn polls(world: &dyn World, instance: &Instance, first: NodeId) -> Vec<Clue> {
+    let empty = Poll::default();
+    let all = correct_servers(world).map(|(id, it)| (id, it.votes.of(instance).unwrap_or(&empty)));
+    let mut all = Vec::from_iter(all);
+    all.sort_by_key(|(id, _)| *id != first);
+    let kinds = || {
+        all.iter()
+            .flat_map(|it| &it.1.tallies)
+            .map(|it| it.kind.as_str())
+    };
+    if kinds().next().is_none() {
+        return Vec::new();
+    }
+    let is_bracha = kinds().any(|it| ROUNDS.contains(&it));
+    let rounds: &[&str] = if is_bracha { &ROUNDS } else { &[] };
+    let clue = |(id, poll): &(NodeId, &Poll)| {
+        (
+            poll.changed,
+            poll.describe(Address::Server(id.0.into()), rounds),
+        )
+    };
+    all.iter().map(clue).collect()
+}

@@ -1,0 +1,49 @@
+//! The echo and ready votes on a server's card. All cards show the same broadcast: the one in which
+//! a correct server last got or cast a new vote.
+
+use super::Run;
+use crate::delivery::Instance;
+use crate::server::Server;
+use crate::spec::diagnosis::correct_servers;
+use crate::votes::ROUNDS;
+use quorumscope_engine::base::json::clipped;
+use quorumscope_engine::model::stage::{Figure, Text};
+use quorumscope_engine::t;
+
+/// The broadcast that the cards show, once the run has had an echo.
+fn shown<'a>(run: &Run<'a>) -> Option<&'a Instance> {
+    run.world.kinds().iter().find(|it| it.name == ROUNDS[0])?;
+    let all = correct_servers(run.world).filter_map(|(_, it)| it.votes.latest.as_ref());
+    all.max().map(|it| &it.1)
+}
+
+/// The figure that names that broadcast.
+pub(super) fn figure(run: &Run<'_>) -> Option<Figure> {
+    let instance = shown(run)?;
+    let (id, sender) = (clipped(&instance.id()), clipped(&instance.sender()));
+    Some(Figure::new(
+        t!("votes in broadcast"),
+        t!("{id} of {sender}", id, sender),
+    ))
+}
+
+/// A line for each round, as in `echo: 2×11, 1×22`.
+pub(super) fn lines(run: &Run<'_>, server: &Server) -> Option<[Text; 2]> {
+    let poll = server
+        .votes
+        .of(shown(run).filter(|_| server.traitor.is_none())?);
+    Some(ROUNDS.map(|round| {
+        let tallies = poll.into_iter().flat_map(|it| &it.tallies);
+        let received = tallies.filter(|it| it.kind == round && it.received() > 0);
+        let counts = Vec::from_iter(
+            received.map(|it| format!("{}×{}", it.received(), clipped(&it.message))),
+        );
+        let counts = if counts.is_empty() {
+            "–".into()
+        } else {
+            counts.join(", ")
+        };
+        Text::from(format!("{round}: {counts}"))
+            .or(format!("{} {counts}", round[..1].to_uppercase()))
+    }))
+}

@@ -1,0 +1,164 @@
+//! What a server has received and sent in each broadcast of the workload `byzantine-broadcast`.
+//!
+//! A vote is a message between servers with the fields of a delivery: `sender`, `id` and `message`.
+//! This record belongs to the observer; the program keeps its own counts.
+
+use crate::delivery::{Instance, delivery};
+use crate::history::{quoted, shortened};
+use crate::message::parsed;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::t;
+use quorumscope_sandbox::{Address, Input, Output, Step};
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+/// The types of Bracha's two rounds of votes.
+pub(crate) const ROUNDS: [&str; 2] = ["echo", "ready"];
+/// The most distinct votes that are kept for one broadcast.
+const MAX_TALLIES: usize = 12;
+
+/// The votes of one type for one message, at one server.
+#[derive(Clone, Debug)]
+pub(crate) struct Tally {
+    pub(crate) kind: String,
+    pub(crate) message: String,
+    /// Who has sent it, in the order of arrival, and how often.
+    voters: Vec<(u32, u32)>,
+    /// When this server first sent it.
+    sent: Option<Time>,
+}
+
+/// One broadcast, as one server has seen it.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Poll {
+    pub(crate) tallies: Vec<Tally>,
+    /// When the server last got or cast a new vote.
+    pub(crate) changed: Time,
+}
+
+/// A server's polls.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Votes {
+    polls: Rc<BTreeMap<Instance, Rc<Poll>>>,
+    /// The broadcast whose poll changed last, and when.
+    pub(crate) latest: Option<(Time, Instance)>,
+}
+
+impl Votes {
+    pub(crate) fn of(&self, instance: &Instance) -> Option<&Poll> {
+        self.polls.get(instance).map(Rc::as_ref)
+    }
+
+    /// Notes the votes that a step has received and sent.
+    pub(crate) fn note(&mut self, at: Time, input: &Input, step: &Step) {
+        if let Input::Message {
+            src: Address::Server(voter),
+            body,
+        } = input
+        {
+            self.add(at, body, Some(*voter));
+        }
+        for output in &step.outputs {
+            if let Output::Send {
+                dest: Address::Server(_),
+                body,
+                ..
+            } = output
+            {
+                self.add(at, body, None);
+            }
+        }
+    }
+
+    /// Counts a message from a `voter`, or else from this server, if it is a vote.
+    fn add(&mut self, at: Time, body: &str, voter: Option<u32>) -> Option<()> {
+        let body = parsed(body);
+        let (instance, message) = delivery(&body)?;
+        let (kind, message) = (shortened(body["type"].as_str()?), quoted(message));
+        let poll = Rc::make_mut(&mut self.polls).entry(instance.clone());
+        let poll = Rc::make_mut(poll.or_default());
+        if poll.tally(kind, message)?.count(at, voter) {
+            (poll.changed, self.latest) = (at, Some((at, instance)));
+        }
+        Some(())
+    }
+}
+
+impl Tally {
+    /// Returns whether the vote is new.
+    fn count(&mut self, at: Time, voter: Option<u32>) -> bool {
+        let Some(voter) = voter else {
+            return *self.sent.get_or_insert(at) == at;
+        };
+        if let Some((_, times)) = self.voters.iter_mut().find(|it| it.0 == voter) {
+            *times += 1;
+            return false;
+        }
+        self.voters.push((voter, 1));
+        true
+    }
+
+    /// The number of distinct servers from which it has arrived.
+    pub(crate) const fn received(&self) -> usize {
+        self.voters.len()
+    }
+
+    fn vote(&self) -> String {
+        format!("{} {}", self.kind, self.message)
+    }
+
+    fn describe_received(&self) -> String {
+        let voters = self.voters.iter().map(|&(voter, times)| match times {
+            1 => Address::Server(voter).to_string(),
+            _ => format!("{} ({times}×)", Address::Server(voter)),
+        });
+        t!(
+            "“{vote}” from {voters}",
+            vote = self.vote(),
+            voters = Vec::from_iter(voters).join(", ")
+        )
+    }
+}
+
+impl Poll {
+    fn tally(&mut self, kind: String, message: String) -> Option<&mut Tally> {
+        let all = &mut self.tallies;
+        let known = all
+            .iter()
+            .position(|it| it.kind == kind && it.message == message);
+        let index = known.unwrap_or(all.len());
+        if known.is_none() && index < MAX_TALLIES {
+            all.push(Tally {
+                kind,
+                message,
+                voters: Vec::new(),
+                sent: None,
+            });
+        }
+        all.get_mut(index)
+    }
+
+    /// What the server has received and sent, and in which of these `rounds` it has not voted.
+    pub(crate) fn describe(&self, server: Address, rounds: &[&str]) -> String {
+        let mut tallies = Vec::from_iter(&self.tallies);
+        tallies.sort_by_key(|tally| ROUNDS.iter().position(|it| *it == tally.kind));
+        let received = tallies.iter().filter(|it| it.received() > 0);
+        let received = Vec::from_iter(received.map(|it| it.describe_received()));
+        tallies.retain(|it| it.sent.is_some());
+        let mut sent = Vec::from_iter(tallies.iter().map(|it| t!("“{vote}”", vote = it.vote())));
+        let skipped = rounds
+            .iter()
+            .filter(|round| tallies.iter().all(|it| it.kind != **round));
+        sent.extend(skipped.map(|round| t!("no “{message_name}”", message_name = *round)));
+        let listed = |parts: Vec<String>, separator| match parts.is_empty() {
+            true => t!("nothing").into(),
+            false => parts.join(separator),
+        };
+        t!(
+            "{server} got {received}. It sent {sent}.",
+            server,
+            received = listed(received, "; "),
+            sent = listed(sent, ", ")
+        )
+    }
+}

@@ -1,0 +1,35 @@
+//! The lines that explain a program's failure. Each leads to its moment in the run.
+
+use super::PageContext;
+use quorumscope_core::course::lesson::{Outcome, Verdict};
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::t;
+use quorumscope_model::action::Navigation;
+use yew::prelude::*;
+
+/// The list of `clues`; the lab's style sheet has its style.
+pub(crate) fn list(context: &PageContext, clues: &[(Time, String)]) -> Html {
+    let item = |(at, line): &(Time, String)| {
+        html! {
+            <li><button type="button" title={t!("Go to this moment")} onclick={context.on(Navigation::PauseAt(*at))}>{ line }</button></li>
+        }
+    };
+    html! {
+        if !clues.is_empty() {
+            <ul class="lab-clues" aria-label={t!("What led to the violation")}>{ for clues.iter().map(item) }</ul>
+        }
+    }
+}
+
+/// The clues of a lab's failed test, while its run is on stage.
+pub(crate) fn of_failed_test(context: &PageContext) -> &[(Time, String)] {
+    let study = context.view.ui.place.study.as_ref();
+    match study.and_then(|it| it.runs.attempt.as_deref()) {
+        Some(Outcome {
+            verdict: Some(Verdict::FailedTest(run)),
+            clues,
+            ..
+        }) if **run == *context.view.scenario => clues,
+        _ => &[],
+    }
+}
