@@ -7,6 +7,7 @@ use super::curriculum::Curriculum;
 use super::lesson::{Evaluation, Outcome, Step, Task, Verdict};
 use super::library;
 use super::progress::{Progress, Record};
+use crate::labs::as_handed_out;
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::text;
@@ -95,15 +96,16 @@ pub fn check(progress: &Progress, name: &str, record: &Record, engine: &str) -> 
     Marker::default().check(progress, name, record, engine)
 }
 
-/// What the result of a replay depends on: the step's name, and the run or a lab's program.
+/// What the result of a replay depends on: the step's name, its number of runs, and the learner's
+/// run or program.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct ReplayKey(String, String);
+pub(crate) struct ReplayKey(String, usize, String);
 
 impl ReplayKey {
     pub(crate) fn of(step: &Step, run: &Scenario) -> Self {
         let program = run.code().filter(|_| step.is_lab());
         let document = program.map_or_else(|| run.canonical(), |it| it.to_json());
-        Self(step.name.clone(), document.to_string())
+        Self(step.name.clone(), step.runs.len(), document.to_string())
     }
 }
 
@@ -179,7 +181,9 @@ impl Marker {
         };
         let (scenario, extras) = link::decode(run).ok().unzip();
         // A new code may hold a run that an earlier version saved.
-        let is_older = extras.is_some_and(|it| it.engine.is_some_and(|it| it != ENGINE));
+        let saved_by = extras.and_then(|it| it.engine);
+        let is_older = saved_by.as_ref().is_some_and(|it| it != ENGINE);
+        let step = &as_handed_out(step, saved_by.as_deref());
         let replayed = scenario.as_ref().and_then(|it| self.replay(step, it));
         let seed = progress.seed(name).filter(|_| step.has_personal_seed());
         let theirs = seed.is_none() || scenario.is_some_and(|it| progress.owns_seed(name, it.seed));
@@ -243,7 +247,8 @@ impl Marker {
         drive: &mut impl AsyncFnMut(&mut Evaluation),
     ) -> Option<()> {
         let step = self.step(name).filter(|step| step.is_lab())?;
-        let (run, _) = link::decode(record.run.as_ref()?).ok()?;
+        let (run, extras) = link::decode(record.run.as_ref()?).ok()?;
+        let step = as_handed_out(&step, extras.engine.as_deref());
         if let Entry::Vacant(entry) = self.replays.entry(ReplayKey::of(&step, &run)) {
             let mut evaluation = Evaluation::of_attempt(&step, &run).ok()?;
             drive(&mut evaluation).await;

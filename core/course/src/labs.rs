@@ -1,8 +1,10 @@
 //! The built-in programming labs: `course/labs.md` and its lessons `lab-NAME`.
 
 use super::curriculum::Curriculum;
+use super::lesson::Step;
 use super::library;
 use quorumscope_engine::scenario::Scenario;
+use std::rc::Rc;
 
 /// The identifier of the list of labs.
 pub const ID: &str = "labs";
@@ -11,6 +13,26 @@ const PREFIX: &str = "lab-";
 /// The names of the first six labs, in order. Its length is part of its type, so [`names`] has more.
 pub const NAMES: [&str; 6] = ["echo", "ids", "broadcast", "gossip", "counter", "register"];
 const LATER: [&str; 2] = ["traitor", "bracha"];
+
+/// The tests of a fault that a lab's own starter had: the step, the run's name, and the first
+/// version whose starter passes it.
+const MENDED_STARTERS: [(&str, &str, [u32; 2]); 1] = [("lab-bracha.program", "posing", [0, 14])];
+
+/// A step without the tests that its starter failed in this version, which must cost no mark.
+pub(crate) fn as_handed_out(step: &Rc<Step>, version: Option<&str>) -> Rc<Step> {
+    let mut step = Rc::clone(step);
+    for (name, run, mended) in MENDED_STARTERS {
+        let is_older = |it: &str| {
+            it.split('.')
+                .map(|it| it.parse().unwrap_or(u32::MAX))
+                .lt(mended)
+        };
+        if step.name == name && version.is_some_and(is_older) {
+            Rc::make_mut(&mut step).runs.retain(|it| it.name != run);
+        }
+    }
+    step
+}
 
 /// The names of all labs, in order.
 pub fn names() -> impl Iterator<Item = &'static str> {

@@ -3,6 +3,7 @@
 use super::{Marking, progress_of};
 use crate::code::{Finding, ReplayKey, finding_of};
 use crate::intake::Submission;
+use crate::labs::as_handed_out;
 use crate::lesson::Evaluation;
 use crate::progress::Record;
 use quorumscope_export::link;
@@ -26,7 +27,8 @@ impl Marking {
             let run = record.run.as_ref().filter(|_| self.is_selected(name))?;
             let step = self.marker.step(name);
             let step = step.filter(|it| it.goal().is_some() && !it.withheld)?;
-            let key = ReplayKey::of(&step, &link::decode(run).ok()?.0);
+            let (scenario, extras) = link::decode(run).ok()?;
+            let key = ReplayKey::of(&as_handed_out(&step, extras.engine.as_deref()), &scenario);
             self.handed_out.insert(key.clone()).then(|| Replay {
                 step: name.clone(),
                 run: run.clone(),
@@ -39,10 +41,8 @@ impl Marking {
     /// Carries out a replay from a marking with the same lessons. Returns `None` if it cannot be
     /// judged, or once `more` returns false.
     pub fn replay(&mut self, replay: &Replay, more: &mut dyn FnMut() -> bool) -> Option<Finding> {
-        let (step, (run, _)) = (
-            self.marker.step(&replay.step)?,
-            link::decode(&replay.run).ok()?,
-        );
+        let (run, extras) = link::decode(&replay.run).ok()?;
+        let step = as_handed_out(&self.marker.step(&replay.step)?, extras.engine.as_deref());
         let mut evaluation = Evaluation::of_attempt(&step, &run).ok()?;
         evaluation.go_on(more);
         evaluation.result().map(finding_of)

@@ -16,7 +16,7 @@ use std::rc::Rc;
 
 const MAX_STEPS: usize = 100;
 /// The most runs of one step, and how many of them can be shown.
-const MAX_RUNS: usize = 8;
+const MAX_RUNS: usize = 12;
 const MAX_SHOWN: usize = 2;
 /// The level of the heading that begins a step; a deeper one begins its explanation.
 const STEP_LEVEL: usize = 2;

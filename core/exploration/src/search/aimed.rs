@@ -23,6 +23,9 @@ const SEVERAL_KEYS: i64 = 12;
 /// How many of the first behaviours, which are the classic attacks, each aimed trial tries.
 const ATTACKS: usize = 3;
 
+/// How many further seeds an aimed trial tries with a traitor whose program draws random numbers.
+const DRAWS: u16 = 8;
+
 /// The aimed runs of one trial.
 #[derive(Debug)]
 pub(super) struct Aimed {
@@ -33,6 +36,8 @@ pub(super) struct Aimed {
     attacks: &'static [&'static Behaviour],
     /// The run of each tactic so far; `None` if it did not apply.
     seen: Vec<Option<Seen>>,
+    /// How many of the [`DRAWS`] it has made, after the tactics.
+    drawn: u16,
 }
 
 impl Aimed {
@@ -68,18 +73,14 @@ impl Aimed {
             faults,
             scale,
             seen: Vec::new(),
+            drawn: 0,
         })
     }
 
     /// The scenario of the next attack, or tactic that applies, whose run [`Self::observe`] must then see.
     pub(super) fn next(&mut self) -> Option<Scenario> {
         if let Some(behaviour) = self.attacks.split_off_first() {
-            let mut scenario = self.base.clone();
-            programs::observe_all(&mut scenario);
-            programs::add_traitors(&mut scenario, &self.faults, (self.scale.choice, behaviour));
-            let quiet = Time::ZERO + programs::busy_period(&scenario);
-            scenario.until = (quiet + programs::settling_time(&scenario)).max(scenario.until);
-            return Some(scenario);
+            return Some(self.attack(self.scale.choice, behaviour));
         }
         while let Some((earlier, build)) = tactics::ALL.get(self.seen.len()) {
             let none = Seen::default();
@@ -92,7 +93,23 @@ impl Aimed {
                 return scenario;
             }
         }
-        None
+        let may_draw = self.drawn < DRAWS && self.faults.limit(FaultClass::Byzantine) > 0;
+        let behaviour = may_draw.then(|| programs::random_traitor(&self.base))??;
+        self.drawn += 1;
+        let mut scenario = self.attack(self.scale.choice + self.drawn, behaviour);
+        // The low bits of the seed count the trials.
+        scenario.seed ^= u64::from(self.drawn) << 20;
+        Some(scenario)
+    }
+
+    /// The scenario whose only faults are traitors, from the server `first` on.
+    fn attack(&self, first: u16, behaviour: &Behaviour) -> Scenario {
+        let mut scenario = self.base.clone();
+        programs::observe_all(&mut scenario);
+        programs::add_traitors(&mut scenario, &self.faults, (first, behaviour));
+        let quiet = Time::ZERO + programs::busy_period(&scenario);
+        scenario.until = (quiet + programs::settling_time(&scenario)).max(scenario.until);
+        scenario
     }
 
     /// Notes the recorded run of the last scenario.

@@ -35,6 +35,7 @@ function review() {
 }
 
 node.on('broadcast', (msg) => {
+  if (node.ids.includes(msg.src)) return;
   const body = { type: 'send', sender: node.id, id: msg.body.id, message: msg.body.message };
   node.peers.forEach((peer) => node.send(peer, body));
   vote('echo', echoed, body);

@@ -30,6 +30,7 @@ function once(step, body) {
 }
 
 node.on('broadcast', (msg) => {
+  if (node.ids.includes(msg.src)) return;
   tellAll('send', { ...msg.body, sender: node.id });
   node.reply(msg, {});
 });
