@@ -10,9 +10,28 @@ function telling(events) {
   if (broken) return broken.at_ms;
   const from = events.findLast(({ what }) => what === 'ordered')?.at_ms ?? 0;
   const flights = events.filter(({ what, sent_at_ms: sent }) => what === 'delivered' && sent >= from && sent < from + 3000);
-  const underWay = (at) => flights.filter(({ sent_at_ms: sent, at_ms: lands }) => sent <= at && at < lands).length;
   const instants = flights.map(({ sent_at_ms: sent, at_ms: lands }) => (sent + lands) / 2);
-  return instants.reduce((best, at) => (underWay(at) > underWay(best) ? at : best), instants[0] ?? from);
+  const underWay = countInFlight(flights, instants);
+  return instants.reduce((best, at) => (underWay.get(at) > underWay.get(best) ? at : best), instants[0] ?? from);
+}
+
+/**
+ * Counts the messages in flight at each instant, in one pass over the sorted times.
+ * @param {{ sent_at_ms: number, at_ms: number }[]} flights
+ * @param {number[]} instants
+ * @returns {Map<number, number>}
+ */
+function countInFlight(flights, instants) {
+  const sends = Float64Array.from(flights, (flight) => flight.sent_at_ms).sort();
+  const arrivals = Float64Array.from(flights, (flight) => flight.at_ms).sort();
+  const counts = new Map();
+  let [sent, arrived] = [0, 0];
+  for (const at of Float64Array.from(instants).sort()) {
+    while (sent < sends.length && sends[sent] <= at) sent += 1;
+    while (arrived < arrivals.length && arrivals[arrived] <= at) arrived += 1;
+    counts.set(at, sent - arrived);
+  }
+  return counts;
 }
 
 /** Two at a time: a browser mostly waits. */
@@ -32,6 +51,9 @@ async function work(page, left) {
 
 try {
   const page = await newPage({ path: '?autoplay=0' });
+  await page.evaluate(async () => {
+    if (await globalThis.quorumscope.loadEngine()) await globalThis.quorumscope.loadPolyfills();
+  });
   const left = readFileSync(0, 'utf8').trim().split('\n');
   await Promise.all(Array.from({ length: WORKERS }, () => work(page, left)));
 } finally {
