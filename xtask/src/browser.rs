@@ -26,8 +26,8 @@ pub const CHROMIUM: Browser = Browser {
         &["chromium", "fonts-dejavu"],
     ],
     install_hint: "no Chromium here, and none could be fetched; install one: \
-        `apt-get install chromium-headless-shell`, `dnf install chromium`, `brew install --cask chromium` \
-        or `winget install Google.Chrome`",
+        `apt-get install chromium-headless-shell`, `dnf install chromium`, \
+        `brew install --cask google-chrome` or `winget install Google.Chrome`",
 };
 
 /// The second browser engine, for the slow tier.

@@ -21,7 +21,7 @@ static MODULE: LazyLock<Option<Module>> = LazyLock::new(|| {
 pub(crate) fn host() -> Result<Rc<dyn Host>, &'static str> {
     if WASM.is_empty() {
         return Err(
-            "This build has no JavaScript engine. Install Node.js with npm, run `cargo clean`, and build again.",
+            "This build has no JavaScript engine. Download a release, or install Node.js with npm and build again: repeat `cargo install` with `--force`, and in a clone run `cargo clean` first.",
         );
     }
     #[cfg(feature = "jit")]

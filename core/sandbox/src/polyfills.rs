@@ -99,6 +99,6 @@ fn unavailable() -> Failure {
     }
     Failure::new(
         FailureKind::Exception,
-        "This build lacks the modules of Node.js that the program uses. Install Node.js with npm, run `cargo clean`, and build again.",
+        "This build lacks the modules of Node.js that the program uses. Download a release, or install Node.js with npm and build again: repeat `cargo install` with `--force`, and in a clone run `cargo clean` first.",
     )
 }
