@@ -33,6 +33,7 @@ mod workers;
 
 use clap::error::ErrorKind;
 use clap::{CommandFactory, Parser, Subcommand};
+use std::ffi::OsString;
 use std::io::{self, BufWriter, Write};
 use std::process::ExitCode;
 
@@ -142,7 +143,7 @@ pub fn definition() -> clap::Command {
 #[must_use]
 pub fn run(allocated: fn() -> usize) -> ExitCode {
     quorumscope_core::on_memory_shortage(limits::exit_without_memory);
-    let outcome = match Cli::try_parse() {
+    let outcome = match Cli::try_parse_from(arguments()) {
         Ok(cli) => cli.command.perform(allocated),
         Err(error) => match error.kind() {
             ErrorKind::DisplayHelp
@@ -155,6 +156,26 @@ pub fn run(allocated: fn() -> usize) -> ExitCode {
         eprintln!("{}", style::refusal(&refusal));
         ExitCode::from(2)
     })
+}
+
+/// The process's arguments. The shells of Windows leave wildcards to the program, so they are
+/// expanded there; an argument that is quoted or matches no file stays as it is.
+fn arguments() -> Vec<OsString> {
+    #[cfg(windows)]
+    if std::env::args_os()
+        .skip(1)
+        .any(|it| is_file_pattern(&it.to_string_lossy()))
+    {
+        return wild::args_os().collect();
+    }
+    std::env::args_os().collect()
+}
+
+/// Whether an argument has a wildcard, and is neither a query nor a link. PowerShell removes their
+/// quotes.
+#[cfg(any(windows, test))]
+fn is_file_pattern(argument: &str) -> bool {
+    argument.contains(['*', '?']) && !argument.starts_with('?') && !argument.contains("://")
 }
 
 /// The argument parser's error on one line, without the usage text.
@@ -175,5 +196,26 @@ fn print(write: impl FnOnce(&mut dyn Write) -> io::Result<()>) -> Result<(), Str
             Err(format!("standard output: {error}"))
         }
         _ => Ok(()),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_query_or_a_link_is_not_a_file_pattern() {
+        for pattern in ["week*.md", "week?.md", r"codes\*"] {
+            assert!(is_file_pattern(pattern), "{pattern}");
+        }
+        for other in [
+            "?",
+            "?protocol=raft",
+            "?seed=*",
+            "https://a.example/?n=7",
+            "[1,2]",
+        ] {
+            assert!(!is_file_pattern(other), "{other}");
+        }
     }
 }
