@@ -1,4 +1,4 @@
-// What the address says about the page itself: each parameter does what docs/guides/embedding.md promises.
+// What the address says about the page itself: each parameter does what docs/reference/embedding.md promises.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

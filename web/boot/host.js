@@ -1,4 +1,4 @@
-// Speaks to the host page until the program does, in the protocols of `docs/guides/embedding.md`.
+// Speaks to the host page until the program does, in the protocols of `docs/reference/embedding.md`.
 
 import { isFramed, parameter } from './address.js';
 import { build } from './build.js';

@@ -1,6 +1,6 @@
 //! The `postMessage` API between an embedded page and its host.
 //!
-//! Supports the native protocol (`docs/guides/embedding.md`) and player.js. Malformed messages get at most
+//! Supports the native protocol (`docs/reference/embedding.md`) and player.js. Malformed messages get at most
 //! an error; unrelated ones are ignored.
 
 pub mod calls;

@@ -256,7 +256,7 @@ fn height_is_reported_in_three_formats() {
 
 #[test]
 fn docs_list_every_method_parameter_event_and_part() {
-    let page = include_str!("../../../../docs/guides/embedding.md");
+    let page = include_str!("../../../../docs/reference/embedding.md");
     let methods = calls::METHODS.iter().map(|(name, ..)| *name);
     let parameters = calls::METHODS.iter().flat_map(|(_, names, _)| *names);
     let events = Topic::ALL.iter().map(|(name, _)| *name);
