@@ -2,23 +2,26 @@
 //! Schema in `static/`.
 //!
 //! `UPDATE_GOLDENS=1 cargo test --test it reference::` rewrites them from the registries, the clap
-//! definition and the templates in `reference/`. The other pages are written by hand; their examples
-//! are tested against the parser and real reports.
+//! definition, the templates in `reference/` and each system's `tests/report.json`. The other pages
+//! are written by hand; their examples are tested against the parser and real reports.
 
 mod actions;
 mod cli;
 mod examples;
+mod lessons;
 mod markdown;
 mod parameters;
 mod reports;
 mod rules;
 mod scenario;
 mod schema;
+mod states;
 mod system_pages;
 
 use quorumscope_core::engine::model::spec::Spec;
 use quorumscope_core::systems;
 use quorumscope_tests::files::root;
+use std::collections::BTreeSet;
 use std::fs;
 
 const UPDATE: &str = "UPDATE_GOLDENS=1 cargo test --test it reference::";
@@ -37,6 +40,22 @@ fn systems_where(test: impl Fn(&Spec) -> bool) -> String {
         [other] => format!("all except {}", link(other)),
         _ => markdown::commas(those.into_iter().map(link)),
     }
+}
+
+/// Links to one section of every system's page, for a page in `docs/reference/`.
+fn sections_of_systems(anchor: &str) -> String {
+    markdown::commas(specs().map(|spec| format!("[{0}](systems/{0}.md#{anchor})", spec.name)))
+}
+
+/// A message for each name that is in only one of the two sets.
+fn differences(place: &str, described: &BTreeSet<String>, real: &BTreeSet<String>) -> Vec<String> {
+    let missing = real
+        .difference(described)
+        .map(|name| format!("{place}: {name} is not described"));
+    let stale = described
+        .difference(real)
+        .map(|name| format!("{place}: {name} is described, but does not occur"));
+    missing.chain(stale).collect()
 }
 
 /// Fails unless `file` contains `page`; with `UPDATE_GOLDENS` set, writes it instead.

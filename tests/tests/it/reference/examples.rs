@@ -1,7 +1,7 @@
 //! The examples on the reference pages are accepted.
 
 use super::markdown::{blocks, spans};
-use super::{cli, scenario, specs, system_pages};
+use super::{cli, reports, scenario, specs, system_pages};
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::export::link;
 use quorumscope_core::systems;
@@ -18,6 +18,7 @@ fn pages() -> BTreeMap<String, String> {
         ("docs/reference/scenario.md", scenario::page()),
         ("docs/reference/cli.md", cli::page()),
         ("docs/guides/reports.md", read("docs/guides/reports.md")),
+        (reports::FILE, reports::page()),
         ("docs/systems/README.md", system_pages::index()),
     ];
     let others = others.map(|(file, page)| (file.to_owned(), page));

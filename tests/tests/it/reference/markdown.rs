@@ -1,6 +1,8 @@
 //! Writes and reads the little Markdown that the reference pages use.
 
 use super::UPDATE;
+use quorumscope_tests::files::read;
+use std::collections::BTreeSet;
 use std::fmt::Display;
 
 /// The comment that opens a generated page; `what` names the generated part and its source.
@@ -64,6 +66,12 @@ pub(super) fn fill(template: &str, parts: &[(&str, String)]) -> String {
     page
 }
 
+/// The page that is made from the template `NAME.md.in`.
+pub(super) fn from_template(name: &str, parts: &[(&str, String)]) -> String {
+    let file = format!("tests/tests/it/reference/{name}.md.in");
+    banner(&format!("This page is generated from {file}")) + &fill(&read(&file), parts)
+}
+
 /// The bodies of the fenced blocks in a language.
 pub(super) fn blocks<'a>(page: &'a str, language: &'a str) -> impl Iterator<Item = &'a str> {
     let fenced = page.split("```").skip(1).step_by(2);
@@ -84,6 +92,16 @@ pub(super) fn rows_under<'a>(page: &'a str, heading: &str) -> Vec<Vec<&'a str>> 
     let rows: Vec<Vec<&str>> = rows.map(|row| row.split(" | ").collect()).collect();
     assert!(!rows.is_empty(), "no table under {heading}");
     rows
+}
+
+/// The names in one column of the first table after a heading, without values and arguments.
+pub(super) fn names_under(page: &str, heading: &str, column: usize) -> BTreeSet<String> {
+    let rows = rows_under(page, heading);
+    let cells = rows.iter().filter_map(|row| row.get(column).copied());
+    let names = cells
+        .flat_map(spans)
+        .filter_map(|span| span.split([':', '(']).next());
+    names.map(String::from).collect()
 }
 
 #[test]

@@ -1,91 +1,144 @@
-//! Every field of a real report is documented in `docs/guides/reports.md`.
+//! Generates `docs/reference/report.md`. It and the systems' node states describe exactly the
+//! fields that real reports have.
 
-use super::markdown::spans;
+use super::markdown::{from_template, names_under};
+use super::{assert_current, differences, sections_of_systems, states};
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::engine::trace::DropReason;
 use quorumscope_core::engine::world::open;
 use quorumscope_core::export::report::report;
+use quorumscope_core::export::source;
 use quorumscope_core::systems::{self, System};
 use quorumscope_tests::expected::expected;
-use quorumscope_tests::files::read;
 use serde_json::Value;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
-/// The objects of every report whose keys are data, or are listed on another page.
-const OPAQUE: [&str; 3] = ["scenario", "metrics", "sent"];
+pub(super) const FILE: &str = "docs/reference/report.md";
+
+/// Objects whose keys are data or are listed elsewhere, and the messages inside a statement.
+const OPAQUE: [&str; 8] = [
+    "scenario",
+    "metrics",
+    "sent",
+    "dropped",
+    "state",
+    "certificates",
+    "view_changes",
+    "proposals",
+];
+
+/// Begins the paths of a node's fields, whatever its role.
+const NODE: &str = "<role>.";
+
+/// The heading of each table of fields, and the path of the object that it describes.
+const TABLES: [(&str, &str); 6] = [
+    ("## Top level", ""),
+    ("## Properties", "properties."),
+    ("## Outcome", "outcome."),
+    ("## Nodes", NODE),
+    ("## Accountability", "accountability."),
+    ("### Statements", "accountability.proofs.statements."),
+];
 
 /// Enough simulation steps for most presets to end; the rest are reported on as far as they got.
 const STEPS: u64 = 20_000;
 
-/// Collects each field's name at any depth, and whether it is part of a node's `state`.
-fn collect(
-    value: &Value,
-    in_state: bool,
-    opaque: &[String],
-    fields: &mut BTreeSet<(String, bool)>,
-) {
+type Paths = BTreeSet<String>;
+
+pub(super) fn page() -> String {
+    from_template("report", &[("states", sections_of_systems("node-states"))])
+}
+
+/// Collects each field's path at any depth. The items of a list share its path.
+fn collect(value: &Value, prefix: &str, opaque: &[impl AsRef<str>], paths: &mut Paths) {
     for item in value.as_array().into_iter().flatten() {
-        collect(item, in_state, opaque, fields);
+        collect(item, prefix, opaque, paths);
     }
     for (name, inner) in value.as_object().into_iter().flatten() {
-        fields.insert((name.clone(), in_state));
-        if !OPAQUE.contains(&name.as_str()) && !opaque.contains(name) {
-            collect(inner, in_state || name == "state", opaque, fields);
+        paths.insert(format!("{prefix}{name}"));
+        if !opaque.iter().any(|it| it.as_ref() == name) {
+            collect(inner, &format!("{prefix}{name}."), opaque, paths);
         }
     }
 }
 
-/// The fields in the reports on a system's default scenario and presets.
-fn fields_of(system: &System) -> BTreeSet<(String, bool)> {
+/// The reports on a system's presets, its default scenario and further scenarios.
+fn reports(system: &System, further: &[Value]) -> impl Iterator<Item = Value> {
     let presets = system.presets.iter().map(|preset| preset.scenario());
-    let opaque = expected(system.spec.name).opaque_state;
-    let mut fields = BTreeSet::new();
-    for scenario in presets.chain([Scenario::of(system.spec)]) {
+    let further = further
+        .iter()
+        .map(|it| source::scenario(&it.to_string()).unwrap());
+    let all = presets.chain([Scenario::of(system.spec)]).chain(further);
+    all.map(|scenario| {
         let mut world = open(&scenario);
         world.run_until(Time::NEVER, STEPS);
-        collect(&report(world.as_ref()), false, &opaque, &mut fields);
-    }
-    // The page documents these together, as "one for each role".
-    for role in system.spec.roles {
-        fields.remove(&(role.plural.into(), false));
-    }
-    fields
+        report(world.as_ref())
+    })
 }
 
-#[test]
-fn every_field_of_a_report_is_documented() {
-    let page = read("docs/guides/reports.md");
-    let (general, states) = page.split_once("| system | role | `state` |").unwrap();
-    let (mut seen, mut missing) = (BTreeSet::new(), Vec::new());
-    for system in systems::ALL {
-        let name = system.spec.name;
-        let row = format!("| {name} |");
-        let rows: String = states
-            .lines()
-            .filter(|line| line.starts_with(&row))
-            .collect();
-        for (field, in_state) in fields_of(system) {
-            let text = if in_state { rows.as_str() } else { general };
-            if !spans(text).any(|span| span == field) {
-                missing.push(format!("{name}: {field}"));
+/// Compares a system's node states with their description, and adds all other paths to `general`.
+/// The nodes of a role without a description end up there too, where no table has them.
+fn check_states(system: &System, general: &mut Paths) -> Vec<String> {
+    let description = states::description(system.spec);
+    let opaque = expected(system.spec.name).opaque_state;
+    let mut by_role: BTreeMap<&String, Paths> = BTreeMap::new();
+    for mut report in reports(system, &description.scenarios) {
+        for role in description.states.iter().flat_map(|it| &it.roles) {
+            let nodes = report.as_object_mut().unwrap().remove(role);
+            for node in nodes.iter().filter_map(Value::as_array).flatten() {
+                collect(node, NODE, &OPAQUE, general);
+                collect(
+                    &node["state"],
+                    "",
+                    &opaque,
+                    by_role.entry(role).or_default(),
+                );
             }
-            seen.insert(field);
         }
+        collect(&report, "", &OPAQUE, general);
     }
-    assert!(
-        missing.is_empty(),
-        "not in docs/guides/reports.md: {missing:#?}"
-    );
-    for rare in ["says", "since_ms"] {
-        assert!(seen.contains(rare), "no report had the field {rare}");
-    }
+    let compare = |state: &states::State| {
+        let place = format!("{}, {:?}", states::file(system.spec), state.roles);
+        let paths = |role| {
+            by_role
+                .get(role)
+                .unwrap_or_else(|| panic!("{place}: no report has {role}"))
+        };
+        let real = state.roles.iter().flat_map(paths).cloned().collect();
+        differences(&place, &state.paths().map(String::from).collect(), &real)
+    };
+    description.states.iter().flat_map(compare).collect()
 }
 
 #[test]
-fn every_reason_for_a_lost_message_is_documented() {
-    let page = read("docs/guides/reports.md");
-    for name in DropReason::ALL.map(DropReason::name) {
-        assert!(spans(&page).any(|span| span == name), "{name}");
+fn the_page_is_current() {
+    assert_current(FILE, &page());
+}
+
+#[test]
+fn exactly_the_fields_of_real_reports_are_documented() {
+    let (mut real, mut problems) = (Paths::new(), Vec::new());
+    for system in systems::ALL {
+        problems.extend(check_states(system, &mut real));
     }
+    let (page, mut described) = (page(), Paths::new());
+    for (heading, prefix) in TABLES {
+        let names = names_under(&page, heading, 0);
+        described.extend(names.iter().map(|name| format!("{prefix}{name}")));
+    }
+    problems.extend(differences("report.md.in", &described, &real));
+    assert!(
+        problems.is_empty(),
+        "{problems:#?}\nIf no preset shows a field, add to `scenarios` in a system's report.json."
+    );
+}
+
+#[test]
+fn exactly_the_reasons_for_a_lost_message_are_documented() {
+    let real = DropReason::ALL.map(|reason| reason.name().to_owned());
+    assert_eq!(
+        names_under(&page(), "## Lost messages", 0),
+        Paths::from(real)
+    );
 }

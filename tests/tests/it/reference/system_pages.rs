@@ -1,7 +1,7 @@
 //! Generates the index of `docs/systems/`, and each system's reference page.
 
 use super::markdown::{banner, code, codes, commas, plain, section, table};
-use super::{actions, assert_current, parameters, rules, specs};
+use super::{actions, assert_current, parameters, rules, specs, states};
 use quorumscope::reference::removable;
 use quorumscope_core::engine::fault::Behaviour;
 use quorumscope_core::engine::model::membership::Membership;
@@ -44,7 +44,7 @@ pub(super) fn page(system: &System) -> String {
     let [title, source] = [spec.title, spec.source].map(plain);
     let name = spec.name;
     let parts = [
-        banner("This page is generated from the system's Spec"),
+        banner("This page is generated from the system's Spec and its tests/report.json"),
         format!(
             "# {title}: reference\n\nSelect it with `{{ \"protocol\": \"{name}\" }}` in a \
              [scenario](../../guides/scenario.md), or `?protocol={name}` in a link. \
@@ -64,6 +64,7 @@ pub(super) fn page(system: &System) -> String {
         behaviours(spec),
         kinds(spec),
         metrics(system),
+        states::node_states(spec),
         presets(system),
         rules::trace_rules(spec),
     ];
