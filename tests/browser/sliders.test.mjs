@@ -67,3 +67,11 @@ test('a sweep loads the systems that it varies', async () => {
   await page.locator('.sweep-results svg').getByText('HotStuff', { exact: true }).waitFor();
   await shot(page, 'sweep-protocols');
 });
+
+test('the frame that Share writes fits a host page on a phone', async () => {
+  const page = await openPage({ path: '?autoplay=0' });
+  for (const name of ['Share', 'Web page']) await page.getByRole('button', { name, exact: true }).click();
+  const frame = await page.getByRole('textbox', { name: 'Web page', exact: true }).inputValue();
+  const host = await openHost(frame, { width: 390, height: 844 });
+  assert.ok((await host.locator('iframe').boundingBox()).width <= 390);
+});

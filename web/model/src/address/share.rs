@@ -122,7 +122,7 @@ pub fn format_link(
             link
         ),
         "Web page" => format!(
-            "<iframe src=\"{}\" width=\"{width}\" height=\"{height}\" title=\"{}\" style=\"border:0\" allow=\"clipboard-write; fullscreen\"></iframe>",
+            "<iframe src=\"{}\" width=\"{width}\" height=\"{height}\" title=\"{}\" style=\"border:0;max-width:100%\" allow=\"clipboard-write; fullscreen\"></iframe>",
             escape(link),
             escape(title)
         ),

@@ -10,6 +10,9 @@ use std::ops::Range;
 
 /// The maximum ratio of the ring's width to its height.
 const MAX_ASPECT: f32 = 1.6;
+/// The horizontal radius that a low ring gets for each node, and at most.
+const WIDTH_PER_NODE: f32 = 16.0;
+const MAX_STRETCHED: f32 = 140.0;
 /// How far above a node the tip of a crown is.
 const CROWN_HEIGHT: f32 = 24.0;
 const MAX_RADIUS: f32 = 27.0;
@@ -217,9 +220,11 @@ fn ring_radii((w, h): (f32, f32), nodes: usize, strip: f32) -> (f32, f32) {
         _ => 34.0,
     };
     let ry = (h / 2.0 - margin).max(36.0);
+    // On a low stage, as in a frame, the ring grows in width so that its nodes stay apart.
+    let needed = (nodes as f32 * WIDTH_PER_NODE).min(MAX_STRETCHED);
     let rx = ((w - strip) / 2.0 - margin - 14.0)
         .max(36.0)
-        .min(ry * max_aspect);
+        .min((ry * max_aspect).max(needed));
     (rx, ry)
 }
 
