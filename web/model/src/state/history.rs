@@ -200,7 +200,7 @@ impl State {
     /// The view state that a link restores. During playback it has no time, so a reload starts from
     /// the beginning.
     fn link_options(&self) -> LinkOptions {
-        let paused = self.player.paused_by_user && !self.playback.playing;
+        let paused = self.player.paused_by_user && !self.playback.playing || self.is_resting();
         let shown = link_view::encode_panels(&self.ui, &self.track.scenario);
         LinkOptions {
             moment: paused.then(|| self.track.session.destination()),

@@ -139,7 +139,7 @@ impl State {
             && before < at
         {
             self.navigate(&Navigation::PauseAt(at));
-            self.player.paused_by_user = false;
+            self.rest_here();
             self.player.last_frame_at = at;
         }
     }

@@ -68,6 +68,15 @@ impl State {
         self.playback.hurry(is_late.then_some(needed));
     }
 
+    /// Rests at the present instant, which has an explanation of its own.
+    pub(super) fn rest_here(&mut self) {
+        self.track.rest = Some(Rest {
+            search: Some(Explained::default()),
+            ..Rest::default()
+        });
+        self.reach_rest();
+    }
+
     /// Notes that playback has stopped at the deciding event.
     pub(super) fn reach_rest(&mut self) {
         if let Some(rest) = &mut self.track.rest {

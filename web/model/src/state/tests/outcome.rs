@@ -46,6 +46,19 @@ fn playback_rests_once_on_a_violation_of_agreement() {
 }
 
 #[test]
+fn a_reload_returns_to_the_rest() {
+    let mut page = Page::open("?n=4&f=2&behaviour=two-faced");
+    page.settle();
+    let mut reloaded = page.reload();
+    assert!(!reloaded.state.playback.playing);
+    reloaded.settle();
+    assert_eq!(
+        (reloaded.now(), reloaded.shown_kind()),
+        (page.now(), Some(Violated))
+    );
+}
+
+#[test]
 fn a_chosen_panel_stays_until_the_reason_is_asked_for() {
     let mut page = Page::open("?n=4");
     page.act(UiAction::ShowBottomPanel(BottomPanel::SpaceTime));
