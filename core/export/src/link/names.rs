@@ -3,9 +3,10 @@
 use super::query::{PARAMETERS, is_parameter, parameters};
 use super::{find_in, query_of, read_query};
 use crate::values::identifiers::{Confusable, takes_nodes};
-use quorumscope_engine::base::json::{clipped, closest, quoted};
+use crate::values::spelling;
+use quorumscope_engine::base::json::{clipped, closest, quoted, unknown};
 use quorumscope_engine::model::spec::Spec;
-use quorumscope_engine::t;
+use quorumscope_engine::{t, text};
 
 /// The query parameters that control the page's display. They win over settings with the same
 /// label.
@@ -158,6 +159,27 @@ pub fn warnings(address: &str, spec: &'static Spec) -> Vec<String> {
         .collect();
     if find_in(address).is_none() {
         warnings.extend(confusable_nodes(&pairs, spec));
+        warnings.extend(unused_behaviour(&pairs, spec));
     }
     warnings
+}
+
+/// With `f=0`, no node takes the behaviour, so reading the scenario does not notice a wrong one.
+fn unused_behaviour(pairs: &[(String, String)], spec: &'static Spec) -> Option<String> {
+    let given = |name| {
+        pairs
+            .iter()
+            .rfind(|it| parameter(&it.0, spec) == Some(name))
+    };
+    let (_, behaviour) = given("f")
+        .filter(|it| it.1 == "0")
+        .and(given("behaviour"))?;
+    let known = Vec::from_iter(spec.behaviours.iter().map(|it| it.name));
+    let is_known = known.iter().any(|it| spelling::same(it, behaviour));
+    (!is_known).then(|| {
+        format!(
+            "behaviour: {}",
+            unknown(text!("behaviour"), behaviour, &known)
+        )
+    })
 }

@@ -58,6 +58,12 @@ fn the_check_plays_every_choice_and_names_the_one_that_fails() {
     assert_only(&found, "2 error", "\"More\": none of the results applies");
     let found = with("{ when: holds }, { when: servers == 1 }", "1. All\n2. One");
     assert_only(&found, "10 warning", "no choice leads to this result");
+    let found = checked(&step(&body(
+        "protocol: gossip\nnodes: 4\nuntil_ms: 500",
+        "layout: plain\nseeds: fixed\ncards: [votes]",
+        "Done",
+    )));
+    assert_only(&found, "2 warning", "cannot show votes");
     // A figure needs a value only where its result is shown.
     let texts = "1. One\n2. {{ sent(kind = prepare).time_ms }}";
     assert_eq!(

@@ -1,7 +1,7 @@
 //! Checks a step in the plain layout, by playing each of its choices.
 
 use super::Checker;
-use crate::lesson::{Evaluation, Screen};
+use crate::lesson::{Detail, Evaluation, Screen};
 use quorumscope_engine::base::json::quoted;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
@@ -14,6 +14,12 @@ impl<R: AsyncFnMut(&mut Evaluation)> Checker<'_, R> {
         given: &Scenario,
     ) -> Result<(), SourceError> {
         let (step, mut reached) = (self.step, Vec::new());
+        if screen.details.contains(&Detail::Votes) && given.quorums().is_none() {
+            self.warn(
+                step.at,
+                t!("the cards cannot show votes, because this system has no quorums"),
+            );
+        }
         for choice in 0..screen.choice_count(given) {
             let scenarios = step.scenarios_of_choice(choice)?.into_iter();
             let scenarios: Vec<_> = scenarios.map(|it| self.reseeded(it)).collect();

@@ -128,3 +128,13 @@ fn a_label_sets_its_setting_and_only_an_unknown_parameter_gets_a_notice() {
     assert_eq!(quoted, ["liars"]);
     assert!(page.notice().contains("was ignored"));
 }
+
+#[test]
+fn a_misspelt_behaviour_is_reported_even_without_a_traitor() {
+    assert!(
+        Page::open("?f=0&behaviour=two-facd")
+            .notice()
+            .contains("two-faced")
+    );
+    assert_eq!(Page::open("?f=0&behaviour=two-faced").notice(), "");
+}
