@@ -68,7 +68,7 @@ fn reports(system: &System, further: &[Value]) -> impl Iterator<Item = Value> {
     let presets = system.presets.iter().map(|preset| preset.scenario());
     let further = further
         .iter()
-        .map(|it| source::scenario(&it.to_string()).unwrap());
+        .map(|it| source::scenario(&it.to_string()).expect("a valid scenario"));
     let all = presets.chain([Scenario::of(system.spec)]).chain(further);
     all.map(|scenario| {
         let mut world = open(&scenario);
@@ -85,7 +85,7 @@ fn check_states(system: &System, general: &mut Paths) -> Vec<String> {
     let mut by_role: BTreeMap<&String, Paths> = BTreeMap::new();
     for mut report in reports(system, &description.scenarios) {
         for role in description.states.iter().flat_map(|it| &it.roles) {
-            let nodes = report.as_object_mut().unwrap().remove(role);
+            let nodes = report.as_object_mut().expect("an object").remove(role);
             for node in nodes.iter().filter_map(Value::as_array).flatten() {
                 collect(node, NODE, &OPAQUE, general);
                 collect(
