@@ -29,7 +29,7 @@ pub(super) fn bandwidth(context: &PageContext) -> Html {
     });
     let kbit = context.view.scenario.bandwidth_kbit().unwrap_or(0);
     html! {
-        <NumberField id={BANDWIDTH} label={t!("Uplink bandwidth")} unit="Mbit/s"
+        <NumberField id={BANDWIDTH} label={t!("Uplink bandwidth")} unit={t!("Mbit/s")}
             value={f64::from(kbit) / 1000.0} min=0.0 max={f64::from(MAX)} step=0.001
             hint={t!("A server sends one copy of a message at a time, at this rate. 0 means unlimited.")}
             plot={plot::against(context, BANDWIDTH.into())} {change} leave={context.on(UiAction::LeaveField)} />
