@@ -288,7 +288,8 @@ test('a link whose reader does not come is not taken for the default run', SPLIT
   const again = page.getByRole('button', { name: 'Try again' });
   await again.waitFor();
   await page.unrouteAll();
-  page.problems.length = 0;
+  // The old page may still report a refused part, until the new one has replaced it.
+  page.once('domcontentloaded', () => (page.problems.length = 0));
   await again.click();
   await page.getByText('n = 7 tolerates 2 traitors').waitFor();
 });

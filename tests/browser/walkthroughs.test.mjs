@@ -177,7 +177,7 @@ test('the first lab: a broadcast loses a message, is corrected, and is marked', 
   await testIt.click();
   await sees('Lost messages');
   await sees('Convergence');
-  await page.locator('.lab-violation').waitFor();
+  await page.locator('.reply .lab-clues').waitFor();
   await editor.fill(lossy.replace(/^function tell[^]*?^}\n/m, retry));
   await testIt.click();
   await page.locator('.reply.good').waitFor();

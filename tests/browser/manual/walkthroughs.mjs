@@ -71,5 +71,5 @@ async function failLab(page) {
   await page.getByRole('textbox', { name: 'Program' }).fill(/^```js\n([^]*?)^```$/m.exec(text)[1]);
   await page.keyboard.press('Control+Home');
   await press(page, 'Test it');
-  await page.locator('.lab-violation').waitFor();
+  await page.locator('.reply .lab-clues').waitFor();
 }
