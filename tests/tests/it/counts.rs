@@ -1,11 +1,13 @@
 //! One count of voters in the headline and the reason, and assumptions that follow what acted.
 
-use quorumscope_core::analysis::voters::lacks_quorum;
+use quorumscope_core::analysis::voters::{best_roll, lacks_quorum};
+use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::check::assumptions::{FaultAssumptions, FaultEffect};
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::world::{World, open};
 use quorumscope_core::systems;
-use quorumscope_testkit::{read, report_on, run};
+use quorumscope_testkit::{broken, read, report_on, run};
 use serde_json::{Value, json};
 
 fn defaults() -> impl Iterator<Item = Scenario> {
@@ -130,4 +132,45 @@ fn a_healed_cut_of_one_message_kind_hides_no_later_partition() {
     ];
     let world = run(&read(&scripted(&scenario, &script)));
     assert!(lacks_quorum(&*world, &[NodeId(0), NodeId(1)], 2));
+}
+
+#[test]
+fn the_majority_of_a_large_cluster_is_found_however_it_is_numbered() {
+    let (few, many): (Vec<u16>, Vec<u16>) = (0..40).partition(|it| it % 3 == 0);
+    let script = [json!({"do": "partition", "groups": [few, many]})];
+    let world = run(&read(
+        &json!({"nodes": 40, "until_ms": 1, "script": script}),
+    ));
+    let all = Vec::from_iter((0..40).map(NodeId));
+    assert!(!lacks_quorum(&*world, &all, 26) && lacks_quorum(&*world, &all, 27));
+    let roll = best_roll(&*world, vec![(all, 26)], None, false);
+    assert_eq!(roll.map(|it| it.answering()), Some(26));
+}
+
+#[test]
+fn traitors_added_to_a_live_run_are_checked_as_in_its_replay() {
+    let mut false_replies = 0;
+    for scenario in defaults() {
+        let mut before = open(&read(&scripted(&scenario, &[])));
+        before.run_until(Time(10_000), u64::MAX);
+        for behaviour in scenario.spec.behaviours {
+            // With so many traitors, a client can accept a result that no correct node has yet.
+            let script = Vec::from_iter((0..scenario.servers().min(3)).map(|node| {
+                json!({"at_ms": 20, "do": "corrupt", "node": node, "behaviour": behaviour.name})
+            }));
+            let document = scripted(&scenario, &script);
+            // A behaviour may be for another role.
+            let Ok(attacked) = Scenario::from_value(&document) else {
+                continue;
+            };
+            let live = before.fork(attacked.script).expect("a fork");
+            let [replay, live] = [open(live.scenario()), live].map(|mut it: Box<dyn World>| {
+                it.run_until(Time(3_000_000), u64::MAX);
+                (broken(&*it), it.trace_hash())
+            });
+            assert_eq!(live, replay, "{document}");
+            false_replies += usize::from(live.0.contains(&"answer"));
+        }
+    }
+    assert!(false_replies >= 3, "{false_replies}");
 }

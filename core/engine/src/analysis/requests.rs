@@ -9,6 +9,9 @@ use crate::world::{World, issued_requests};
 /// With this many requests for each client, a workload is a steady load, and need not finish.
 const STEADY_LOAD: usize = 100;
 
+/// Under a steady load, a request counts as waiting after this long.
+const OVERDUE: Span = Span::from_ms(2_000);
+
 /// The requests of a run so far.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
@@ -52,6 +55,27 @@ fn per_client(world: &dyn World) -> usize {
 #[must_use]
 pub fn is_steady(world: &dyn World) -> bool {
     per_client(world) >= STEADY_LOAD
+}
+
+/// Whether a node is up and not Byzantine.
+#[must_use]
+pub fn is_working(world: &dyn World, node: NodeId) -> bool {
+    let status = world.node_status(node);
+    status.up && status.honest
+}
+
+/// The correct, running clients with an open request.
+pub(crate) fn waiting_clients(world: &dyn World) -> Vec<NodeId> {
+    let now = world.now();
+    let is_steady = is_steady(world) && now >= world.scenario().until;
+    let open = issued_requests(world).filter(|it| {
+        let end = (it.answered.map(|(at, _)| at)).or(it.failed.map(|(at, _)| at));
+        let is_due = !is_steady || now.since(it.at) > OVERDUE;
+        end.is_none_or(|at| at > now) && is_due && is_working(world, it.op.client)
+    });
+    let mut clients = Vec::from_iter(open.map(|it| it.op.client));
+    clients.dedup();
+    clients
 }
 
 /// How many requests correct clients have yet to issue; none under a steady load.

@@ -1,11 +1,12 @@
 //! The count of voters: which of them answer, and whether they are a quorum.
 
+use super::requests::waiting_clients;
 use crate::fault::behaviours::SILENT;
 use crate::model::protocol::NodeId;
 use crate::model::stage::Text;
 use crate::shared::stage::Connectivity;
 use crate::t;
-use crate::world::{World, issued_requests};
+use crate::world::World;
 
 /// A group of voters, and the size of its quorum.
 pub type Electorate = (Vec<NodeId>, usize);
@@ -75,6 +76,21 @@ pub fn roll(world: &dyn World, collector: NodeId, group: &Electorate) -> Roll {
     }
 }
 
+/// The rolls of the collectors. Of too many, those come first that no earlier one has reached.
+fn rolls(
+    world: &dyn World,
+    mut untried: Vec<NodeId>,
+    group: &Electorate,
+) -> impl Iterator<Item = Roll> {
+    let (network, mut unreached) = (Connectivity::of(world), untried.clone());
+    unreached.retain(|it| untried.len() > MAX_COLLECTORS && network.connected(*it, *it));
+    (0..untried.len().min(MAX_COLLECTORS)).map(move |_| {
+        let collector = unreached.pop().unwrap_or_else(|| untried.remove(0));
+        unreached.retain(|it| !network.connected(collector, *it));
+        roll(world, collector, group)
+    })
+}
+
 /// The roll with the most correct voters that work for `asker`, or for anybody, can count on. Of
 /// several electorates, it is that of the one with the fewest voters to spare.
 #[must_use]
@@ -91,10 +107,7 @@ pub fn best_roll(
         if asker_collects && asker.is_some() || collectors.is_empty() {
             collectors = vec![asker.unwrap_or_default()];
         }
-        let stride = collectors.len().div_ceil(MAX_COLLECTORS);
-        let rolls = collectors.iter().step_by(stride);
-        let rolls = rolls.map(|collector| roll(world, *collector, &group));
-        rolls.max_by_key(Roll::answering)
+        rolls(world, collectors, &group).max_by_key(Roll::answering)
     };
     let rolls = groups.into_iter().filter_map(best);
     rolls.min_by_key(|it| it.answering() as i64 - it.needed as i64)
@@ -113,7 +126,8 @@ pub fn may_vote(world: &dyn World, node: NodeId) -> bool {
 pub fn lacks_quorum(world: &dyn World, members: &[NodeId], needed: usize) -> bool {
     let mut voting = members.to_vec();
     voting.retain(|it| may_vote(world, *it));
-    Connectivity::of(world).short_of(needed, &voting).is_some()
+    rolls(world, voting.clone(), &(voting, needed))
+        .all(|it| it.answering() + it.count(Presence::Traitor) < needed)
 }
 
 /// The headline's alert if all servers vote, and they [lack a quorum](lacks_quorum).
@@ -131,14 +145,7 @@ pub fn shortage(
     groups: Vec<Electorate>,
     collector: Option<NodeId>,
 ) -> Option<Text> {
-    let open = issued_requests(world).find(|it| {
-        let end = (it.answered.map(|(at, _)| at)).or(it.failed.map(|(at, _)| at));
-        end.is_none_or(|at| at > world.now()) && {
-            let status = world.node_status(it.op.client);
-            status.up && status.honest
-        }
-    });
-    let asker = collector.or(open.map(|it| it.op.client));
+    let asker = collector.or_else(|| waiting_clients(world).first().copied());
     let roll = best_roll(world, groups, asker, collector.is_some()).filter(Roll::is_short)?;
     let (count, n, needed) = (roll.answering(), roll.members.len(), roll.needed);
     let many = world.scenario().cast.role(roll.members.first()?.0).nouns();

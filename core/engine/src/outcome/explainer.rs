@@ -4,7 +4,8 @@ use super::figure::{Figure, VoteTable};
 use super::measure::work;
 use super::slices::Sliced;
 use super::timeouts::Timeout;
-use crate::analysis::requests::unissued;
+pub use crate::analysis::requests::is_working;
+use crate::analysis::requests::{unissued, waiting_clients};
 pub use crate::analysis::voters::Electorate;
 use crate::check::property::{Property, Witness};
 use crate::model::protocol::{Claim, NodeId};
@@ -81,7 +82,7 @@ impl Explainer {
     pub const PLAIN: Self = Self {
         timeouts: &[],
         is_consensus: true,
-        waiting: work::waiting_clients,
+        waiting: waiting_clients,
         is_incomplete: |world| unissued(world) > 0,
         electorates: all_servers,
         collects_votes: false,
@@ -218,13 +219,6 @@ impl Reason {
 #[must_use]
 pub fn fields(world: &dyn World) -> Fields<'_> {
     super::word::fields(world.scenario())
-}
-
-/// Whether a node is up and not Byzantine.
-#[must_use]
-pub fn is_working(world: &dyn World, node: NodeId) -> bool {
-    let status = world.node_status(node);
-    status.up && status.honest
 }
 
 /// The servers as one electorate, if the system uses quorums.

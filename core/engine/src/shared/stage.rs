@@ -57,27 +57,6 @@ impl<'a> Connectivity<'a> {
             .filter(|other| self.connected(node, **other))
             .count()
     }
-
-    /// The most members that any one member is connected to, if that is fewer than `needed`.
-    ///
-    /// In a large cluster, nodes connected to an already tested node are skipped, which keeps the
-    /// cost linear.
-    pub fn short_of(&self, needed: usize, members: &[NodeId]) -> Option<usize> {
-        const MAX_HUBS: usize = 16;
-        let (mut untried, mut max) = (members.to_vec(), 0);
-        untried.retain(|node| self.connected(*node, *node));
-        for _ in 0..MAX_HUBS {
-            let Some(hub) = untried.pop() else { break };
-            max = max.max(self.reach(hub, members));
-            if max >= needed {
-                return None;
-            }
-            if members.len() > MAX_HUBS {
-                untried.retain(|node| !self.connected(hub, *node));
-            }
-        }
-        Some(max)
-    }
 }
 
 /// How many keys the workload and the scripted requests can name.

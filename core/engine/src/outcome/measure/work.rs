@@ -1,17 +1,12 @@
 //! What a run was asked to do, and how much of it is done.
 
-use crate::analysis::requests::{Requests, is_steady};
-use crate::base::time::Span;
+use crate::analysis::requests::Requests;
 use crate::check::common_properties::PROGRESS;
 use crate::check::property::Witness;
-use crate::model::protocol::NodeId;
-use crate::outcome::explainer::{Backlog, Explainer, is_working};
+use crate::outcome::explainer::{Backlog, Explainer};
 use crate::t;
 use crate::text::template::{Fields, say};
-use crate::world::{World, issued_requests};
-
-/// Under a steady load, a request counts as waiting after this long.
-const OVERDUE: Span = Span::from_ms(2_000);
+use crate::world::World;
 
 /// Whether an ended run has work left.
 pub(crate) fn is_unfinished(world: &dyn World, explainer: &Explainer) -> bool {
@@ -31,20 +26,6 @@ pub(crate) fn is_undecided(world: &dyn World) -> bool {
     let mut all = world.properties().iter();
     world.now() >= world.scenario().until
         && all.any(|it| it.promise.name == "termination" && !it.judged)
-}
-
-/// The correct, running clients with an open request.
-pub(crate) fn waiting_clients(world: &dyn World) -> Vec<NodeId> {
-    let now = world.now();
-    let is_steady = is_steady(world) && now >= world.scenario().until;
-    let open = issued_requests(world).filter(|it| {
-        let end = (it.answered.map(|(at, _)| at)).or(it.failed.map(|(at, _)| at));
-        let is_due = !is_steady || now.since(it.at) > OVERDUE;
-        end.is_none_or(|at| at > now) && is_due && is_working(world, it.op.client)
-    });
-    let mut clients = Vec::from_iter(open.map(|it| it.op.client));
-    clients.dedup();
-    clients
 }
 
 /// The requests that count. Those of a program include probes, and may fail by design.
