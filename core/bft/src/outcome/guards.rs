@@ -2,15 +2,14 @@
 
 use super::Premise;
 use crate::spec::{CORRUPT_REPLY, INVALID_BLOCK, OUT_OF_TURN};
-use quorumscope_engine::analysis::no_effect;
 use quorumscope_engine::fault::behaviours::REPLAY;
 use quorumscope_engine::outcome::explainer::{Reason, fields};
 use quorumscope_engine::text::template::say;
 use quorumscope_engine::world::World;
 use std::collections::BTreeSet;
 
-/// A behaviour's name, the sentence that tells what it did, and the one that tells what stopped it.
-pub type Guard = (&'static str, &'static str, &'static str);
+/// A behaviour's name, and the parts of the [`Defence`](super::Defence) against it.
+pub type Guard = (&'static str, &'static str, &'static str, Premise);
 
 const COMMON: &[Guard] = &[
     (
@@ -18,42 +17,40 @@ const COMMON: &[Guard] = &[
         "{Who} proposed requests that no client had signed.",
         "A correct node checks every request before it votes, so such a block falls short of the \
             quorum of {quorum}.",
+        Premise::FewTraitors,
     ),
     (
         OUT_OF_TURN.name,
         "{Who} proposed out of turn.",
         "Every node computes whose turn it is, and ignores a proposal that anybody else has signed.",
+        Premise::FewTraitors,
     ),
     (
         CORRUPT_REPLY.name,
         "{Who} sent false replies to clients.",
         "A client accepts a result only from {weak} nodes that agree, so at least one of them is \
             correct.",
+        Premise::FewTraitors,
     ),
     (
         REPLAY.name,
         "{Who} sent messages a second time.",
         "A node counts each voter once and executes each request once, so a copy changes nothing.",
+        Premise::Rules,
     ),
 ];
 
-/// Explains the first behaviour that has acted, among a protocol's own and the common ones. The
-/// arguments assume [`Premise::FewTraitors`].
+/// Explains the first behaviour, of a protocol's own and the common ones, that has acted and whose
+/// premise holds.
 #[must_use]
 pub fn explain(world: &dyn World, own: &[Guard]) -> Option<Reason> {
-    let (scenario, now) = (world.scenario(), world.now());
-    let sizes = scenario.votes();
-    if !Premise::FewTraitors.holds(world) {
-        return None;
-    }
-    own.iter().chain(COMMON).find_map(|(name, fact, cause)| {
-        let acted = (0..).zip(&scenario.script).filter(|(index, it)| {
-            it.at <= now
-                && it.args.name("behaviour") == Some(name)
-                && no_effect::warning(world, *index).is_none()
-        });
+    let (sizes, begun) = (world.scenario().votes(), world.begun_actions());
+    let mut guards = own.iter().chain(COMMON).filter(|it| it.3.holds(world));
+    guards.find_map(|(name, fact, cause, _)| {
+        let acted = (begun.iter())
+            .filter(|it| it.has_acted && it.action.args.name("behaviour") == Some(name));
         let mut nodes = BTreeSet::new();
-        nodes.extend(acted.filter_map(|(_, it)| it.args.node("node")));
+        nodes.extend(acted.filter_map(|it| it.action.args.node("node")));
         let nodes = Vec::from_iter(nodes);
         let fields = (fields(world).nodes("who", &nodes))
             .number("weak", sizes.weak())

@@ -5,8 +5,8 @@ use super::{kind_name, named};
 use crate::overview::voting;
 use crate::rules;
 use quorumscope_bft::outcome::contest::{self, Contests, Wording};
+use quorumscope_bft::outcome::guards::{self, Guard};
 use quorumscope_bft::outcome::{Defence, Premise, argue};
-use quorumscope_engine::analysis::no_effect;
 use quorumscope_engine::fault::behaviours::SILENT;
 use quorumscope_engine::model::protocol::{Claim, NodeId};
 use quorumscope_engine::outcome::explainer::{Reason, fields};
@@ -65,34 +65,20 @@ const UNVERIFIABLE: Defence = (
     Premise::Rules,
 );
 
-/// The defences against behaviours that send nothing false, by the behaviour's name.
-const BY_BEHAVIOUR: [(&str, Defence); 3] = [
+/// The defences against behaviours that send nothing false.
+const GUARDS: &[Guard] = &[
     (
         "slow-primary",
-        (
-            "{Who} delayed every proposal without being replaced.",
-            "Only the view-change timeout limits such a delay: a slow primary costs time, but \
-                cannot change what is decided.",
-            Premise::Rules,
-        ),
-    ),
-    (
-        "replay",
-        (
-            "{Who} sent messages a second time.",
-            "A replica counts each voter once and executes each request once, so a copy changes \
-                nothing.",
-            Premise::Rules,
-        ),
+        "{Who} delayed every proposal without being replaced.",
+        "Only the view-change timeout limits such a delay: a slow primary costs time, but cannot \
+            change what is decided.",
+        Premise::Rules,
     ),
     (
         "two-requests",
-        (
-            "{Who} sent different requests with one timestamp.",
-            "The replicas agree on the order of requests, and execute at most one for each \
-                timestamp.",
-            Premise::Overlap,
-        ),
+        "{Who} sent different requests with one timestamp.",
+        "The replicas agree on the order of requests, and execute at most one for each timestamp.",
+        Premise::Overlap,
     ),
 ];
 
@@ -131,8 +117,9 @@ pub(super) async fn explain(world: &dyn World) -> Option<Reason> {
     let has_changed_view = reader.has_changed_view;
     let mut lies = reader.lies.into_iter();
     let lie = lies.find(|it| it.0 != SPURIOUS_VIEW_CHANGE || !has_changed_view);
-    let (defence, senders, count) =
-        lie.or_else(|| without_lies(world).filter(|_| !has_changed_view))?;
+    let Some((defence, senders, count)) = lie else {
+        return guards::explain(world, GUARDS).filter(|_| !has_changed_view);
+    };
     let defence = match defence == FALSE_VIEW_CHANGE && reader.has_rejected_change {
         true => FALSE_CERTIFICATE,
         false => defence,
@@ -144,20 +131,6 @@ pub(super) async fn explain(world: &dyn World) -> Option<Reason> {
         .number("weak", sizes.weak())
         .number("quorum", sizes.quorum);
     Some(argue(world, defence, &fields))
-}
-
-/// The first behaviour that has acted without sending anything false, with the nodes that did.
-fn without_lies(world: &dyn World) -> Option<(Defence, BTreeSet<NodeId>, u64)> {
-    let script = (0..).zip(&world.scenario().script);
-    let acted = script.filter(|(index, _)| no_effect::warning(world, *index).is_none());
-    let acted =
-        acted.filter_map(|(_, it)| Some((it.args.name("behaviour")?, it.args.node("node")?)));
-    let acted = Vec::from_iter(acted);
-    BY_BEHAVIOUR.into_iter().find_map(|(behaviour, defence)| {
-        let nodes = acted.iter().filter(|it| it.0 == behaviour);
-        let nodes = BTreeSet::from_iter(nodes.map(|it| it.1));
-        (!nodes.is_empty()).then_some((defence, nodes, 0))
-    })
 }
 
 impl Reader {

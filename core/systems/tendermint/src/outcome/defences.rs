@@ -42,11 +42,13 @@ const GUARDS: &[Guard] = &[
         "{Who} claimed a polka without the prevotes for it.",
         "A claimed polka overrides a lock only if the validator holds its {quorum} signed prevotes, \
             and nobody can forge those.",
+        Premise::FewTraitors,
     ),
     (
         REJECT_BLOCKS.name,
         "{Who} rejected every block, and prevoted nil.",
         "A polka needs only {quorum} prevotes, and the other validators supplied them.",
+        Premise::FewTraitors,
     ),
 ];
 
