@@ -90,16 +90,13 @@ fn of_votes(request: &Request<'_>, hop: Hop<'_>, previous: Option<&Hop<'_>>) -> 
         let mut sends = request.at(node, hop.delivery.id).filter_map(sent);
         sends.any(|it| it == (vote.kind, vote.label))
     };
-    let is_unicast = matches!(
-        run.cause(hop.delivery).map(|it| &it.what),
-        Some(EventKind::Sent {
-            to: Recipients::One(_),
-            ..
-        })
-    );
+    let is_unicast = |hop: &Hop<'_>| {
+        let send = run.cause(hop.delivery).map(|it| &it.what);
+        matches!(send, Some(EventKind::Sent { to, .. }) if matches!(to, Recipients::One(_)))
+    };
     let proposer = previous.filter(|it| !it.is_vote).map(|it| it.transit.from);
     // An acknowledgement names no value, and covers the log up to its sequence number.
-    let is_reply = about == About::Number && is_unicast && proposer == Some(vote.to);
+    let is_reply = about == About::Number && is_unicast(&hop) && proposer == Some(vote.to);
     let is_ack = is_reply && vote.label.digest == 0;
     // A read has no slot, and needs acknowledgements of its own round.
     let round = previous.filter(|_| is_ack && request.slot.is_none());
@@ -115,7 +112,10 @@ fn of_votes(request: &Request<'_>, hop: Hop<'_>, previous: Option<&Hop<'_>>) -> 
     // A proposal may stand for its sender's vote.
     let may_send = |node| about != About::Number || proposer != Some(node) || has_voted(node);
     let quorum = divide(request, hop, since, matches, may_send);
-    (quorum.heard.len() > 1 || is_ack || has_voted(vote.to)).then_some(quorum)
+    // A proposer that collects the votes does not send its own.
+    let is_collected =
+        is_reply && previous.is_some_and(|it| !is_unicast(it) && it.transit.label == vote.label);
+    (quorum.heard.len() > 1 || is_ack || is_collected || has_voted(vote.to)).then_some(quorum)
 }
 
 /// The quorum of a node that asked several others at once.

@@ -112,20 +112,21 @@ impl<'a> Request<'a> {
         let at_client = event.node == self.op.client;
         let is_request = |kind| !at_client && self.about(kind) == About::Request;
         let mut earlier = self.at(event.node, event.id).rev();
-        // A vote or a reply that changed nothing was not waited for.
-        let latest = earlier.find_map(|it| {
-            let transit = delivered(it).filter(|_| self.owner(it) == Owner::This)?;
-            let counts =
-                self.is_job || is_request(transit.kind) || self.run.effects(it).next().is_some();
-            counts.then_some((it, transit))
+        let latest = earlier.find_map(|it| match &it.what {
+            _ if self.owner(it) != Owner::This => None,
+            // A vote or a reply that changed nothing was not waited for.
+            EventKind::Delivered(transit) => {
+                let has_effect = self.run.effects(it).next().is_some();
+                (self.is_job || is_request(transit.kind) || has_effect).then_some(it)
+            }
+            _ if self.is_job || at_client => None,
+            _ => (self.run.input(it)).filter(|it| matches!(it.what, EventKind::WorkDone { .. })),
         });
-        let Some((mut arrival, transit)) = latest else {
-            return at_client.then_some(self.issued);
-        };
-        if !is_request(transit.kind) {
+        let mut arrival = latest.or_else(|| at_client.then_some(self.issued))?;
+        let Some(transit) = delivered(arrival).filter(|it| is_request(it.kind)) else {
             return Some(arrival);
-        }
-        // Nor was a retransmission, unless the node has refused or lost the earlier copy.
+        };
+        // A retransmission counts only if the node has refused or lost the earlier copy.
         let is_logged = self.slot.is_some();
         for it in earlier {
             match &it.what {

@@ -144,6 +144,12 @@ fn a_periodic_timer_counts_from_the_arrival_of_the_request() {
 }
 
 #[test]
+fn a_timer_that_requests_share_counts_from_the_end_of_the_work() {
+    let expected = ["processing 10 work 1>1", "timer 200 deadline 1>1"];
+    assert_passes(&*recorded(&preset("second-provider")), "c7#21", &expected);
+}
+
+#[test]
 fn a_failover_is_spent_on_timers() {
     let crash = json!({ "script": [{ "do": "crash", "node": 0 }], "workload": { "requests": 5 } });
     let expected = [

@@ -95,6 +95,17 @@ fn a_new_view_message_is_no_acknowledgement() {
 }
 
 #[test]
+fn one_vote_completes_a_quorum_with_that_of_its_collector() {
+    let world = run(&json!({ "protocol": "hotstuff", "nodes": 2 }));
+    let expected = [
+        "network 10 request 2>0",
+        "network 10 proposal 0>1",
+        "network 10 vote 1>0 heard [1] not []",
+    ];
+    assert_passes(&*world, "c2#1", &expected);
+}
+
+#[test]
 fn a_multicast_is_no_acknowledgement() {
     let document = json!({ "protocol": "hotstuff", "clients": 3,
         "workload": { "requests": 3 }, "script": [{ "do": "request", "at_ms": 5 }], "nodes": 2 });
