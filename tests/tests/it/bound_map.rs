@@ -155,3 +155,17 @@ fn every_run_is_what_the_settings_give_and_opens_the_same_map() {
         }
     }
 }
+
+#[test]
+fn a_higher_m_needs_more_generals() {
+    // Against one traitor, OM(2) needs n > 2 + 2 [Lemma 1], and this phase king n > 4 * 2.
+    for (algorithm, least) in [("om", 5), ("king2", 9)] {
+        for n in [least - 1, least] {
+            let scenario = quorumscope_tests::read(&serde_json::json!({ "protocol": "generals",
+                "nodes": n, "settings": { "algorithm": algorithm, "m": 2 },
+                "script": [{ "do": "corrupt", "node": 2, "behaviour": "flip" }] }));
+            let bound = traitor_bound(&scenario).expect("a bound");
+            assert_eq!(bound.holds, n == least, "{}", bound.description);
+        }
+    }
+}

@@ -2,8 +2,10 @@
 
 mod attacks;
 
+use crate::spec::properties::{phase_king_bound, tolerated_by_rounds, too_few_generals};
 use crate::spec::{Algorithm, settings};
 pub(super) use attacks::ATTACKS;
+use quorumscope_engine::check::property::Guarantee;
 use quorumscope_engine::declarations::experiment::Experiment;
 use quorumscope_engine::declarations::overview::{Bound, Brief, Overview, Topic, byzantine_count};
 use quorumscope_engine::scenario::Scenario;
@@ -50,11 +52,16 @@ fn bound(scenario: &Scenario) -> Bound {
         Algorithm::Sm => Bound::byzantine(scenario, 1, 2),
         other => Bound::byzantine(scenario, other.generals_per_traitor(), 1),
     };
-    let phases = settings.rounds / settings.algorithm.rounds_per_phase();
-    let (f, traitors) = (
-        settings.m.min(phases.saturating_sub(1)),
-        byzantine_count(scenario),
+    let (n, m) = (
+        scenario.total_nodes().into(),
+        tolerated_by_rounds(&settings),
     );
+    let (f, traitors) = (settings.m.min(m), byzantine_count(scenario));
+    let too_few = match settings.algorithm {
+        Algorithm::Om => too_few_generals(n, m, traitors),
+        Algorithm::Sm => None,
+        _ => phase_king_bound(&settings, n, traitors),
+    };
     let says = if !bound.holds {
         return bound;
     } else if traitors > f {
@@ -63,6 +70,8 @@ fn bound(scenario: &Scenario) -> Bound {
             f,
             traitors
         )
+    } else if let Some(Guarantee::NotNow(why) | Guarantee::Never(why)) = too_few {
+        why
     } else if scenario
         .latency
         .upper_bound()

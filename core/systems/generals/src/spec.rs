@@ -3,7 +3,7 @@
 mod behaviours;
 mod lessons;
 mod metrics;
-mod properties;
+pub(crate) mod properties;
 mod settings;
 
 use super::path::{MAX_GENERALS, Path};

@@ -70,7 +70,7 @@ fn oral_bound(traitors: u32) -> Guarantee {
 }
 
 /// Withdraws the guarantee of OM(m) unless n > 2k + m for k traitors [Lemma 1].
-fn too_few_generals(n: u32, m: u32, traitors: u32) -> Option<Guarantee> {
+pub(crate) fn too_few_generals(n: u32, m: u32, traitors: u32) -> Option<Guarantee> {
     let enough = traitors == 0 || n > 2 * traitors + m;
     (!enough).then(|| {
 if n <= 3 * traitors { return oral_bound(traitors); }
@@ -97,7 +97,7 @@ fn too_few_rounds(traitors: u32, m: u32) -> Option<Guarantee> {
 }
 
 /// Withdraws the guarantee if phase king has too few generals or too many traitors.
-fn phase_king_bound(settings: &Setup, n: u32, traitors: u32) -> Option<Guarantee> {
+pub(crate) fn phase_king_bound(settings: &Setup, n: u32, traitors: u32) -> Option<Guarantee> {
     let (f, of) = (settings.m, settings.algorithm.generals_per_traitor());
     if n <= of * f {
         return Some(Guarantee::Never(t!(
@@ -116,10 +116,10 @@ fn phase_king_bound(settings: &Setup, n: u32, traitors: u32) -> Option<Guarantee
 }
 
 /// The number of traitors that the configured rounds tolerate.
-fn tolerated_by_rounds(settings: &Setup) -> u32 {
-    let phases = settings.rounds / settings.algorithm.rounds_per_phase();
+pub(crate) fn tolerated_by_rounds(settings: &Setup) -> u32 {
+    let m = (settings.rounds / settings.algorithm.rounds_per_phase()).saturating_sub(1);
     match settings.algorithm {
-        Algorithm::Sm => settings.m.min(phases - 1),
-        _ => phases - 1,
+        Algorithm::Sm => settings.m.min(m),
+        _ => m,
     }
 }
