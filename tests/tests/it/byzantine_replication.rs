@@ -1,11 +1,14 @@
-//! The quorums of pBFT's successors, and the lies that one of their checks defeats.
+//! The quorums of pBFT's successors, what a crash costs them, and the lies that one of their checks defeats.
 
 use quorumscope_core::engine::world::World;
 use quorumscope_core::export::link;
 use quorumscope_core::export::report::report;
 use quorumscope_core::systems::attack::with_traitors;
+use quorumscope_testkit::assertions::metric;
+use quorumscope_testkit::short_runs::act;
 use quorumscope_tests::inspect::latencies;
-use quorumscope_tests::{broken, run};
+use quorumscope_tests::{broken, read, run};
+use serde_json::{Value, json};
 
 const SUCCESSORS: [&str; 2] = ["tendermint", "hotstuff"];
 
@@ -79,4 +82,44 @@ fn tendermint_rejects_an_invalid_block_at_once_and_halts_if_a_third_reject_all()
         latencies(&*attacked("tendermint", (6, 2), "reject-blocks")),
         [0.0; 0]
     );
+}
+
+fn assert_crash_costs_less(protocol: &str, settings: &Value, limit: f64) {
+    // A proposal occupies the uplink for `ms`, and so for at most a quarter of the time.
+    for (n, (ms, rate)) in [4, 7, 16]
+        .into_iter()
+        .flat_map(|n| [(n, (40, 4)), (n, (250, 1))])
+    {
+        let bytes = |script: &Value| {
+            let document = json!({ "protocol": protocol, "settings": settings, "nodes": n,
+                "latency": { "model": "constant", "ms": 5 },
+                "bandwidth_mbit": 10, "until_ms": 120_000, "script": script,
+                "workload": { "requests": 80, "arrivals": "even", "rate_per_s": rate,
+                    "concurrency": 16, "request_bytes": ms * 1250 / (n - 1) } });
+            let world = run(&read(&document));
+            assert_eq!(metric(&*world, "answered"), 80.0, "{document}");
+            metric(&*world, "bytes_per_answer")
+        };
+        let fault_free = bytes(&json!([]));
+        let crash = |node| act(1000, "crash", node);
+        for script in [
+            json!([crash(0)]),
+            json!([crash(3)]),
+            json!([crash(3), act(60_000 / rate, "restart", 3)]),
+        ] {
+            let factor = bytes(&script) / fault_free;
+            assert!(
+                factor < limit,
+                "{protocol}: {factor} with n = {n}, {ms} ms and {script}"
+            );
+        }
+    }
+}
+
+#[test]
+fn a_light_load_is_served_despite_a_crash_with_few_more_bytes() {
+    assert_crash_costs_less("tendermint", &json!({}), 2.0);
+    for variant in ["chained", "basic"] {
+        assert_crash_costs_less("hotstuff", &json!({ "variant": variant }), 3.0);
+    }
 }

@@ -1,43 +1,8 @@
-//! What timeouts cost when bandwidth is limited, and what they do not repair.
+//! What timeouts do not repair.
 
 use quorumscope_engine::outcome;
-use quorumscope_testkit::assertions::metric;
-use quorumscope_testkit::short_runs::act;
 use quorumscope_testkit::{read, run};
-use serde_json::{Value, json};
-
-#[test]
-fn a_light_load_is_served_despite_a_crash_with_few_more_bytes() {
-    // A proposal occupies the uplink for `ms`, and so for at most a quarter of the time.
-    for (n, (ms, rate)) in [4, 7, 16]
-        .into_iter()
-        .flat_map(|n| [(n, (40, 4)), (n, (250, 1))])
-    {
-        for variant in ["chained", "basic"] {
-            let bytes = |script: &Value| {
-                let document = json!({ "protocol": "hotstuff", "nodes": n,
-                "latency": { "model": "constant", "ms": 5 },
-                "bandwidth_mbit": 10, "until_ms": 120_000, "script": script,
-                "settings": { "variant": variant },
-                "workload": { "requests": 80, "arrivals": "even", "rate_per_s": rate,
-                    "concurrency": 16, "request_bytes": ms * 1250 / (n - 1) } });
-                let world = run(&read(&document));
-                assert_eq!(metric(&*world, "answered"), 80.0, "{document}");
-                metric(&*world, "bytes_per_answer")
-            };
-            let fault_free = bytes(&json!([]));
-            let crash = |node| act(1000, "crash", node);
-            for script in [
-                json!([crash(0)]),
-                json!([crash(3)]),
-                json!([crash(3), act(60_000 / rate, "restart", 3)]),
-            ] {
-                let factor = bytes(&script) / fault_free;
-                assert!(factor < 3.0, "{factor} with n = {n}, {ms} ms and {script}");
-            }
-        }
-    }
-}
+use serde_json::json;
 
 #[test]
 fn a_stall_names_the_assumption_of_reliable_links_only_after_a_loss() {
