@@ -31,8 +31,6 @@ use quorumscope_engine::registry::{Extras, System};
 #[doc(hidden)]
 pub use quorumscope_sandbox::{folder, foreign, lacks_polyfills};
 pub use spec::SPEC;
-#[doc(hidden)]
-pub use stage::console::request_time;
 pub use stage::console::{LogLine, ProgramError, console, errors, full_console};
 
 /// The user's program has no rule that the setting `broken` could remove.

@@ -4,7 +4,6 @@ use crate::delivery::Instance;
 use crate::node::Node;
 use crate::server::Server;
 use crate::spec::properties::{Deadline, operations};
-use crate::stage::console::request_time;
 use crate::votes::{Poll, ROUNDS};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::facts::Violation;
@@ -40,13 +39,10 @@ pub(crate) fn of(world: &dyn World, property: usize) -> Option<Diagnosis> {
     }
     // The votes say all that the requests of a broadcast do.
     if votes.is_empty() {
-        let timed = |line: &String| {
-            (
-                request_time(world, line).unwrap_or(witness.at),
-                line.clone(),
-            )
-        };
-        diagnosis.clues.extend(witness.values.iter().map(timed));
+        for it in &clash.involved {
+            let at = if it.reply.is_some() { it.ended } else { it.at };
+            diagnosis.clues.push((at, it.describe()));
+        }
     } else {
         diagnosis.clues.extend(votes);
         let line = t!(

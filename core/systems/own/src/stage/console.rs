@@ -1,7 +1,5 @@
 //! What the servers' programs have printed, and the errors that stopped them.
 
-use crate::client::Client;
-use crate::history::Operation;
 use crate::node::Node;
 use crate::server::Server;
 use quorumscope_engine::base::time::Time;
@@ -81,20 +79,4 @@ fn servers(world: &dyn World) -> impl Iterator<Item = &Server> {
         .into_iter()
         .flatten()
         .filter_map(Node::server)
-}
-
-/// When the request that a line of a witness describes was answered, or else sent.
-pub fn request_time(world: &dyn World, line: &str) -> Option<Time> {
-    let clients = world.node_states::<Node>()?.iter().filter_map(Node::client);
-    clients.flat_map(Client::history).find_map(|operation| {
-        // The witness may be older than the reply.
-        let unanswered = Operation {
-            reply: None,
-            ..operation.clone()
-        };
-        match unanswered.describe() == line {
-            true => Some(operation.at),
-            false => (operation.describe() == line).then_some(operation.ended),
-        }
-    })
 }

@@ -33,6 +33,8 @@ pub(crate) struct Clash {
     pub(crate) earlier: Option<Operation>,
     /// The one whose end violates the property.
     pub(crate) last: Operation,
+    /// Those that the witness lists.
+    pub(crate) involved: Vec<Operation>,
     /// The broadcast that they disagree about, in `byzantine-broadcast`.
     pub(crate) instance: Option<Instance>,
     /// Set if `last` is a read that lacks what was due after the settling time.
@@ -49,14 +51,14 @@ pub(crate) enum Deadline {
 }
 
 impl Clash {
-    fn between(earlier: Option<&Operation>, last: &Operation) -> Rc<Self> {
-        let (earlier, last) = (earlier.cloned(), last.clone());
-        Rc::new(Self {
-            earlier,
-            last,
-            instance: None,
-            deadline: None,
-        })
+    fn witness(&self, says: String) -> Witness {
+        Witness {
+            at: self.last.ended,
+            nodes: vec![self.last.server],
+            sequence: 0,
+            values: self.involved.iter().map(Operation::describe).collect(),
+            says,
+        }
     }
 
     /// Whether a later read has the element or the delivery that `last` lacked.
@@ -85,7 +87,7 @@ pub(super) fn clash<'a, C: HistoryCheck>(violation: &Violation<'a>) -> Option<&'
 pub(super) enum Finding {
     Nothing,
     Holds,
-    Violated(Witness, Rc<Clash>),
+    Violated(String, Rc<Clash>),
     /// The property cannot be checked in this run, for this reason.
     Undecided(&'static str),
 }
@@ -101,19 +103,16 @@ impl Finding {
         let mut involved: Vec<_> = others.into_iter().collect();
         involved.drain(..involved.len().saturating_sub(MAX_INVOLVED - 1));
         let earlier = involved.first().copied().filter(|_| involved.len() == 1);
-        let clash = Clash::between(earlier, last);
         involved.push(last);
         involved.sort_by_key(|operation| operation.at);
-        Self::Violated(
-            Witness {
-                at: last.ended,
-                nodes: vec![last.server],
-                sequence: 0,
-                values: involved.into_iter().map(Operation::describe).collect(),
-                says: description,
-            },
-            clash,
-        )
+        let clash = Clash {
+            earlier: earlier.cloned(),
+            last: last.clone(),
+            involved: involved.into_iter().cloned().collect(),
+            instance: None,
+            deadline: None,
+        };
+        Self::Violated(description, Rc::new(clash))
     }
 
     /// Names the broadcast that a violation concerns.
@@ -133,22 +132,18 @@ impl Finding {
     }
 
     /// Names the operation that the last one of a violation contradicts, and lists these two first.
-    pub(super) fn contradicting(self, earlier: Option<&Operation>) -> Self {
-        match self {
-            Self::Violated(mut witness, clash) => {
-                let pair = Vec::from_iter(
-                    earlier
-                        .into_iter()
-                        .chain([&clash.last])
-                        .map(Operation::describe),
-                );
-                witness.values.retain(|line| !pair.contains(line));
-                witness.values.splice(..0, pair);
-                witness.values.truncate(MAX_INVOLVED);
-                Self::Violated(witness, Clash::between(earlier, &clash.last))
-            }
-            other => other,
+    pub(super) fn contradicting(mut self, earlier: Option<&Operation>) -> Self {
+        if let Self::Violated(_, clash) = &mut self {
+            let clash = Rc::make_mut(clash);
+            let pair = Vec::from_iter(earlier.into_iter().chain([&clash.last]).cloned());
+            let id = |it: &Operation| (it.node, it.index);
+            let is_other = |it: &Operation| pair.iter().all(|one| id(one) != id(it));
+            clash.involved.retain(is_other);
+            clash.involved.splice(..0, pair);
+            clash.involved.truncate(MAX_INVOLVED);
+            clash.earlier = earlier.cloned();
         }
+        self
     }
 }
 
@@ -280,7 +275,7 @@ impl<C: HistoryCheck> Checker for HistoryChecker<C> {
                 match finding {
                     Finding::Nothing => {}
                     Finding::Holds => self.has_checked = true,
-                    Finding::Violated(witness, clash) => self.witness = Some((witness, clash)),
+                    Finding::Violated(says, it) => self.witness = Some((it.witness(says), it)),
                     Finding::Undecided(why) => self.why_undecided = Some(why),
                 }
             }
