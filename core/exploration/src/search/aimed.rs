@@ -23,7 +23,7 @@ const SEVERAL_KEYS: i64 = 12;
 /// How many of the first behaviours, which are the classic attacks, each aimed trial tries.
 const ATTACKS: usize = 3;
 
-/// How many further seeds an aimed trial tries with a traitor whose program draws random numbers.
+/// How many further seeds an aimed trial tries with a traitor's program, which may be random.
 const DRAWS: u16 = 8;
 
 /// The aimed runs of one trial.
@@ -94,7 +94,7 @@ impl Aimed {
             }
         }
         let may_draw = self.drawn < DRAWS && self.faults.limit(FaultClass::Byzantine) > 0;
-        let behaviour = may_draw.then(|| programs::random_traitor(&self.base))??;
+        let behaviour = may_draw.then(|| programs::written_traitor(&self.base))??;
         self.drawn += 1;
         let mut scenario = self.attack(self.scale.choice + self.drawn, behaviour);
         // The low bits of the seed count the trials.

@@ -49,21 +49,13 @@ pub(super) fn tolerates_traitors(scenario: &Scenario) -> bool {
     system.is_some_and(|it| (it.tolerates_traitors)(&scenario.settings))
 }
 
-/// The behaviour that runs the traitor's file, if that draws random numbers, so that each seed is
-/// another attack.
-pub(super) fn random_traitor(scenario: &Scenario) -> Option<&'static Behaviour> {
+/// The behaviour that runs the traitor's file, if the code has one.
+pub(super) fn written_traitor(scenario: &Scenario) -> Option<&'static Behaviour> {
     let code = scenario.code()?;
-    let mut traitors = code
-        .files()
+    code.files()
         .iter()
-        .filter(|it| it.0.ends_with("traitor.js"));
-    traitors.find(|it| it.1.contains("Math.random"))?;
-    scenario
-        .spec
-        .behaviours
-        .iter()
-        .copied()
-        .find(|it| it.name == "program")
+        .find(|it| it.0.ends_with("traitor.js"))?;
+    scenario.spec.behaviour("program")
 }
 
 /// Gives each server a client: a traitor needs an input, and only a client sees what a server did.
