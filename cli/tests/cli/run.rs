@@ -79,6 +79,13 @@ fn omitted(summary: &str) -> usize {
 }
 
 #[test]
+fn the_audit_calls_a_request_by_its_name_on_the_stage() {
+    let link = "?preset=two-of-four&audit=true";
+    let text = quorumscope(&["run", link, "--summary"], &Value::Null).out;
+    assert!(text.contains("for m1") && !text.contains("c4#"), "{text}");
+}
+
+#[test]
 fn the_summary_names_a_removed_rule() {
     let text = summary(&json!({ "protocol": "raft", "settings": { "broken": "clears-vote" } }));
     for part in [

@@ -2,6 +2,7 @@
 
 use super::sheet::{Sheet, listed};
 use crate::commands::style::{BAD, CAUTION, FAINT, PLAIN, STRONG};
+use quorumscope_core::analysis::operations::Operations;
 use quorumscope_core::engine::audit::{self, Audit, Proof, Servers};
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::world::World;
@@ -28,7 +29,7 @@ pub(super) fn add(sheet: &mut Sheet, world: &dyn World) {
     sheet.row((PLAIN, "  culprits     "), (STRONG, &found), LINES);
     let proofs = audit.proofs(audit.correct());
     for proof in proofs.iter().take(MOST) {
-        add_proof(sheet, &audit, proof);
+        add_proof(sheet, &audit, proof, Operations::of(world));
     }
     if proofs.len() > MOST {
         let more = format!(
@@ -49,11 +50,11 @@ pub(super) fn add(sheet: &mut Sheet, world: &dyn World) {
     sheet.blank();
 }
 
-fn add_proof(sheet: &mut Sheet, audit: &Audit<'_>, proof: &Proof) {
-    let text = format!("{}: {}", proof.offence.title, proof.says);
+fn add_proof(sheet: &mut Sheet, audit: &Audit<'_>, proof: &Proof, requests: Operations<'_>) {
+    let text = format!("{}: {}", proof.offence.title, requests.compact(&proof.says));
     sheet.row((BAD, "  PROVED       "), (PLAIN, &text), LINES);
     for exhibit in &proof.statements {
-        let statement = audit.describe(&exhibit.receipt.statement);
+        let statement = requests.compact(&audit.describe(&exhibit.receipt.statement));
         let text = format!("{statement}, held by {}", names(audit, exhibit.held_by));
         sheet.row((PLAIN, INDENT), (FAINT, &text), LINES);
     }
