@@ -41,6 +41,9 @@ fn each_text_of_the_tour_is_short() {
 fn the_check_plays_every_choice_and_names_the_one_that_fails() {
     let task = "layout: plain\nseeds: fixed\nchoices: camps\nclaims: holds(agreement)";
     assert_eq!(checked(&step(&body(LIAR, task, ""))), [""; 0]);
+    let late = LIAR.replace("do:", "at_ms: 1, do:");
+    let found = checked(&step(&body(&late, task, "")));
+    assert_only(&found, "2 warning", "need the cards");
     let found = checked(&step(&body(&format!("{LIAR}\nquorum: 2"), task, "")));
     assert_eq!(
         found.len(),

@@ -13,7 +13,8 @@ pub(super) fn controls(page: &Page<'_>) -> Html {
     let mut rows = screen.rows(runs.choice);
     let (is_listed, has_rows) = (!rows.is_empty(), rows.len() > 1);
     if !is_listed {
-        let is_told = (runs.given.as_ref()).is_some_and(|it| !screen.addressed(it).is_empty());
+        let is_told = runs.screen.has_cards
+            && (runs.given.as_ref()).is_some_and(|it| !screen.addressed(it).is_empty());
         let prompt = match screen.prompt.as_str() {
             "" if is_told => t!("Tap a message to change it."),
             prompt => prompt,

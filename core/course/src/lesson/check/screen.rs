@@ -44,9 +44,14 @@ impl<R: AsyncFnMut(&mut Evaluation)> Checker<'_, R> {
         }
         if !step.has_cards() {
             if step.beside().is_some() || !screen.addressed(given).is_empty() {
-                self.fail(step.at.refuse(t!(
+                let message = t!(
                     "a second run and \"choices: camps\" need the cards, which cannot show this step's system, faults or number of servers"
-                )));
+                );
+                // Without cards, only the first choice of camps can be played.
+                match step.beside().is_some() || screen.is_required {
+                    true => self.fail(step.at.refuse(message)),
+                    false => self.warn(step.at, message),
+                }
             } else if !screen.details.is_empty() {
                 self.warn(step.at, t!(
                     "remove \"cards\": this step has the ordinary stage, because the cards cannot show its system, faults or number of servers"
