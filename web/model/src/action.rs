@@ -13,7 +13,7 @@ use crate::run::playback::Pace;
 use crate::study::CourseAction;
 use crate::ui::{
     BottomPanel, Dialog, Level, LoopMark, Notice, PageRegion, Panel, Picture, PointerPhase,
-    Rejected, StepDirection, StepUnit, Target, Theme,
+    StepDirection, StepUnit, Target, Theme,
 };
 use quorumscope_core::analysis::experiment::Experiment;
 use quorumscope_core::course::library::TOUR;
@@ -31,11 +31,11 @@ use std::rc::Rc;
 pub struct Edit {
     /// The field's id. Consecutive edits of one field start from the same scenario, and are one undo step.
     pub field: Option<Rc<str>>,
-    /// Computes the new scenario.
-    pub change: Rc<EditFn>,
+    /// Computes the new scenario, and whether a main setting has changed it.
+    pub(crate) change: Rc<EditFn>,
 }
 
-type EditFn = dyn Fn(&Scenario, &mut Sliders) -> Scenario;
+type EditFn = dyn Fn(&Scenario, &mut Sliders) -> (Scenario, bool);
 
 impl Edit {
     /// An edit that is an undo step of its own.
@@ -43,8 +43,15 @@ impl Edit {
     pub fn standalone(change: impl Fn(&Scenario) -> Scenario + 'static) -> Self {
         Self {
             field: None,
-            change: Rc::new(move |scenario, _| change(scenario)),
+            change: Rc::new(move |scenario, _| (change(scenario), false)),
         }
+    }
+
+    /// Makes consecutive edits with this id one undo step.
+    #[must_use]
+    pub fn grouped(mut self, id: &str) -> Self {
+        self.field = Some(id.into());
+        self
     }
 
     /// A move of the main setting with this id.
@@ -52,7 +59,7 @@ impl Edit {
     pub fn moving(id: &str, change: Move) -> Self {
         Self {
             field: Some(id.into()),
-            change: Rc::new(move |scenario, sliders| sliders.moved(scenario, &change)),
+            change: Rc::new(move |run, sliders| (sliders.moved(run, &change), change.is_main(run))),
         }
     }
 
@@ -63,9 +70,10 @@ impl Edit {
             field: Some(Rc::clone(&id)),
             change: Rc::new(move |scenario, sliders| {
                 let changed = reconciled(change(scenario), &id);
-                match Field::is_main(scenario, &id) {
-                    true => sliders.moved(scenario, &Move::Other(changed.into())),
-                    false => changed,
+                let field = Field::named(scenario.spec, &id);
+                match field.is_some_and(|it| Field::primary(scenario).contains(&it)) {
+                    true => (sliders.moved(scenario, &Move::Other(changed.into())), true),
+                    false => (changed, false),
                 }
             }),
         }
@@ -266,8 +274,6 @@ pub enum UiAction {
     Projector(bool),
     /// Shows or dismisses a notice.
     Notify(Option<Notice>),
-    /// Keeps a scenario file that has an error, for the editor.
-    Reject(Rc<Rejected>),
     /// Keeps the scenario editor's unapplied text for after a reload.
     SaveDraft(Rc<str>),
     /// Overlays the run without the last change (the ghost run).

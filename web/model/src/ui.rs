@@ -227,17 +227,8 @@ pub enum EditorStart {
     Form,
     /// The source text.
     Source,
-    /// The file that was [`Rejected`] last, at its error.
+    /// The file of [`Notice::rejected`], at its error.
     Rejected,
-}
-
-/// A scenario file that could not be opened, and can be corrected in the editor.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Rejected {
-    /// The text of the notice that reports the error; only that notice offers the editor.
-    pub notice: String,
-    /// The text of the file.
-    pub source: String,
 }
 
 /// A parameter sweep as the user or a link asked for it; it may be invalid.
@@ -332,7 +323,7 @@ pub enum LoopMark {
 }
 
 /// A banner message.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Notice {
     /// Whether something went wrong.
     pub is_error: bool,
@@ -342,4 +333,26 @@ pub struct Notice {
     pub offer_default: bool,
     /// Whether to offer a reload, because a part of the page did not arrive.
     pub offer_reload: bool,
+    /// The text of a scenario file that has an error, to offer the editor for it.
+    pub rejected: Option<Rc<str>>,
+}
+
+impl Notice {
+    /// A message that offers nothing.
+    #[must_use]
+    pub fn info(text: String) -> Self {
+        Self {
+            text,
+            ..Self::default()
+        }
+    }
+
+    /// An error that offers nothing.
+    #[must_use]
+    pub fn error(text: String) -> Self {
+        Self {
+            is_error: true,
+            ..Self::info(text)
+        }
+    }
 }

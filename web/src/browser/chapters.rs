@@ -63,18 +63,9 @@ pub(crate) fn retry_after(download: impl Future<Output = bool> + 'static) {
     tasks::spawn(async move {
         match download.await {
             true => app::send(Change::Study(CourseAction::Retry)),
-            false => app::send(UiAction::Notify(Some(error(failure())))),
+            false => app::send(UiAction::Notify(Some(Notice::error(failure())))),
         }
     });
-}
-
-pub(crate) const fn error(text: String) -> Notice {
-    Notice {
-        is_error: true,
-        text,
-        offer_default: false,
-        offer_reload: false,
-    }
 }
 
 /// Downloads an outline; false if that fails.

@@ -80,6 +80,7 @@ pub fn tick_shape(class: &str) -> &'static str {
         "note" => "M0 22l3 4h3v7H-6v-7h3z",
         "cause" => "M0 30V13a7 7 0 1 1 .01 0M0 5.5v1",
         "bad" => "M0 11v19M-4.5 2l9 9M4.5 2l-9 9",
+        "bad crowded" => "M0 14v8",
         _ => "M0 10v16",
     }
 }

@@ -153,10 +153,5 @@ pub(super) fn load_failure() -> Notice {
 }
 
 pub(super) fn load_error(text: &str) -> Notice {
-    Notice {
-        is_error: true,
-        text: window::with_cause(text),
-        offer_default: false,
-        offer_reload: false,
-    }
+    Notice::error(window::with_cause(text))
 }

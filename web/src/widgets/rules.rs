@@ -40,15 +40,10 @@ pub(crate) fn challenge(
                 focus_when_ready(CHALLENGE);
             }
             Err(problem) => {
-                let notice = Notice {
-                    is_error: true,
-                    text: t!(
-                        "That cannot be run: {problem}. The run below is unchanged.",
-                        problem
-                    ),
-                    offer_default: false,
-                    offer_reload: false,
-                };
+                let notice = Notice::error(t!(
+                    "That cannot be run: {problem}. The run below is unchanged.",
+                    problem
+                ));
                 act.emit(UiAction::Notify(Some(notice)).into());
             }
         }

@@ -3,8 +3,8 @@
 
 use super::setup::latency::{mean, with_mean};
 use super::setup::{
-    byzantine_nodes, check, current_behaviour, opening_run, reconciled, with_count, with_loss,
-    with_traitors,
+    Field, byzantine_nodes, check, current_behaviour, opening_run, reconciled, with_count,
+    with_loss, with_traitors,
 };
 use crate::edit::typed_link::{self, Words, get, word};
 use quorumscope_core::analysis::outcome::time_limit;
@@ -115,6 +115,17 @@ impl Sliders {
 }
 
 impl Move {
+    /// Whether its field is among the main settings of this run.
+    pub(crate) fn is_main(&self, run: &Scenario) -> bool {
+        Field::primary(run).contains(&match self {
+            Self::Size(_) => Field::Count(run.spec.main_role()),
+            Self::Traitors(_) | Self::Behaviour(_) => Field::Byzantine,
+            Self::Latency(_) => Field::Latency,
+            Self::Loss(_) => Field::Loss,
+            Self::Other(_) => return true,
+        })
+    }
+
     /// The move as an edit of the run itself.
     fn applied_to(&self, run: &Scenario) -> Scenario {
         let changed = match self {

@@ -20,6 +20,8 @@ use std::ops::Range;
 const MAX_TICKS: usize = 300;
 /// The timeline has this many places for the markers of violations.
 const VIOLATION_SLOTS: usize = 50;
+/// Within this fraction of the timeline after a cross, a violation has only a stroke.
+const MIN_CROSS_GAP: f64 = 0.08;
 
 /// A timeline marker: its time and class.
 pub type Tick = (Time, &'static str);
@@ -214,16 +216,22 @@ impl Marks {
     #[must_use]
     pub fn ticks(&self, timeline: &Timeline) -> Vec<Tick> {
         let mut ticks = Vec::from_iter(self.ticks.sampled().chain(self.actions.sampled()));
-        let mut slots = [false; VIOLATION_SLOTS + 1];
+        let mut slots = [Time::NEVER; VIOLATION_SLOTS + 1];
         if let Some(run) = &self.run {
             run.event_log(|event_log| {
                 for (at, _) in self.violations(event_log, Time::ZERO..Time::NEVER) {
                     let slot = (timeline.fraction(at) * VIOLATION_SLOTS as f64) as usize;
-                    if !std::mem::replace(&mut slots[slot], true) {
-                        ticks.push((at, "bad"));
-                    }
+                    slots[slot] = slots[slot].min(at);
                 }
             });
+        }
+        let mut next_cross = 0.0;
+        for at in slots.into_iter().filter(|it| *it != Time::NEVER) {
+            let has_room = timeline.fraction(at) >= next_cross;
+            if has_room {
+                next_cross = timeline.fraction(at) + MIN_CROSS_GAP;
+            }
+            ticks.push((at, if has_room { "bad" } else { "bad crowded" }));
         }
         ticks
     }

@@ -33,16 +33,11 @@ impl State {
             return;
         }
         let Ok(audited) = audit::enabled(&self.track.scenario) else {
-            self.notice = Some(Notice {
-                is_error: true,
-                text: t!(
-                    "The audit takes at most {most} servers, and this run has {count}.",
-                    most = MAX_SERVERS,
-                    count = servers
-                ),
-                offer_default: false,
-                offer_reload: false,
-            });
+            self.notice = Some(Notice::error(t!(
+                "The audit takes at most {most} servers, and this run has {count}.",
+                most = MAX_SERVERS,
+                count = servers
+            )));
             return;
         };
         if let Some(absent) = systems::absent_auditor() {

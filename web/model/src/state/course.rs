@@ -273,11 +273,6 @@ impl Course<'_> {
     }
 
     fn report(&mut self, text: String) {
-        self.state.notice = Some(Notice {
-            is_error: true,
-            text,
-            offer_default: false,
-            offer_reload: false,
-        });
+        self.state.notice = Some(Notice::error(text));
     }
 }

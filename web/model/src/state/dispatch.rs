@@ -139,7 +139,6 @@ impl State {
             UiAction::Menu(position) => self.set_menu(position.map(|(x, y)| at(x, y))),
             UiAction::MenuHere(node) => self.open_menu_at_node(node),
             UiAction::Notify(notice) => self.notice = notice,
-            UiAction::Reject(file) => self.ui.dialogs.rejected = Some(file),
             UiAction::SaveDraft(text) => self.ui.dialogs.draft = text,
             UiAction::ShowGhost(shown) => self.track.session.show_ghost(shown),
             UiAction::SetLanguage(code) => self.emit(Effect::SwitchLanguage(code)),

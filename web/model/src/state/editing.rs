@@ -198,14 +198,9 @@ impl State {
 
     /// Shows why a scenario cannot be run.
     pub(crate) fn show_problem(&mut self, problem: &Problem) {
-        self.notice = Some(Notice {
-            is_error: true,
-            text: t!(
-                "That cannot be run: {problem}. The run below is unchanged.",
-                problem
-            ),
-            offer_default: false,
-            offer_reload: false,
-        });
+        self.notice = Some(Notice::error(t!(
+            "That cannot be run: {problem}. The run below is unchanged.",
+            problem
+        )));
     }
 }

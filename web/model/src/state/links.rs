@@ -144,18 +144,8 @@ impl State {
         sliders.attack = typed_link::get(&query, "attack").map(String::from);
         let mut sentences = warnings(&self.environment.address(), requested.scenario.spec);
         if !sentences.is_empty() {
-            let earlier = self.notice.take();
-            let offer_reload = earlier.as_ref().is_some_and(|it| it.offer_reload);
-            let (is_error, offer_default) = earlier
-                .as_ref()
-                .map_or((false, false), |it| (it.is_error, it.offer_default));
-            sentences.splice(..0, earlier.map(|it| it.text));
-            self.notice = Some(Notice {
-                is_error,
-                text: sentences.join(" "),
-                offer_default,
-                offer_reload,
-            });
+            sentences.splice(..0, self.notice.as_ref().map(|it| it.text.clone()));
+            self.notice.get_or_insert_default().text = sentences.join(" ");
         }
         self.track.expected.clone_from(&requested.fingerprint);
         self.verify_trace();
@@ -282,12 +272,7 @@ impl State {
                 to
             );
         }
-        self.notice = Some(Notice {
-            is_error: false,
-            text,
-            offer_default: false,
-            offer_reload: false,
-        });
+        self.notice = Some(Notice::info(text));
     }
 
     /// Updates the run's link, with the final and intermediate trace hashes once they are known.
@@ -300,11 +285,7 @@ impl State {
         self.track.link_has_hash = end.is_some();
         let link = address::link(&self.track.scenario, end);
         if link.is_err() && !self.track.link.is_empty() {
-            self.notice = Some(Notice {
-                is_error: false,
-                text: t!("This run no longer fits in a link, so the URL will not restore it. Save it as a file.").into(),
-                offer_default: false, offer_reload: false,
-            });
+            self.notice = Some(Notice::info(t!("This run no longer fits in a link, so the URL will not restore it. Save it as a file.").into()));
         }
         self.track.link = link.unwrap_or_default().into();
     }

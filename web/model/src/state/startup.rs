@@ -104,13 +104,11 @@ impl Startup {
 
 fn cannot_open(problem: &Problem) -> Notice {
     Notice {
-        is_error: true,
-        text: t!(
+        offer_default: true,
+        ..Notice::error(t!(
             "This link cannot be opened: {problem}. The default run is shown instead.",
             problem
-        ),
-        offer_default: true,
-        offer_reload: false,
+        ))
     }
 }
 
@@ -123,14 +121,11 @@ fn ignored_notice(errors: &[String], requested: &RequestedRun) -> Option<Notice>
     for question in all.iter_mut().filter(|it| it.ends_with("?.")) {
         question.pop();
     }
-    (!all.is_empty()).then(|| Notice {
-        is_error: false,
-        text: t!(
+    (!all.is_empty()).then(|| {
+        Notice::info(t!(
             "In the URL, {problems} It was ignored.",
             problems = all.join(" ")
-        ),
-        offer_default: false,
-        offer_reload: false,
+        ))
     })
 }
 

@@ -11,8 +11,7 @@ use crate::scene::signs::Sign;
 use crate::scene::spacetime::Window;
 use crate::study::{Shared, Study};
 use crate::ui::{
-    BottomPanel, Dialog, Level, LoopMark, Panel, Picture, Rejected, StepUnit, SweepRequest, Target,
-    Theme,
+    BottomPanel, Dialog, Level, LoopMark, Panel, Picture, StepUnit, SweepRequest, Target, Theme,
 };
 use quorumscope_core::analysis::chart::Pick;
 use quorumscope_core::course::curriculum::Bundle;
@@ -454,8 +453,6 @@ pub struct Dialogs {
     pub term: Option<Shared<String>>,
     /// The scenario editor's unapplied text; empty if there is none.
     pub draft: Rc<str>,
-    /// The last scenario file that had an error.
-    pub rejected: Option<Rc<Rejected>>,
     /// The files that the lesson editor was last asked to open.
     pub lesson_to_edit: Option<Rc<Bundle>>,
 }

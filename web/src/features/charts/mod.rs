@@ -109,10 +109,7 @@ fn parameter_field(context: &PageContext, chart: &Chart) -> Html {
                 ..scenario.clone()
             }
         };
-        Action::Edit(Edit {
-            field: Some("chart-turn".into()),
-            change: Rc::new(move |it, _| change(it)),
-        })
+        Action::Edit(Edit::standalone(change).grouped("chart-turn"))
     });
     let value = scenario
         .settings

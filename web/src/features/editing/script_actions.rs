@@ -7,7 +7,6 @@ use quorumscope_core::t;
 use quorumscope_model::action::{Action, Edit, Navigation, Pointer, UiAction};
 use quorumscope_model::edit::setup::with_action_at;
 use quorumscope_model::ui::Panel;
-use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -127,8 +126,6 @@ fn on_key(context: &PageContext, index: usize, at: Time) -> Callback<KeyboardEve
 
 /// Reschedules an action; consecutive moves are one undo step.
 fn move_action(index: usize, to: Time) -> Action {
-    Action::Edit(Edit {
-        field: Some(format!("order-{index}").into()),
-        change: Rc::new(move |scenario, _| with_action_at(scenario, index, to)),
-    })
+    let edit = Edit::standalone(move |scenario| with_action_at(scenario, index, to));
+    Action::Edit(edit.grouped(&format!("order-{index}")))
 }

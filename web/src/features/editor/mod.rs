@@ -225,12 +225,15 @@ impl EditorDialog {
             self.run = Rc::clone(&view.scenario);
             self.replace(EditorDraft::of(&self.run));
         }
-        match (start, &view.ui.dialogs.rejected) {
+        match (
+            start,
+            view.notice.as_ref().and_then(|it| it.rejected.as_ref()),
+        ) {
             (EditorStart::Resume, _) => {}
             (EditorStart::Form, _) => self.tab = Tab::Form,
             (EditorStart::Rejected, Some(rejected)) => {
                 self.replace(EditorDraft::of(&self.run));
-                self.draft.edit_source(&rejected.source);
+                self.draft.edit_source(rejected);
                 (self.tab, self.pending) = (Tab::Source, Some(Pending::ShowError));
                 context.act.emit(UiAction::Notify(None).into());
             }

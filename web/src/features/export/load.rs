@@ -12,7 +12,7 @@ use quorumscope_core::export::link::{self, LinkExtras};
 use quorumscope_core::{t, text};
 use quorumscope_model::action::{Action, Change, External, Navigation, UiAction};
 use quorumscope_model::state::{Controller, State};
-use quorumscope_model::ui::{Dialog, Notice, Panel, Rejected, Target};
+use quorumscope_model::ui::{Dialog, Notice, Panel, Target};
 use std::rc::Rc;
 use web_sys::File;
 
@@ -95,10 +95,9 @@ pub(super) fn text(context: PageContext, name: String, text: String) {
                 link: Some(link), ..
             }) => return open_link(context, name, link),
             Err(error) => {
-                if error.has_position {
-                    offer_editor(&context, error_message(&name, &error.message), text);
-                }
-                Err(error.message)
+                let is_editable = error.has_position && text.len() <= MAX_EDITED;
+                let source = is_editable.then(|| text.into());
+                return reject(&context, &name, &error.message, source);
             }
         };
         if let Err(why) = opened {
@@ -123,14 +122,6 @@ fn is_recording_of_code(text: &str) -> bool {
     let mut values = text.split("\"protocol\":").skip(1);
     values.any(|value| value.split('"').nth(1) == Some(sandbox::SYSTEM))
         && text.contains("trace_hash")
-}
-
-/// Lets a notice offer the editor for a rejected scenario, unless that is too long.
-fn offer_editor(context: &PageContext, notice: String, source: String) {
-    if source.len() <= MAX_EDITED {
-        let rejected = Rc::new(Rejected { notice, source });
-        context.act.emit(UiAction::Reject(rejected).into());
-    }
 }
 
 /// A decoded link.
@@ -207,23 +198,24 @@ async fn open(context: &PageContext, name: &str, imported: Imported) -> Result<(
 }
 
 fn report_error(context: &PageContext, name: &str, why: &str) {
-    context.act.emit(Action::Ui(UiAction::ShowDialog(None)));
-    notify(context, true, error_message(name, why));
+    reject(context, name, why, None);
 }
 
-fn error_message(name: &str, why: &str) -> String {
-    t!(
+/// Reports an error, and offers the editor for the `source` that has it.
+fn reject(context: &PageContext, name: &str, why: &str, source: Option<Rc<str>>) {
+    let mut notice = Notice::error(t!(
         "{name} cannot be opened: {why}. The run below is unchanged.",
         name,
         why
-    )
+    ));
+    notice.rejected = source;
+    context.act.emit(UiAction::ShowDialog(None).into());
+    context.act.emit(UiAction::Notify(Some(notice)).into());
 }
 
 fn notify(context: &PageContext, bad: bool, text: String) {
     context.act.emit(Action::Ui(UiAction::Notify(Some(Notice {
         is_error: bad,
-        text,
-        offer_default: false,
-        offer_reload: false,
+        ..Notice::info(text)
     }))));
 }

@@ -137,9 +137,7 @@ fn open(lessons: ParsedLessons) {
 fn notice(is_error: bool, text: String) -> Action {
     let notice = Notice {
         is_error,
-        text,
-        offer_default: false,
-        offer_reload: false,
+        ..Notice::info(text)
     };
     UiAction::Notify(Some(notice)).into()
 }

@@ -2,7 +2,7 @@
 //! actions that change whose progress is open.
 
 use super::{ownership, records};
-use crate::browser::chapters::{self, error, retry_after};
+use crate::browser::chapters::{self, retry_after};
 use crate::browser::lms::Package;
 use quorumscope_core::course::curriculum::Curriculum;
 use quorumscope_core::course::lesson::Lesson;
@@ -12,6 +12,7 @@ use quorumscope_model::state::course::Library;
 use quorumscope_model::state::{Controller, Signal, State};
 use quorumscope_model::study::work::Ownership;
 use quorumscope_model::study::{CourseAction, Shared, Study};
+use quorumscope_model::ui::Notice;
 use std::ops::{Deref, DerefMut};
 
 pub(super) struct Lessons;
@@ -129,6 +130,6 @@ impl Course<'_> {
     }
 
     pub(super) fn show_error(&mut self, text: String) {
-        self.notice = Some(error(text));
+        self.notice = Some(Notice::error(text));
     }
 }

@@ -271,11 +271,6 @@ impl Course<'_> {
     }
 
     fn show_info(&mut self, text: String) {
-        self.notice = Some(Notice {
-            is_error: false,
-            text,
-            offer_default: false,
-            offer_reload: false,
-        });
+        self.notice = Some(Notice::info(text));
     }
 }

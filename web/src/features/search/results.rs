@@ -197,14 +197,9 @@ fn run(act: &Callback<Action>, name: &'static str, term: Option<&'static Term>) 
             parts::fetch(absent).await;
         }
         let Some(preset) = presets::find(name) else {
-            let notice = Notice {
-                is_error: true,
-                text: window::with_cause(t!(
-                    "The example could not be loaded. The run below is unchanged."
-                )),
-                offer_default: false,
-                offer_reload: false,
-            };
+            let notice = Notice::error(window::with_cause(t!(
+                "The example could not be loaded. The run below is unchanged."
+            )));
             return act.emit(UiAction::Notify(Some(notice)).into());
         };
         let scenario = Rc::new(preset.scenario());

@@ -173,7 +173,8 @@ fn fields(latency: &Latency) -> Vec<LatencyField> {
 
 fn numbers(context: &PageContext, latency: &Latency) -> Html {
     let field = |(id, label, span, set): LatencyField| {
-        let change = edit(context, id, move |scenario, value: &f64| {
+        let path = format!("latency.{id}");
+        let change = edit(context, &path, move |scenario, value: &f64| {
             let mut changed = scenario.clone();
             set(&mut changed.latency, ms(*value));
             changed

@@ -21,14 +21,7 @@ pub(crate) fn notices(context: &PageContext, retry: Option<Callback<MouseEvent>>
     let offer = notice.as_ref().is_some_and(|notice| notice.offer_default);
     let offer = offer && !context.view.ui.mode.locked;
     let fresh = Change::Propose(Rc::new(first_run()));
-    let rejected = context
-        .view
-        .ui
-        .dialogs
-        .rejected
-        .as_ref()
-        .zip(notice.as_ref());
-    let editable = rejected.is_some_and(|(file, notice)| file.notice == notice.text);
+    let editable = notice.as_ref().is_some_and(|it| it.rejected.is_some());
     let edit = UiAction::ShowDialog(Some(Dialog::Editor(EditorStart::Rejected)));
     let lacks_part = notice.as_ref().is_some_and(|it| it.offer_reload);
     let retry =

@@ -4,6 +4,7 @@ use super::edit;
 use crate::widgets::{ChoiceProps, PageContext};
 use quorumscope_core::t;
 use quorumscope_model::action::UiAction;
+use quorumscope_model::edit::setup::Field;
 use quorumscope_model::edit::setup::regions::{SPREADS, spread_of, with_spread};
 use yew::prelude::*;
 
@@ -14,7 +15,8 @@ pub(crate) fn distance(context: &PageContext) -> ChoiceProps {
     let titles = titles.chain(chosen.is_none().then(|| t!("Other regions")));
     let options = titles.enumerate();
     let options = options.map(|(index, title)| (AttrValue::from(index.to_string()), title.into()));
-    let change = edit(context, id, |scenario, index: &String| {
+    let setting = Field::Latency.name(context.view.scenario.spec);
+    let change = edit(context, setting, |scenario, index: &String| {
         let spread = index.parse().ok().and_then(|it: usize| SPREADS.get(it));
         spread.map_or_else(|| scenario.clone(), |it| with_spread(scenario, *it))
     });

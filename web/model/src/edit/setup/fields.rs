@@ -98,18 +98,6 @@ impl Field {
         fields
     }
 
-    /// Whether the control with this id belongs to the main settings.
-    pub(crate) fn is_main(scenario: &Scenario, id: &str) -> bool {
-        Self::primary(scenario)
-            .into_iter()
-            .any(|field| match field {
-                Self::Byzantine => matches!(id, "traitors" | "behaviour"),
-                Self::Latency => matches!(id, "mean-latency" | "distance"),
-                Self::Count(_) if id == "nodes" => true,
-                _ => id == field.name(scenario.spec),
-            })
-    }
-
     /// Whether it counts nodes other than clients.
     #[must_use]
     pub fn sizes_the_cluster(self, spec: &Spec) -> bool {

@@ -1,7 +1,7 @@
 //! Applies edits of form fields: typing in one field is one undo step, and keeps the current instant.
 
 use crate::action::{Action, Edit};
-use crate::edit::setup::{Field, ScriptLoss, byzantine_nodes, check, script_losses};
+use crate::edit::setup::{ScriptLoss, byzantine_nodes, check, script_losses};
 use crate::narration::narrator::Narrator;
 use crate::state::SMALL_CLUSTER;
 use crate::state::State;
@@ -34,7 +34,8 @@ impl State {
         let sliders = &mut self.edits.sliders;
         sliders.follow(&self.track.scenario);
         sliders.keeps_limit = self.ui.place.study.is_some();
-        let changed = (edit.change)(&before, sliders).with_timeouts_following(&before);
+        let (changed, is_main) = (edit.change)(&before, sliders);
+        let changed = changed.with_timeouts_following(&before);
         if let Err(problem) = check(&changed) {
             // A setting may need a part of the system that has not been loaded yet.
             return match problem.absent {
@@ -48,8 +49,7 @@ impl State {
             return;
         }
         let mut seek_to = self.time_after_edit(&before, &changed, now, started_at);
-        let is_main = (edit.field.as_deref()).is_some_and(|id| Field::is_main(&changed, id))
-            || self.ui.mode.has_sliders;
+        let is_main = is_main || self.ui.mode.has_sliders;
         if is_main && self.replays_settings() {
             seek_to = None;
         }
@@ -145,14 +145,9 @@ impl State {
         if lost.len() > MAX_NAMED {
             names.push(t!("And {count} more.", count = lost.len() - MAX_NAMED));
         }
-        Some(Notice {
-            is_error: false,
-            text: t!(
-                "Faults on nodes that no longer exist were removed: {faults} Undo restores them.",
-                faults = names.join(" ")
-            ),
-            offer_default: false,
-            offer_reload: false,
-        })
+        Some(Notice::info(t!(
+            "Faults on nodes that no longer exist were removed: {faults} Undo restores them.",
+            faults = names.join(" ")
+        )))
     }
 }

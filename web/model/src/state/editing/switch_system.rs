@@ -46,15 +46,10 @@ impl State {
         self.ui.side.scenario_chosen = false;
         self.open_scenario(&scenario);
         if !left.is_empty() {
-            self.notice = Some(Notice {
-                is_error: false,
-                text: t!(
-                    "Not carried over to this system: {names}. Undo restores the earlier run.",
-                    names = left.join("; ")
-                ),
-                offer_default: false,
-                offer_reload: false,
-            });
+            self.notice = Some(Notice::info(t!(
+                "Not carried over to this system: {names}. Undo restores the earlier run.",
+                names = left.join("; ")
+            )));
         }
         // An opening run answers no question, so reduced motion shows its start, as its link does.
         self.follow(match scenario == opening_run(spec) {

@@ -3,7 +3,7 @@
 use super::*;
 use crate::action::{Edit, Navigation};
 use crate::edit::experiments::fitting;
-use crate::edit::setup::{latency, with_traitors};
+use crate::edit::sliders::Move;
 use quorumscope_core::analysis::outcome::OutcomeKind::{self, *};
 use quorumscope_core::engine::base::time::Span;
 use quorumscope_core::systems;
@@ -90,21 +90,14 @@ fn playback_rests_where_the_new_leader_serves() {
 
 #[test]
 fn a_main_setting_plays_from_the_start_to_its_deciding_event() {
-    let edit = |id: &str, change: fn(&Scenario) -> Scenario| {
-        Action::Edit(Edit {
-            field: Some(id.into()),
-            change: Rc::new(move |it, _| change(it)),
-        })
-    };
+    let edit = |id, change| Action::Edit(Edit::moving(id, change));
     let mut page = Page::open("?n=4");
-    page.act(edit("traitors", |it| with_traitors(it, 2, "silent")));
+    page.act(edit("behaviour", Move::Behaviour("silent".into())));
+    page.act(edit("traitors", Move::Traitors(2)));
     assert!(page.watch() < 20.0);
     assert_eq!(page.told().map(|it| it.0), Some(NoQuorum));
-    page.act(edit("traitors", |it| with_traitors(it, 0, "silent")));
-    page.act(edit("mean-latency", |it| Scenario {
-        latency: latency::with_mean(&it.latency, Span::from_ms(400)),
-        ..it.clone()
-    }));
+    page.act(edit("traitors", Move::Traitors(0)));
+    page.act(edit("mean-latency", Move::Latency(Span::from_ms(400))));
     assert!(page.now() == Time::ZERO && page.watch() < 20.0);
     assert_eq!(page.told().map(|it| it.0), Some(TimeoutTooShort));
     assert!(!page.state.view.is_over());

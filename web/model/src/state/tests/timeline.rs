@@ -64,7 +64,7 @@ fn a_run_has_one_length_and_marks_every_violation() {
                 |tick: &Time| (timeline.fraction(*tick) - timeline.fraction(at)).abs() <= 0.02;
             let is_marked = ticks
                 .iter()
-                .any(|(tick, class)| *class == "bad" && is_near(tick));
+                .any(|(tick, class)| class.starts_with("bad") && is_near(tick));
             assert!(at <= timeline.end() && is_marked, "{name} at {at}");
         }
         if let Some(&at) = unlogged.last() {

@@ -18,8 +18,6 @@ const RESOLUTION: f64 = 10_000.0;
 const MAX_FLAGS: usize = 16;
 /// Flags within this fraction of the timeline would overlap.
 const MIN_GAP: f64 = 0.025;
-/// The same for the crosses of violations in a small frame. A closer violation has only a stroke.
-const MIN_CROSS_GAP: f64 = 0.08;
 /// With more ticks than this, response ticks move below the track so as not to hide it.
 const DENSE_TICKS: usize = 80;
 
@@ -87,7 +85,7 @@ fn Ticks(TicksProps { ticks, timeline }: &TicksProps) -> Html {
         "10v16"
     };
     let flags = ticks.iter().filter(|(_, class)| *class == "view").count();
-    let (mut next_flag, mut crosses, mut compressed) = (0.0, Vec::<f64>::new(), String::new());
+    let (mut next_flag, mut compressed) = (0.0, String::new());
     let position = |at| (timeline.fraction(at) * RESOLUTION).round() as u32;
     let mut all = Vec::new();
     for it in timeline.breaks() {
@@ -100,19 +98,16 @@ fn Ticks(TicksProps { ticks, timeline }: &TicksProps) -> Html {
         if class == "answer" {
             responses += &format!("M{} {stroke}", position(at));
         } else {
-            let mut shape = tick_shape(class);
             match class {
                 "view" if part < next_flag => continue,
                 "view" if flags > MAX_FLAGS => next_flag = part + 1.0 / MAX_FLAGS as f64,
                 "view" => next_flag = part + MIN_GAP,
-                "bad" if crosses.iter().any(|it| (part - it).abs() < MIN_CROSS_GAP) => {
-                    shape = "M0 14v8";
-                }
-                "bad" => crosses.push(part),
                 _ => {}
             }
             let style = format!("transform:translateX({})", x(part));
-            others.push(html! { <path class={classes!("tick", class)} {style} d={shape} /> });
+            others.push(
+                html! { <path class={classes!("tick", class)} {style} d={tick_shape(class)} /> },
+            );
         }
     }
     html! {
