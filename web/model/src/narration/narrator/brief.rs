@@ -241,8 +241,10 @@ impl Narrator<'_> {
                 if let Some((_, voting)) = stretch.voting(spec) {
                     ballots = cast(world, voting, voting.slot(stretch.label), all);
                 }
-                traitors.clone_from(&ballots[0].voters);
-                traitors.retain(|it| ballots[1].voters.contains(it));
+                if let [first, second] = &ballots[..] {
+                    traitors.clone_from(&first.voters);
+                    traitors.retain(|it| second.voters.contains(it));
+                }
                 match (ballots.len(), traitors.len()) {
                     (2, 1..) => text!(
                         "{traitors:the traitor counts|# traitors count} twice: {some} votes for {first}, {rest} for {second}."

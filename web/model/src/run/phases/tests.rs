@@ -99,3 +99,19 @@ fn the_first_senders_do_not_begin_a_phase() {
         "Request, Pre-prepare, Prepare, Commit"
     );
 }
+
+#[test]
+fn a_leader_change_without_a_quorum_outlasts_retransmitted_requests() {
+    for spec in systems::known() {
+        let mut phases = systems::overview(spec.name).phases.iter();
+        let Some(change) = phases.find(|it| it.occurs == Occurs::LeaderChange) else {
+            continue;
+        };
+        let document = format!(
+            r#"{{ "protocol": "{}", "nodes": 4, {LATENCY}, "script": [{{ "do": "crash", "node": 0 }}, {{ "do": "crash", "node": 1 }}] }}"#,
+            spec.name
+        );
+        let expected = format!("Request, {}", change.title);
+        assert_eq!(active_phases(&document, 4000), expected, "{}", spec.name);
+    }
+}

@@ -73,6 +73,8 @@ pub(super) struct Traffic {
     traitors: Vec<NodeId>,
     /// How many requests are open, in a system with clients.
     open: Option<usize>,
+    /// Whether they wait for a leader change, which their retransmissions do not end.
+    awaits_leader: bool,
     /// The kinds that several phases list, and those that were sent, as bit masks.
     pipelined: u64,
     sent: u64,
@@ -189,7 +191,7 @@ impl Traffic {
                 label,
                 from: event.at,
                 to: Time::NEVER,
-                is_final: is_leader_change || rank.0 >= last_phase(overview),
+                is_final: !is_leader_change && rank.0 >= last_phase(overview),
             };
             self.waves.push(Wave {
                 stretch,
@@ -201,7 +203,7 @@ impl Traffic {
                 correct_senders: Vec::new(),
                 copies: 0,
                 in_flight: 0,
-                is_past: false,
+                is_past: rank.0 == 0 && self.awaits_leader,
             });
         }
         let wave = self.all().find(is_own)?;
@@ -295,7 +297,9 @@ impl Phases {
                         wave.in_flight = wave.in_flight.saturating_sub(1);
                     }
                 }
-                EventKind::Asked { .. } => traffic.open = traffic.open.map(|it| it + 1),
+                EventKind::Asked { .. } => {
+                    (traffic.open, traffic.awaits_leader) = (traffic.open.map(|it| it + 1), false);
+                }
                 EventKind::Claimed(Claim::Answered { .. } | Claim::Failed { .. }) => {
                     traffic.open = traffic.open.map(|it| it.saturating_sub(1));
                     // The client needs no further reply.
@@ -331,7 +335,7 @@ impl Phases {
         for wave in &mut traffic.waves {
             wave.is_past |= next.follows(wave) && !wave.is_leader_change && wave.rank < next.rank;
         }
-        next.is_past = true;
+        (next.is_past, traffic.awaits_leader) = (true, next.is_leader_change);
         self.stretches.pop_if(|it| it.from == now);
         if self.stretches.len() == MAX_STRETCHES {
             self.stretches.drain(..MAX_STRETCHES / 2);
