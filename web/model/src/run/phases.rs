@@ -137,17 +137,16 @@ impl Phases {
                 (state.start, state.progress) = (Some(stretch.from), Progress::Done);
             }
         }
-        if let Some(current) = self.current(present) {
-            let normal = states.iter_mut().enumerate().filter(|(_, it)| {
-                [it.phase.occurs, phases[current.phase].occurs] == [Occurs::Always; 2]
-            });
-            for (index, state) in normal {
-                state.progress = if index < current.phase {
-                    Progress::Done
-                } else {
-                    Progress::Ahead
+        let is_normal = |index: &usize| phases[*index].occurs == Occurs::Always;
+        if let Some(latest) = all[first..begun].iter().map(|it| it.phase).rfind(is_normal) {
+            for index in (0..phases.len()).filter(is_normal) {
+                states[index].progress = match index <= latest {
+                    true => Progress::Done,
+                    false => Progress::Ahead,
                 };
             }
+        }
+        if let Some(current) = self.current(present) {
             states[current.phase].progress = Progress::Current;
         }
         states.retain(|it| it.phase.occurs == Occurs::Always || it.progress != Progress::Ahead);

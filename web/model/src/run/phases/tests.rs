@@ -115,3 +115,27 @@ fn a_leader_change_without_a_quorum_outlasts_retransmitted_requests() {
         assert_eq!(active_phases(&document, 4000), expected, "{}", spec.name);
     }
 }
+
+#[test]
+fn the_phases_before_one_that_is_done_are_done() {
+    for spec in systems::known() {
+        if systems::overview(spec.name).phases.is_empty() {
+            continue;
+        }
+        let document = format!(
+            r#"{{ "protocol": "{}", "latency": {{ "model": "constant", "ms": 350 }} }}"#,
+            spec.name
+        );
+        let mut session = Session::open(&Scenario::parse(&document).unwrap());
+        session.precompute(&mut || true);
+        let mut marks = crate::run::marks::Marks::default();
+        marks.update(&session.reader());
+        for ms in (0..20_000).step_by(100) {
+            session.advance(Time(ms * 1000), &mut || true);
+            let mut states = marks.phases.states(&session.present(Span::ZERO));
+            states.retain(|it| it.phase.occurs == Occurs::Always);
+            let is_ordered = states.is_sorted_by_key(|it| it.progress == Progress::Ahead);
+            assert!(is_ordered, "{} at {ms} ms", spec.name);
+        }
+    }
+}
