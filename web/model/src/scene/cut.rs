@@ -1,6 +1,7 @@
 //! Partitions the network along a line drawn across the stage.
 
-use super::layout::{Layout, NAME_RADIUS};
+use super::layout::Layout;
+use super::node::MIN_NAMED_RADIUS;
 use super::{Ink, Scene};
 use crate::geometry::Stroke;
 use crate::geometry::{Point, at};
@@ -74,7 +75,7 @@ pub(super) fn draw(scene: &mut Scene, stroke: Stroke, layout: &Layout) {
     let Stroke { from, to, .. } = stroke;
     for (side, nodes) in (0u8..).zip(sides(stroke, layout).unwrap_or_default()) {
         let places = nodes.iter().map(|node| layout.nodes[usize::from(*node)]);
-        for place in places.filter(|it| it.card.is_some() || it.radius > NAME_RADIUS) {
+        for place in places.filter(|it| it.card.is_some() || it.radius >= MIN_NAMED_RADIUS) {
             let (bounds, inks) = (place.bounds(), [Ink::Raised, Ink::Ink]);
             let (corner, index) = (at(bounds.x, bounds.y), usize::from(side));
             scene.disc(corner, 9.0, Some(inks[index]), Some((Ink::Ink, 1.5)));

@@ -16,12 +16,13 @@ use crate::geometry::{Point, Rect, at, rect};
 use crate::run::present::Present;
 use crate::run::sorting::insertion_sort_by_key;
 use quorumscope_core::engine::model::membership::Membership;
+use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::model::stage::Flow;
 
-/// Up to this radius there is no room for a name in a dot.
-pub const NAME_RADIUS: f32 = 12.5;
 /// From this many nodes on, a ring uses dots, because cards would block message paths.
 const COMPACT: usize = 8;
+/// How far beside a node on its pin a drag may begin.
+const GRIP: f32 = 12.0;
 /// The least distance of a card from the edge of the stage.
 const MARGIN: f32 = 8.0;
 
@@ -198,14 +199,16 @@ impl Layout {
         point.x.min(w - point.x).min(point.y).min(h - point.y)
     }
 
-    /// The index and position of the node at a point.
+    /// The node at a point. In a cluster, that is the nearest one.
     #[must_use]
-    pub fn node_at(&self, point: Point) -> Option<(usize, NodePlace)> {
-        let places = self.nodes.iter().copied().enumerate();
+    pub fn node_at(&self, point: Point) -> Option<NodeId> {
+        let places = (0..).map(NodeId).zip(&self.nodes);
         let near = places.filter(|(_, place)| match place.card {
             Some(card) => card.rect.contains(point),
-            None => place.at.distance(point) <= place.radius.max(12.0),
+            None if self.has_pins() => place.at.distance(point) < place.radius + GRIP,
+            None => place.at.distance(point) <= place.radius.max(GRIP),
         });
-        near.min_by_key(|(_, place)| place.at.distance(point) as u32)
+        near.min_by_key(|(_, place)| place.at.distance(point).to_bits())
+            .map(|it| it.0)
     }
 }

@@ -1,8 +1,9 @@
 //! Draws links and their faults.
 
 use super::lane::Lane;
-use super::layout::{Layout, NAME_RADIUS};
+use super::layout::Layout;
 use super::measure::{SMALL, bounds};
+use super::node::MIN_NAMED_RADIUS;
 use super::stage_view::StageView;
 use super::token::is_free;
 use super::{Align, Ink, Scene, Seg};
@@ -215,7 +216,7 @@ pub(super) fn draw_fault(
     let anchors = [0.62, 0.5, 0.75, 0.35, 0.2].map(|fraction| lane.at(fraction));
     let free = (anchors.into_iter()).find(|anchor| is_free(place(*anchor), layout, taken));
     let anchor = free.unwrap_or(anchors[0]);
-    if free.is_some() && layout.nodes[to.index()].radius > NAME_RADIUS {
+    if free.is_some() && layout.nodes[to.index()].radius >= MIN_NAMED_RADIUS {
         taken.push(place(anchor));
         scene.text(anchor, label, SMALL, ink, Align::Middle);
     }
@@ -241,7 +242,7 @@ pub(super) fn draw_selected(scene: &mut Scene, layout: &Layout, (from, to): (Nod
 /// Draws a line being dragged from a node. It snaps to the node under the pointer, or ends in an
 /// arrowhead.
 pub(super) fn draw_drag(scene: &mut Scene, from: Point, to: Point, layout: &Layout) {
-    let target = layout.node_at(to).map(|(_, place)| place);
+    let target = layout.node_at(to).map(|it| layout.nodes[it.index()]);
     let end = target.map_or(to, |place| place.at);
     scene.line(from, end, Ink::Accent, 3.0);
     if let Some(place) = target {

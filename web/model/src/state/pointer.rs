@@ -7,7 +7,6 @@ use crate::edit::setup::regions::moved;
 use crate::geometry::{Point, Stroke, at};
 use crate::gesture::Gesture;
 use crate::scene::cut;
-use crate::scene::layout::Layout;
 use crate::scene::spacetime::Window;
 use crate::ui::{Panel, Picture, PointerPhase, Target};
 use quorumscope_core::engine::base::time::Time;
@@ -15,24 +14,6 @@ use quorumscope_core::engine::model::protocol::NodeId;
 
 /// The minimum width for two canvases side by side, in pixels at the default text size.
 const MIN_WIDE_WIDTH: f32 = 1_200.0;
-
-/// How far beside a node on its pin a drag may begin.
-const GRIP: f32 = 12.0;
-
-/// The node at an end of a drag. In a cluster, that is the nearest one.
-fn node_near(layout: &Layout, point: Point) -> Option<NodeId> {
-    if !layout.has_pins() {
-        return layout.node_at(point).map(|it| NodeId(it.0 as u16));
-    }
-    let mut nearest = (GRIP, None);
-    for (node, place) in (0..).zip(&layout.nodes) {
-        let gap = place.at.distance(point) - place.radius;
-        if gap < nearest.0 {
-            nearest = (gap, Some(NodeId(node)));
-        }
-    }
-    nearest.1
-}
 
 impl State {
     /// Handles a pointer event on a picture; returns whether to render at once.
@@ -80,7 +61,7 @@ impl State {
     /// draws a partition.
     fn begin_stroke(&mut self, picture: Picture, is_touch: bool, point: Point) {
         let layout = self.view.layout();
-        let grabbed = node_near(&layout, point).map(|it| layout.nodes[it.index()].at);
+        let grabbed = layout.node_at(point).map(|it| layout.nodes[it.index()].at);
         // Touch scrolls the page, unless it takes a node off its pin or the partition tool is on.
         let scrolls =
             is_touch && !(self.ui.tools.partitioning || grabbed.is_some() && layout.has_pins());
@@ -128,8 +109,10 @@ impl State {
         let atlas = layout.atlas.as_ref()?;
         let (from, to) = (atlas.region_at(stroke.from)?, atlas.region_at(stroke.to)?);
         let may_link = self.ui.tools.partitioning || !layout.has_pins();
-        let links = may_link && node_near(&layout, stroke.to).is_some();
-        let node = node_near(&layout, stroke.from).filter(|_| from != to && !links)?;
+        let links = may_link && layout.node_at(stroke.to).is_some();
+        let node = layout
+            .node_at(stroke.from)
+            .filter(|_| from != to && !links)?;
         self.dispatch(Action::Edit(Edit::standalone(move |it| {
             moved(it, node, to)
         })));
@@ -139,7 +122,7 @@ impl State {
     /// Selects the link between the ends of a drag, and opens its context menu.
     fn select_link(&mut self, stroke: Stroke) {
         let layout = self.view.layout();
-        let node = |point| node_near(&layout, point);
+        let node = |point| layout.node_at(point);
         if let (Some(from), Some(to)) = (node(stroke.from), node(stroke.to))
             && from != to
         {

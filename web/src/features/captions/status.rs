@@ -1,7 +1,6 @@
 //! The status line: the hint of the active tool, and the chip that names the selection.
 
 use crate::widgets::{PageContext, icon_button, inspect};
-use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::t;
 use quorumscope_model::action::UiAction;
 use quorumscope_model::geometry::Stroke;
@@ -54,8 +53,7 @@ fn stroke_hint(view: &View) -> Option<String> {
 /// Describes the link that a drag from a node would select.
 fn link_drag_hint(view: &View, stroke: Stroke) -> String {
     let layout = view.layout();
-    let node = |point| layout.node_at(point).map(|(index, _)| NodeId(index as u16));
-    match (node(stroke.from), node(stroke.to)) {
+    match (layout.node_at(stroke.from), layout.node_at(stroke.to)) {
         (Some(from), Some(to)) if from != to => {
             let (from, to) = (view.short_name(from), view.short_name(to));
             t!("Link {from} – {to}: release to select it.", from, to)

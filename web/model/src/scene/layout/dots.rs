@@ -1,8 +1,9 @@
 //! Lays out small nodes, where cards do not fit. A node's role places it on the ring, at its
 //! centre, beside it or in a row.
 
-use super::{COMPACT, Layout, NAME_RADIUS, NodePlace};
+use super::{COMPACT, Layout, NodePlace};
 use crate::geometry::{Point, at};
+use crate::scene::node::MIN_NAMED_RADIUS;
 use crate::scene::shapes::on_circle;
 use quorumscope_core::engine::model::membership::{Membership, Place};
 use quorumscope_core::text;
@@ -180,7 +181,7 @@ impl Layout {
         let (room, pitch) = ((right - left) / columns as f32, pitch / lines as f32);
         let top = y - pitch * (lines - 1) as f32 / 2.0;
         // Leave room for a crown between rows, unless names would no longer fit.
-        let crowned = ((pitch - CROWN_HEIGHT) / 2.0).max(NAME_RADIUS + 0.5);
+        let crowned = ((pitch - CROWN_HEIGHT) / 2.0).max(MIN_NAMED_RADIUS);
         let radius = (room * 0.36).min(pitch * 0.33).min(crowned);
         let radius = radius.clamp(1.5, MAX_RADIUS);
         let radius = radius.min(self.radii.1 * 0.45);

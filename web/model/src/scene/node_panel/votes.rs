@@ -7,9 +7,10 @@ use super::marks::{PLAIN, Palette, STRONG, TITLE, background, centred, padlock, 
 use super::{Content, MARGIN, PAD, Place};
 use crate::geometry::{Rect, at, rect};
 use crate::run::present::Present;
-use crate::scene::layout::{Layout, NAME_RADIUS};
+use crate::scene::layout::Layout;
 use crate::scene::legend::Entry;
 use crate::scene::measure::{SMALL, abridged, width};
+use crate::scene::node::MIN_NAMED_RADIUS;
 use crate::scene::pen::Pen;
 use crate::scene::stage_view::StageView;
 use crate::scene::{Align, Ink, Scene};
@@ -113,7 +114,9 @@ impl Drawing<'_> {
             let place = layout.nodes[node.index()];
             let middle = match place.card {
                 Some(card) => at(card.rect.right() - 1.0, card.rect.bottom() - 4.0),
-                None if place.radius > NAME_RADIUS => place.at.offset(0.0, place.radius + 2.0),
+                None if place.radius >= MIN_NAMED_RADIUS => {
+                    place.at.offset(0.0, place.radius.max(12.0) + 2.0)
+                }
                 None => continue,
             };
             padlock(self.scene, middle, self.palette.hue(value));
