@@ -21,10 +21,12 @@ for (const [query, width, height] of [['', 1280, 800], ['', 390, 844], [FRAME, 6
       await field.fill(value);
       await field.press('Enter');
       await line.waitFor({ state: 'detached' });
-      const place = await field.boundingBox();
+      const steady = width === 390 ? [field, page.locator('.stage')] : [field];
+      const places = () => Promise.all(steady.map((it) => it.boundingBox()));
+      const before = await places();
       assert.match(await line.innerText(), new RegExp(expected));
       assert.ok((await page.evaluate(() => globalThis.spoken)).includes(await line.textContent()), 'the line is announced');
-      assert.deepEqual(await field.boundingBox(), place);
+      assert.deepEqual(await places(), before);
       assert.ok(await field.evaluate((it) => it === document.activeElement), 'the field keeps the focus');
       const box = await line.boundingBox();
       assert.ok(box.y + box.height <= height);

@@ -99,6 +99,21 @@ test('on a phone, the full page cuts no phase, verdict or caption', async () => 
   assert.deepEqual([...wrong], []);
 });
 
+test('no system refuses an end of a main slider', async () => {
+  for (const system of SYSTEMS) {
+    const page = await openPage({ path: `?protocol=${system}&autoplay=0&until=1` });
+    await page.locator('.primary-settings').waitFor();
+    for (const slider of (await page.locator('.primary-settings').getByRole('slider').all()).reverse()) {
+      for (const key of ['End', 'Home']) {
+        await slider.press(key);
+        await painted(page, 2);
+        assert.deepEqual(await page.getByText('cannot be run').allTextContents(), [], system);
+      }
+    }
+    await closePage(page);
+  }
+});
+
 test('a finger finds the speed and the steps in the menu of a frame', async () => {
   const page = await openPage({ path: `${FRAME}&autoplay=0`, width: 320, height: 400, touch: true });
   assert.equal(await page.locator('.transport button:visible').count(), 2);

@@ -247,7 +247,7 @@ pub(crate) fn principal(run: &Run<'_>, node: NodeId) -> Principal {
     };
     let text = match node.delivered.len() {
         ..=LISTED => Vec::from_iter(node.delivered.iter().map(|id| id.name())).join(" "),
-        count => t!("{count} delivered", count),
+        count => t!("{count} delivered, last {name}", count, name = last.name()),
     };
     Principal::new(Text::from(text).or(last.name()), hue(last), 1.0)
 }

@@ -215,21 +215,17 @@ fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel {
     })
 }
 
-/// A node's balance. It has a colour once it has recorded, and fills as its channels close.
+/// A node's balance. Once it has recorded, the recorded one, in a colour that fills
+/// as its channels close.
 pub(crate) fn principal(run: &Run<'_>, node: NodeId) -> Principal {
     let node = run.node(node);
-    let balance = money(node.balance());
     let Some(recording) = shown(run).and_then(|it| node.recordings.get(&it)) else {
-        return Principal::plain(balance);
+        return Principal::plain(money(node.balance()));
     };
     let open = node.senders().filter(|it| recording.is_open(*it)).count();
-    let state = if open > 0 {
-        t!("recording")
-    } else {
-        t!("recorded")
-    };
+    let some = money(recording.balance);
     Principal::new(
-        Text::from(format!("{balance} · {state}")).or(balance),
+        Text::from(t!("recorded {some}", some)).or(some),
         Hue::ORANGE,
         1.0 - open as f32 / node.senders().count().max(1) as f32,
     )

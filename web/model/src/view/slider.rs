@@ -1,4 +1,4 @@
-//! What a main setting has changed, as one figure of two runs: "Mean latency: 500 ms, was 200 ms".
+//! What a main setting has changed, as one figure of two runs: "Messages: 92, was 29".
 //!
 //! The earlier run may never have been played as far as the rest, so both runs are replayed to the
 //! point that corresponds to it.
@@ -124,7 +124,7 @@ impl Moved {
                 let (_, before) = older.iter().find(|it| it.0 == *what)?;
                 Some((what, now, before))
             });
-            let first = pairs.clone().next()?;
+            let first = pairs.clone().find(|it| it.1 != "–")?;
             let (what, now, before) = pairs.find(|it| it.1 != it.2).unwrap_or(first);
             Some(match now == before {
                 true => t!("{what}: {now}, as before", what, now),
@@ -152,7 +152,7 @@ fn figures(world: &dyn World, point: Point, field: Field) -> Vec<(String, String
         let latency = latency.unwrap_or_else(|| t!("no response").into());
         time = figure(t!("First response time"), latency);
     } else {
-        time.extend(latency.map(|it| (t!("Mean latency").into(), it)));
+        time.extend(latency.map(|it| (t!("Mean response time").into(), it)));
         let headline = world.visuals().headline().figures.into_iter();
         own.extend(headline.map(|it| (capital(&it.label), it.value.full)));
     }
@@ -171,7 +171,8 @@ fn figures(world: &dyn World, point: Point, field: Field) -> Vec<(String, String
     }
     match field {
         Field::Count(_) => [messages, time, own],
-        Field::Latency => [time, own, messages],
+        // An attack may add a client, so totals would credit the traitor with its requests.
+        Field::Latency | Field::Byzantine => [time, own, messages],
         _ => [own, time, messages],
     }
     .concat()

@@ -2,6 +2,7 @@
 
 use super::byzantine::switches;
 use super::{edit, lists, ms, plot};
+use crate::widgets::stops::stops;
 use crate::widgets::{Choice, ChoiceProps, NumberField, NumberProps, PageContext};
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::model::knob::{
@@ -13,7 +14,7 @@ use quorumscope_core::engine::model::workload::{self, ARRIVALS, RATE};
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::t;
 use quorumscope_model::action::UiAction;
-use quorumscope_model::edit::setup::Field;
+use quorumscope_model::edit::setup::{Field, reconciled};
 use quorumscope_model::text::capital;
 use std::rc::Rc;
 use web_sys::HtmlTextAreaElement;
@@ -97,6 +98,27 @@ impl Setting {
         self.bounds.2 = reach.min(self.bounds.1);
         self.logarithmic = true;
         self
+    }
+
+    /// Leaves out the ends of the range that the system refuses.
+    fn narrow(&mut self, scenario: &Scenario) {
+        let passes = |it: &Scenario| (it.spec.check)(&it.settings, &it.cast).is_ok();
+        let is_valid = |value: &f64| {
+            let mut changed = scenario.clone();
+            (self.set)(&mut changed, *value);
+            passes(&changed) || passes(&reconciled(changed, self.id))
+        };
+        let (min, max, reach, _) = &mut self.bounds;
+        if !is_valid(min) {
+            *min = stops(*min, *reach)
+                .into_iter()
+                .find(is_valid)
+                .unwrap_or(*min);
+        }
+        while !self.logarithmic && *reach > self.value && !is_valid(reach) {
+            *reach -= 1.0;
+            *max = *reach;
+        }
     }
 
     fn props(self, context: &PageContext) -> NumberProps {
@@ -326,7 +348,12 @@ pub(crate) fn control(
     let (scenario, name) = (&context.view.scenario, parameter.name);
     let args = of.args(scenario);
     let applies = matches!(of, ParameterGroup::System) || workload::applies(args, name);
-    let number = |setting: Setting| Control::Number(setting.props(context));
+    let number = |mut setting: Setting| {
+        if leading {
+            setting.narrow(scenario);
+        }
+        Control::Number(setting.props(context))
+    };
     Some(match parameter.takes {
         ParameterType::Number { min, max } if name == RATE.name && (applies || leading) => number(
             rate(number_setting(scenario, of, parameter, (min, max)), applies),
@@ -334,7 +361,12 @@ pub(crate) fn control(
         _ if !applies => return None,
         ParameterType::Votes => number(quorum_setting(scenario, parameter)?),
         ParameterType::Number { min, max } => {
-            let setting = number_setting(scenario, of, parameter, (min, max));
+            let mut setting = number_setting(scenario, of, parameter, (min, max));
+            // A main setting with the cluster's own limit counts its nodes.
+            if leading && max == i64::from(scenario.spec.roles[scenario.spec.main_role()].bounds.1)
+            {
+                setting.bounds.2 = scenario.servers().into();
+            }
             match leading && max >= 1000 && !name.ends_with("per_mille") {
                 true => number(setting.log_scale(SLIDER_COUNT)),
                 false => number(setting),

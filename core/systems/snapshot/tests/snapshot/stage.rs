@@ -55,6 +55,12 @@ fn cards_show_the_balances_and_each_incoming_channel() {
 }
 
 #[test]
+fn a_small_node_calls_only_its_recorded_balance_recorded() {
+    let shown = at("snapshot-in-flight", 25).visuals().principal(NodeId(0));
+    assert_eq!(shown.text.full, "recorded $100");
+}
+
+#[test]
 fn labels_show_the_amount_or_the_number_of_the_snapshot() {
     assert_eq!(labels(&*at("snapshot-in-flight", 5)), ["$10", "marker 1"]);
     assert_eq!(labels(&*at("snapshot-naive-loses", 5)), ["$10", "record 1"]);

@@ -116,6 +116,18 @@ fn the_rest_compares_with_the_previous_rest_and_not_with_a_drag() {
     assert_eq!(frame.at_rest(), None);
 }
 
+#[test]
+fn a_traitor_is_not_credited_with_the_requests_of_an_added_client() {
+    for spec in systems::known() {
+        let run = Rc::new(crate::edit::setup::opening_run(spec));
+        if Field::primary(&run).contains(&Field::Byzantine) && !spec.workload.is_empty() {
+            let world = finish(Point::End.replay(&run)).unwrap();
+            let all = figures(&*world, Point::End, Field::Byzantine);
+            assert_eq!(all[0].0, "Mean response time", "{}", spec.name);
+        }
+    }
+}
+
 /// A field's control, and another position of it.
 fn another_position(run: &Scenario, field: Field) -> (&'static str, Move) {
     let (spec, name) = (run.spec, field.name(run.spec));
@@ -186,7 +198,7 @@ fn every_main_setting_of_every_system_has_a_figure() {
             let is_told = field == Field::Byzantine && view.reader.with_world(violation).is_some();
             let line = format!("{} {id}: {says:?}", spec.name);
             println!("{line}");
-            if says.is_some() == is_told || !agrees {
+            if says.is_some() == is_told || !agrees || line.contains("–, as before") {
                 wrong.push(line);
             }
         }
