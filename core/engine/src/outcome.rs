@@ -138,6 +138,7 @@ pub struct Outcome {
     brief: String,
     causes: Vec<Cause>,
     remedy: Vec<Cause>,
+    is_checked: bool,
     is_confirmed: bool,
     bottleneck: Option<Value>,
 }
@@ -153,6 +154,13 @@ impl Outcome {
     #[must_use]
     pub const fn is_confirmed(&self) -> bool {
         self.is_confirmed
+    }
+
+    /// False if no property was checked.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn is_checked(&self) -> bool {
+        self.is_checked
     }
 
     /// The inputs [`without`] which the first replay of its reason was made.

@@ -67,6 +67,7 @@ pub(super) fn outcome(evidence: &Evidence) -> Outcome {
         remedy: remedy.map_or(Vec::new(), |it| {
             [&it.removed[..], &factors::idle(run, finding)].concat()
         }),
+        is_checked: !matches!(finding, Finding::Unchecked),
         is_confirmed: evidence.is_confirmed,
         bottleneck,
     }

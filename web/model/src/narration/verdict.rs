@@ -31,8 +31,7 @@ impl Tone {
         match outcome.kind() {
             OutcomeKind::Violated => Self::Bad,
             OutcomeKind::Tolerated | OutcomeKind::Normal => Self::Good,
-            // It has a title of its own if no property was checked.
-            kind @ OutcomeKind::Unguaranteed if outcome.title() != kind.title() => Self::Neutral,
+            _ if !outcome.is_checked() => Self::Neutral,
             _ => Self::Warn,
         }
     }
