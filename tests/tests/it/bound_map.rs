@@ -169,3 +169,13 @@ fn a_higher_m_needs_more_generals() {
         }
     }
 }
+
+#[test]
+fn the_bound_promises_no_more_traitors_than_the_rounds_tolerate() {
+    let document = serde_json::json!({ "protocol": "generals", "nodes": 13 });
+    let bound = traitor_bound(&quorumscope_tests::read(&document)).expect("a bound");
+    assert_eq!(
+        bound.description,
+        "Configured for 2 traitors; n = 13 allows 4."
+    );
+}

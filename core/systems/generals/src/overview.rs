@@ -81,6 +81,17 @@ fn bound(scenario: &Scenario) -> Bound {
             "Synchrony fails: a message can take longer than a round of {span}.",
             span = settings.round
         )
+    } else if let Some(most) = bound.threshold.filter(|most| f < *most) {
+        let description = t!(
+            "Configured for {f:# traitor|# traitors}; n = {n} allows {most}.",
+            f,
+            n,
+            most
+        );
+        return Bound {
+            description,
+            ..bound
+        };
     } else {
         return bound;
     };
