@@ -16,7 +16,7 @@ pub(super) const ONE_LOG: Preset = Preset {
     story: "All servers start as followers. The first to time out starts a leader election for a new \
         term, and wins with a majority of votes. Then log replication begins: the leader orders all \
         commands and sends them to its followers.",
-    watch: "The first election, then one command as it is replicated to all five logs.",
+    watch: "The first election, then each command as it is replicated to all five logs.",
     document: r#"
 {
   "protocol": "raft" }"#,
