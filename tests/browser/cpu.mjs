@@ -4,6 +4,7 @@
 
 import { resolve } from 'node:path';
 import { closeAll, newPage } from './chromium.mjs';
+import { holdFrames } from './held-frames.mjs';
 import { idle } from './idle.mjs';
 import { serveSite } from './site.mjs';
 
@@ -12,31 +13,6 @@ import { serveSite } from './site.mjs';
 
 const FRAMES = 420;
 const MOVES = 4;
-
-/** Runs in the page: holds back its animation frames, until `step` grants one or `release` all. */
-function holdFrames() {
-  const [request, cancel, held] = [requestAnimationFrame, cancelAnimationFrame, new Map()];
-  let [id, wall] = [1e9, performance.now()];
-  globalThis.requestAnimationFrame = (callback) => held.set(++id, callback) && id;
-  globalThis.cancelAnimationFrame = (it) => held.delete(it) || cancel(it);
-  // The clock advances as at 60 Hz, so both builds show the same instants however slow they are.
-  const grant = () => new Promise((done) => request(() => {
-    const callbacks = [...held.values()];
-    held.clear();
-    if (callbacks.length) wall += 1000 / 60;
-    for (const callback of callbacks) callback(wall);
-    setTimeout(done, 0, callbacks.length > 0);
-  }));
-  // After a long render, the page asks for its frame late.
-  globalThis.step = async () => {
-    for (let tries = 0; tries < 60; tries++) if (await grant()) return;
-    throw new Error('the page asks for no frame');
-  };
-  globalThis.release = () => {
-    Object.assign(globalThis, { requestAnimationFrame: request, cancelAnimationFrame: cancel });
-    for (const callback of held.values()) request(callback);
-  };
-}
 
 /**
  * The mean frame of the first seven seconds of playback.

@@ -1,4 +1,4 @@
-// The pictures of the README and the guides.
+// The pictures of the guides.
 
 import { readFile } from 'node:fs/promises';
 import { deflateRawSync } from 'node:zlib';
@@ -33,7 +33,6 @@ claims: all_answered
 /** @type {Record<string, import('./run.mjs').Picture>} */
 export const PICTURES = {
   page: { path: '?t=0.124' },
-  'pbft-traitor': { path: '?autoplay=0&speed=55', width: 1180, height: 800, see: addTraitors, gif: animation },
   'critical-path': { path: '?preset=round-the-world&view=path&autoplay=0', see: (page) => page.locator('.path-regions[aria-busy=false]').waitFor() },
   'frame-overview': { path: '?embed=1&view=stage,overview&n=7&f=2&behaviour=two-faced&t=0.1', width: 640, height: 400 },
   'find-the-traitor': { path: '?case=1&autoplay=0', width: 1100, height: 700, see: awaitLogs },
@@ -56,24 +55,6 @@ export const PICTURES = {
 async function save(page, name) {
   const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name }).click()]);
   return readFile(await download.path());
-}
-
-/**
- * Sets up the attack that a visitor gets from the setting f: two traitors among four replicas.
- * @param {Page} page
- */
-async function addTraitors(page) {
-  const traitors = page.getByRole('textbox', { name: 'Traitors, f' });
-  await traitors.fill('2');
-  await traitors.press('Enter');
-  await page.getByRole('button', { name: /^Replica 0, Byzantine/ }).waitFor();
-}
-
-/** @param {Page} page */
-async function animation(page) {
-  await command(page, 'Files: save, open');
-  await page.getByRole('textbox', { name: 'Until' }).fill('235');
-  return save(page, /^GIF/);
 }
 
 /**
