@@ -122,3 +122,17 @@ test('an example opens with the panel that shows its term', async () => {
     await becomes(() => page.locator('#bottom-panel').inputValue(), panel);
   }
 });
+
+test('a slider stays under the pointer when it replaces the introduction of an example', async () => {
+  for (const query of ['protocol=raft', 'preset=crashed-primary']) {
+    const page = await openPage({ path: `?${query}&autoplay=0` });
+    const slider = page.locator('.primary-settings [type=range]').first();
+    await page.locator('.introduction p:not(.asked)').waitFor();
+    const before = await slider.boundingBox();
+    await slider.click();
+    await page.locator('.introduction .asked').waitFor();
+    assert.equal(Math.round((await slider.boundingBox()).y), Math.round(before.y), query);
+    await page.mouse.move(0, 0);
+    await becomes(() => page.locator('.introduction').getAttribute('style'), '');
+  }
+});

@@ -1,4 +1,5 @@
-// Leaves scrolling to the page around a frame, unless the visitor means what is under the pointer.
+// Leaves scrolling to the page around a frame, unless the visitor means what is under the pointer,
+// and keeps the sliders under it.
 
 /** A shorter movement, in pixels, has no direction. */
 const SLOP = 8;
@@ -44,6 +45,20 @@ export function yieldSliders() {
       undecided.abort();
       slider.value = before;
     }, options);
+  }, true);
+}
+
+/** A setting can replace the introduction above it, which keeps its height until the pointer leaves the settings. */
+export function holdSliders() {
+  addEventListener('pointerdown', ({ target }) => {
+    const settings = target instanceof Element ? target.closest('.introduction + .primary-settings') : null;
+    const above = settings?.previousElementSibling;
+    if (!(above instanceof HTMLElement)) return;
+    const { height } = above.getBoundingClientRect();
+    // A paragraph that does not fit wraps out of sight as a whole.
+    above.style.cssText = 'flex: none; display: flex; flex-flow: column wrap; column-gap: 100vw; overflow: clip';
+    above.style.height = `${height}px`;
+    settings?.addEventListener('pointerleave', () => { above.style.cssText = ''; }, { once: true });
   }, true);
 }
 

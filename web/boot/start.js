@@ -11,7 +11,7 @@ import { isOutdated, showError, showFatal, translateOffer } from './notices.js';
 import { showTitles, waitForClick } from './poster.js';
 import { runTitles, systemParts } from './run.js';
 import { explainDownload, translateHints, watchBlockedClicks } from './sandbox.js';
-import { yieldSliders, yieldWheel } from './scrolling.js';
+import { holdSliders, yieldSliders, yieldWheel } from './scrolling.js';
 import { receivedAt, watchForStall } from './stall.js';
 import { styleLoader } from './styles.js';
 import { isInSight, watchViewport, whenNear } from './viewport.js';
@@ -58,6 +58,7 @@ export async function start({ run, ...files }) {
   try {
     watchForCrashes();
     applyAppearance();
+    holdSliders();
     if (isFramed) {
       watchViewport(() => dispatchEvent(new Event('QuorumscopeSightChanged')));
       watchCalls();

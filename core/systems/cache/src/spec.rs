@@ -51,7 +51,7 @@ const ROLES: &[Role] = &[
         plural: "origins",
         title: "Origin servers",
         letter: 'O',
-        place: Place::Tier(2),
+        place: Place::Tier(0),
         bounds: (1, 1),
         usual: 1,
         ..Role::SERVES
@@ -67,7 +67,7 @@ const ROLES: &[Role] = &[
         ..Role::SERVES
     },
     Role {
-        place: Place::Tier(0),
+        place: Place::Tier(2),
         usual: 3,
         ..Role::CLIENT
     },

@@ -131,7 +131,9 @@ fn without_violation(present: &Present, known: Known<'_>) -> (Tone, &'static str
     let has_decided =
         is_checked && (present.actors.iter()).any(|it| it.status.honest && it.summary.done > 0);
     match known.outcome {
-        _ if known.is_unattacked && !has_failed => (Tone::Warn, t!("No attack took place")),
+        _ if known.is_unattacked && !has_failed => {
+            (Tone::Warn, t(OutcomeKind::NotAttacked.title()))
+        }
         Some(it) if Tone::of(it) != Tone::Good => (Tone::of(it), t(it.title())),
         None if is_stalled && is_consensus => (Tone::Warn, t!("No progress")),
         None if is_stalled => (Tone::Warn, t!("Disrupted")),

@@ -130,6 +130,9 @@ fn stalled(view: &View) -> Option<String> {
 
 /// The caption before the first event.
 fn opening(view: &View) -> String {
+    if view.is_over() {
+        return t!("This run has no events.").into();
+    }
     let scenario = &view.scenario;
     let mut actions = scenario.script.iter().map(|action| action.fault.name);
     let requests = scenario.workload.number(REQUESTS.name).unwrap_or(0) > 0

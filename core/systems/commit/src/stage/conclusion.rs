@@ -20,10 +20,12 @@ pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
     let template = match (committed, aborted) {
         (0, 0) => text!("No participant has decided[, and {who} {who:stays|stay} in doubt]"),
         (_, 0) => text!(
-            "{committed} of {all} participants committed[, and {who} {who:stays|stay} in doubt]"
+            "{committed} of {all:# participant|# participants} committed[, and {who} {who:stays|stay} in doubt]"
         ),
         (0, _) => {
-            text!("{aborted} of {all} participants aborted[, and {who} {who:stays|stay} in doubt]")
+            text!(
+                "{aborted} of {all:# participant|# participants} aborted[, and {who} {who:stays|stay} in doubt]"
+            )
         }
         _ => text!(
             "{committed} of {all} participants committed, but {aborted} aborted[, and {who} {who:stays|stay} in doubt]"

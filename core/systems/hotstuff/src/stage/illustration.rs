@@ -229,7 +229,8 @@ impl Tree<'_> {
         });
         let Some((view, (collector, held, needed))) = all.next() else {
             let (node, view) = (cast.short(replica.leader()), replica.view);
-            return t!("{node} leads view {view}", node, view).into();
+            let own = cast.short(replica.id());
+            return t!("{own} is in view {view}; {node} leads", own, view, node).into();
         };
         let node = cast.short(collector);
         let mut note = match held < needed {

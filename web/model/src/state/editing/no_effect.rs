@@ -65,6 +65,10 @@ impl State {
                 script().filter(|(_, injection)| start_or_end && injection.at > scenario.until);
             current.chain(never).find_map(|(index, injection)| {
                 let (at, warning) = (injection.at, warning(world, index)?);
+                // The caption already states this action.
+                if Some(at) == reported && script().filter(|it| it.1.at == at).count() == 1 {
+                    return Some(warning);
+                }
                 let action = sentence(injection, scenario, None, false).text;
                 Some(t!(
                     "Action at {at}: {action} {warning}",
