@@ -106,6 +106,11 @@ pub(crate) async fn fetch_lessons(
     complete(curriculum, wanted)
 }
 
+/// Closes the notice if it reports a failed download.
+pub(crate) fn dismiss_failure(notice: &mut Option<Notice>) {
+    notice.take_if(|it| it.text == failure());
+}
+
 /// What to say when a download has failed.
 pub(crate) fn failure() -> String {
     window::with_cause(t!(

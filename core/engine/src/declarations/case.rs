@@ -44,6 +44,8 @@ pub struct Draft {
     pub lookalike: Option<Vec<Value>>,
     /// The nodes that hand in their logs. They are correct in both runs.
     pub witnesses: Vec<u16>,
+    /// Its index in [`Cases::levels`], if that differs from the level that lists its template.
+    pub level: Option<usize>,
 }
 
 impl Draft {
@@ -55,6 +57,7 @@ impl Draft {
             script,
             lookalike: None,
             witnesses: witnesses.to_vec(),
+            level: None,
         }
     }
 

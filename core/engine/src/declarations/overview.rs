@@ -98,6 +98,12 @@ pub struct Brief {
 }
 
 impl Brief {
+    /// The caption of a client's message of the kind `request`.
+    pub const REQUEST: Self = Self::new(
+        &["request"],
+        text!("{who:a client sends a request|clients send requests}."),
+    );
+
     /// A caption that conflicting values do not change.
     #[must_use]
     pub const fn new(names: &'static [&'static str], says: &'static str) -> Self {

@@ -33,7 +33,7 @@ pub fn host(system: &'static str) -> &'static str {
     all.find(|it| declared::has_cases(it)).unwrap_or(system)
 }
 
-/// The level of a case, from 0: the `level` in its draft's setup, or else that of its hand.
+/// The level of a case, from 0: that of its draft, or else that of its hand.
 ///
 /// Links name a case by its number, so a template can change its level, but not its place.
 #[must_use]
@@ -66,12 +66,9 @@ fn draw(system: &str, number: u32) -> Option<(Draft, usize)> {
         true => (level.unprovable, round + place),
         false => (level.provable, 2 * round + place - 1),
     };
-    let mut draft = templates[turn % templates.len()](&mut dice);
-    let own = draft
-        .setup
-        .as_object_mut()
-        .and_then(|it| it.remove("level")?.as_u64());
-    Some((draft, own.map_or(of_hand, |it| it as usize)))
+    let draft = templates[turn % templates.len()](&mut dice);
+    let own = draft.level.unwrap_or(of_hand);
+    Some((draft, own))
 }
 
 /// The case with this number. Each hand has one with a proof and one without, in any order.

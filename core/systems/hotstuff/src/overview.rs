@@ -26,10 +26,7 @@ pub(crate) const OVERVIEW: Overview = Overview {
     ],
     votings: voting::ALL,
     briefs: &[
-        Brief::new(
-            &["request"],
-            text!("{who:a client sends a request|clients send requests}."),
-        ),
+        Brief::REQUEST,
         Brief::of(
             Speech::Proposal,
             &["prepare", "proposal"],

@@ -55,12 +55,12 @@ const FAILURE_MS: u32 = 200;
 const NEW_VIEW_MS: u32 = 1985;
 
 /// No easy case has a view change, and each hard one turns on what a view change lists.
-const EASY: u8 = 0;
-const MEDIUM: u8 = 1;
+const EASY: usize = 0;
+const MEDIUM: usize = 1;
 
 /// A case with another level than that of its list. Its place in the lists fixes its numbers.
-fn rated(level: u8, mut draft: Draft) -> Draft {
-    draft.setup["level"] = level.into();
+fn rated(level: usize, mut draft: Draft) -> Draft {
+    draft.level = Some(level);
     draft
 }
 

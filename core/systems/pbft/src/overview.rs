@@ -24,10 +24,7 @@ pub(super) const OVERVIEW: Overview = Overview {
     ],
     votings: voting::ALL,
     briefs: &[
-        Brief::new(
-            &["request"],
-            text!("{who:a client sends a request|clients send requests}."),
-        ),
+        Brief::REQUEST,
         Brief::of(
             Speech::Proposal,
             &["pre-prepare"],

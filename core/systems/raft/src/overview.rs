@@ -23,10 +23,7 @@ pub(super) const OVERVIEW: Overview = Overview {
     ],
     votings: voting::ALL,
     briefs: &[
-        Brief::new(
-            &["request"],
-            text!("{who:a client sends a request|clients send requests}."),
-        ),
+        Brief::REQUEST,
         Brief::new(&["append"], text!("the leader sends {value|its entries}.")),
         Brief::new(
             &["appended"],

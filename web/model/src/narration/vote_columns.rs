@@ -4,6 +4,7 @@ use crate::run::sorting::insertion_sort_by_key;
 use quorumscope_core::analysis::outcome::figure::VoteTable;
 use quorumscope_core::engine::model::membership::Membership;
 use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::t;
 
 /// Voters with the same votes.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -30,6 +31,17 @@ impl Column {
             }
             [first, _, ..] => format!("{}, …", name(first)),
             few => few.iter().map(name).collect(),
+        }
+    }
+
+    /// The note under its heading: whether its voters are traitors, and how many there are.
+    #[must_use]
+    pub fn note(&self) -> String {
+        match (self.is_traitor, self.voters.len()) {
+            (true, 1) => t!("traitor").into(),
+            (true, count) => t!("{count} traitors", count),
+            (false, 1) => t!("correct").into(),
+            (false, count) => t!("{count} correct", count),
         }
     }
 }

@@ -304,22 +304,26 @@ fn x_axis(scene: &mut Scene, max: f64, unit: Unit, frame: Frame) {
         .map(|it| it * scale)
         .filter(is_valid)
     {
-        let x = frame.x(tick, max);
-        scene
-            .line(at(x, frame.top), at(x, frame.bottom + 3.0), Ink::Line, 1.0)
-            .faded(0.7);
         let text = match unit {
             Unit::Ms => time(tick, max),
             _ => number(tick),
         };
-        scene.text(
-            at(x, frame.bottom + 12.0),
-            text,
-            SMALL,
-            Ink::Muted,
-            Align::Middle,
-        );
+        x_tick(scene, frame.x(tick, max), text, frame);
     }
+}
+
+/// Draws a vertical grid line with its label.
+fn x_tick(scene: &mut Scene, x: f32, text: String, frame: Frame) {
+    scene
+        .line(at(x, frame.top), at(x, frame.bottom + 3.0), Ink::Line, 1.0)
+        .faded(0.7);
+    scene.text(
+        at(x, frame.bottom + 12.0),
+        text,
+        SMALL,
+        Ink::Muted,
+        Align::Middle,
+    );
 }
 
 #[cfg(test)]

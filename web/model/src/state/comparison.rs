@@ -90,11 +90,6 @@ pub struct Comparison {
 }
 
 impl Comparison {
-    /// Makes the next frame describe the present instant anew.
-    pub(super) const fn invalidate(&mut self) {
-        self.present_version = (u64::MAX, u64::MAX);
-    }
-
     fn open(first: &Rc<Scenario>, origin: &Origin) -> Result<Self, Problem> {
         let varied = match origin {
             Origin::Variation(variation) => apply_variation(first, variation)?,
@@ -292,6 +287,13 @@ pub(crate) fn paired_variation(preset: Option<&Preset>) -> Option<Variation> {
 }
 
 impl State {
+    /// Makes the next frame describe the present instant of each compared run anew.
+    pub(super) fn invalidate_comparisons(&mut self) {
+        for comparison in self.comparison.iter_mut().chain(&mut self.third_run) {
+            comparison.present_version = (u64::MAX, u64::MAX);
+        }
+    }
+
     /// After another run is opened, opens or closes the comparison that its preset defines.
     pub(crate) fn apply_preset_comparison(&mut self, previous: Option<&Preset>) {
         let previous = paired_variation(previous);

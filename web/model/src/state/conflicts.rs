@@ -12,9 +12,7 @@ pub struct Conflicts;
 impl Controller for Conflicts {
     fn start(&self, state: &mut State) {
         conflict::install();
-        for comparison in state.comparison.iter_mut().chain(&mut state.third_run) {
-            comparison.invalidate();
-        }
+        state.invalidate_comparisons();
     }
 }
 

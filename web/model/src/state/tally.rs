@@ -9,9 +9,7 @@ pub struct Tallies;
 impl Controller for Tallies {
     fn start(&self, state: &mut State) {
         node_panel::install_tally();
-        for comparison in state.comparison.iter_mut().chain(&mut state.third_run) {
-            comparison.invalidate();
-        }
+        state.invalidate_comparisons();
     }
 }
 

@@ -122,7 +122,7 @@ impl Course<'_> {
             CourseAction::SyncTabs => {}
             CourseAction::DeleteProgress => self.delete_work(),
             _ => {
-                self.notice.take_if(|it| it.text == chapters::failure());
+                chapters::dismiss_failure(&mut self.notice);
                 return self.apply_in_course(action, &Lessons);
             }
         }

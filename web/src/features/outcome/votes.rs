@@ -21,13 +21,7 @@ pub(super) fn table(view: &View, table: &VoteTable) -> Html {
         (index < marked).then(|| classes!("marked", Vec::from_iter(sides)))
     };
     let heading = |(index, column): (usize, &Column)| {
-        let count = column.voters.len();
-        let note = match (column.is_traitor, count) {
-            (true, 1) => t!("traitor").into(),
-            (true, _) => t!("{count} traitors", count),
-            (false, 1) => t!("correct").into(),
-            (false, _) => t!("{count} correct", count),
-        };
+        let note = column.note();
         let title = column.title(&view.scenario.cast);
         html! { <th scope="col" class={frame(index)}><span class={classes!("voter", column.is_traitor.then_some("traitor"))}>{ title }{ " " }<small>{ note }</small></span></th> }
     };

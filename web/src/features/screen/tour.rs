@@ -16,7 +16,7 @@ impl Controller for Tour {
         if !state.apply_in_tour(action, source) {
             return false;
         }
-        state.notice.take_if(|it| it.text == chapters::failure());
+        chapters::dismiss_failure(&mut state.notice);
         if let Some(press) = chapters::take_early_press() {
             state.apply_in_tour(&press, source);
         }

@@ -26,13 +26,7 @@ impl Sheet {
     }
 
     fn voter(&mut self, area: Rect, column: &Column, membership: &Membership) {
-        let count = column.voters.len();
-        let note = match (column.is_traitor, count) {
-            (true, 1) => t!("traitor").into(),
-            (true, _) => t!("{count} traitors", count),
-            (false, 1) => t!("correct").into(),
-            (false, _) => t!("{count} correct", count),
-        };
+        let note = column.note();
         let mut inks = [Ink::Ink, Ink::Muted];
         if column.is_traitor {
             self.scene.rounded_rect(area, 4.0, Some(Ink::Traitor), None);

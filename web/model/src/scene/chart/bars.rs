@@ -1,8 +1,7 @@
 //! Bar charts, stacked or grouped.
 
-use super::{Frame, SMALL, block, legend, number, row_labels, ticks};
-use crate::geometry::at;
-use crate::scene::{Align, Ink, Scene};
+use super::{Frame, block, legend, number, row_labels, ticks, x_tick};
+use crate::scene::Scene;
 use quorumscope_core::analysis::chart::Bars;
 
 /// The size and pitch of unit squares.
@@ -51,18 +50,7 @@ fn square_top(top: f32, height: f32) -> f32 {
 /// Draws the value axis.
 fn value_axis(scene: &mut Scene, max: f64, frame: Frame) {
     for tick in ticks(max, 4) {
-        let x = frame.x(tick, max);
-        scene
-            .line(at(x, frame.top), at(x, frame.bottom + 3.0), Ink::Line, 1.0)
-            .faded(0.7);
-        let text = number(tick);
-        scene.text(
-            at(x, frame.bottom + 12.0),
-            text,
-            SMALL,
-            Ink::Muted,
-            Align::Middle,
-        );
+        x_tick(scene, frame.x(tick, max), number(tick), frame);
     }
 }
 

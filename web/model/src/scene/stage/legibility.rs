@@ -4,7 +4,6 @@
 use super::*;
 use crate::geometry::{at, rect};
 use crate::run::board::ActiveNodes;
-use crate::run::focus::Focus;
 use crate::run::marks::Marks;
 use crate::run::session::Session;
 use crate::scene::Ink;
@@ -74,21 +73,7 @@ pub(in crate::scene) fn diagram(
     let now = Time(marks.scale.position(present.now.0 as f64) as u64);
     let window = Window::initial(scenario, delay).fitted(&[extent], now, true);
     session.reader().event_log(|event_log| {
-        let sources = Sources {
-            present,
-            event_log,
-            ghost: None,
-            now: present.now,
-            timestamps: None,
-            marks,
-            scenario,
-            diverged_at: Time::ZERO,
-            focus: Focus::default(),
-            viewpoint: None,
-            hides_faults: false,
-            hides_future: false,
-            exhibits: &[],
-        };
+        let sources = Sources::plain((scenario, present), (event_log, marks), present.now);
         spacetime(&sources, window, size)
     })
 }
