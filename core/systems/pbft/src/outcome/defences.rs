@@ -65,6 +65,13 @@ const UNVERIFIABLE: Defence = (
     Premise::Rules,
 );
 
+/// It names the phase, because the tally beside it has gone on to the COMMIT votes.
+const WORDING: Wording = Wording {
+    one: "{First} got {more} PREPARE {more:vote|votes} and {second} only {fewer}, short of the \
+        quorum of {quorum}[, although {who} voted for both].",
+    ..Wording::REPLICAS
+};
+
 /// The defences against behaviours that send nothing false.
 const GUARDS: &[Guard] = &[
     (
@@ -107,12 +114,7 @@ pub(super) async fn explain(world: &dyn World) -> Option<Reason> {
     .await;
     if let Some(((_, slot), both)) = reader.contests.first(&|it| named(past.as_ref(), it)) {
         let heading = t!("Votes for sequence number {slot}, from", slot);
-        return Some(contest::reason(
-            past.as_ref(),
-            heading,
-            &both,
-            &Wording::REPLICAS,
-        ));
+        return Some(contest::reason(past.as_ref(), heading, &both, &WORDING));
     }
     let has_changed_view = reader.has_changed_view;
     let mut lies = reader.lies.into_iter();
