@@ -75,7 +75,7 @@ test('the timeline marks a cause, and the run without it plays beside this one, 
   assert.equal(await kind(page), 'requests-failed');
   assert.match(await page.locator('#why-says').innerText(), /Without the crash of replica 2 at 1 s, no request fails/);
   assert.equal(await page.locator('.scrub .tick.cause').count(), 1);
-  await button(page, 'Without the cause').click();
+  await button(page, 'Without it').click();
   const linked = await openPage({ path: '?preset=every-copy-must-have-it&autoplay=0&beside=without:1,settings.w', calm: true });
   for (const it of [page, linked]) {
     await it.keyboard.press('End');

@@ -90,7 +90,7 @@ fn without_button(context: &PageContext, outcome: &Outcome) -> Html {
         UiAction::ScrollTo(PageRegion::Playback).into(),
         UiAction::ScrollTo(PageRegion::Stage).into(),
     ];
-    html! { <button type="button" class="button" title={t!("Play the run without the cause beside this one")} onclick={context.on_all(actions)}>{ t!("Without the cause") }</button> }
+    html! { <button type="button" class="button" title={t!("Play the run without the cause beside this one")} onclick={context.on_all(actions)}>{ t!("Without it") }</button> }
 }
 
 fn next_button(context: &PageContext, next: &NextStep) -> Html {

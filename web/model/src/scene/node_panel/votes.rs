@@ -10,7 +10,6 @@ use crate::run::present::Present;
 use crate::scene::layout::Layout;
 use crate::scene::legend::Entry;
 use crate::scene::measure::{SMALL, abridged, width};
-use crate::scene::node::MIN_NAMED_RADIUS;
 use crate::scene::pen::Pen;
 use crate::scene::stage_view::StageView;
 use crate::scene::{Align, Ink, Scene};
@@ -20,6 +19,8 @@ use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::model::stage::Text;
 use tally::Line;
 
+/// Up to this radius of a node, its padlock would cover its neighbour.
+const PADLOCK_RADIUS: f32 = 12.5;
 /// The width that the table leaves to the nodes if it can, and its own least and greatest width.
 const RING_WIDTH: f32 = 502.0;
 const WIDTHS: (f32, f32) = (244.0, 340.0);
@@ -114,9 +115,7 @@ impl Drawing<'_> {
             let place = layout.nodes[node.index()];
             let middle = match place.card {
                 Some(card) => at(card.rect.right() - 1.0, card.rect.bottom() - 4.0),
-                None if place.radius >= MIN_NAMED_RADIUS => {
-                    place.at.offset(0.0, place.radius.max(12.0) + 2.0)
-                }
+                None if place.radius > PADLOCK_RADIUS => place.at.offset(0.0, place.radius + 2.0),
                 None => continue,
             };
             padlock(self.scene, middle, self.palette.hue(value));
