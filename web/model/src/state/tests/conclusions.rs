@@ -5,23 +5,25 @@ use super::*;
 use crate::action::{Navigation, UiAction};
 use crate::narration::narrator::Tone;
 use crate::ui::{StepDirection, StepUnit};
+use quorumscope_core::analysis::requests::unissued;
 use quorumscope_core::course::lesson::Query;
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::world::{World, open};
 use quorumscope_core::systems;
 use quorumscope_testkit::expected::expected;
 
-/// The expectations for a system that has none of its own.
+/// The expectations for a system that has none of its own. `ALL` includes the requests that a
+/// stalled client has yet to issue.
 const OF_REQUESTS: [(&str, &str); 4] = [
     (
         "count(request) > 0",
-        "{{count(response)}} of {{count(request)}} request",
+        "{{count(response)}} of {{ALL}} request",
     ),
     ("count(request) == 0", "No request"),
     ("count(failure) > 0", ", {{count(failure)}} failed"),
     (
-        "count(request) > count(response) + count(failure)",
-        "and {{count(request) - count(response) - count(failure)}}",
+        "ALL > count(response) + count(failure)",
+        "and {{ALL - count(response) - count(failure)}}",
     ),
 ];
 
@@ -34,6 +36,10 @@ fn phrases(world: &dyn World) -> Vec<String> {
     let mut all = expected(world.scenario().spec.name).conclusions;
     if all.is_empty() {
         all.extend(OF_REQUESTS.map(|(condition, phrase)| (condition.into(), phrase.into())));
+    }
+    let total = format!("count(request) + {}", unissued(world));
+    for query in all.iter_mut().flat_map(|it| [&mut it.0, &mut it.1]) {
+        *query = query.replace("ALL", &total);
     }
     all.retain(|(condition, _)| Query::holds(condition, &[("", world)], &[]).expect(condition));
     let fill = |part: &str| match part.split_once("}}") {
