@@ -40,7 +40,8 @@ test('the leader is named once its isolation has begun, and stays a word in the 
 test('an action of an opened scenario that does nothing has a warning', async () => {
   const script = [{ at_ms: 100, do: 'cut', from: 0, to: 1 }, { at_ms: 30000, do: 'crash', node: 'R1' }];
   const page = await openAt({ protocol: 'store', script }, 100);
-  await page.locator('.caption .effect').getByText(/Link failure.*it affected no message/).waitFor();
+  await page.locator('.caption .effect').getByText(/it affected no message/).waitFor();
+  assert.equal((await page.locator('.caption').innerText()).match(/Link failure/g)?.length, 1, 'the caption names the action once');
   await openPanel(page, 'Faults');
   const list = page.getByRole('list', { name: 'Faults in this run' });
   await list.getByText('No effect: it affected no message.').waitFor();
