@@ -7,7 +7,8 @@ use std::path::Path;
 use xshell::{Shell, cmd};
 
 /// The commits whose programs must compile unchanged against the present core, oldest first.
-/// 134da9d0 is not one: its command line uses internal items, and its Echo is that of 8d90683e.
+/// 134da9d0 and a55166d2 are not among them: their command lines use internal items, and their Echo
+/// is that of 8d90683e.
 const BASELINES: [&str; 4] = ["5255772", "31932ce7", "61c40a94", "8d90683e"];
 /// Those programs: the command line, and a system that is defined outside the core.
 const PROGRAMS: [&str; 2] = ["cli", "tests/echo"];
@@ -16,6 +17,7 @@ const DATA: &str = "tests/compat";
 /// The other files that the programs' tests and benchmarks include, at the commits that have them.
 const INCLUDED: [&str; 2] = ["docs/guides/programs.md", "tests/tests/it/labs/register.js"];
 /// The commits whose public items are listed in `tests/compat/COMMIT.txt`.
+/// a55166d2 has the same documented items and examples as 134da9d0.
 const LISTED: [&str; 6] = [
     "4112e29", "5255772", "31932ce7", "61c40a94", "8d90683e", "134da9d0",
 ];

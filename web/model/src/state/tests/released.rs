@@ -1,13 +1,17 @@
-//! Links, result codes and history entries of version 0.14.0 keep their meaning.
+//! Links, result codes and history entries of versions 0.14.0 and 0.15.1 keep their meaning.
 //!
-//! That version wrote the samples in `tests/compat/`. Never regenerate them.
+//! Those versions wrote the samples in `tests/compat/`. Never regenerate them.
 
 use super::course::enrol;
 use super::*;
+use crate::address::link_view::{LinkView, Tabs};
 use crate::study::{CourseAction, Section};
+use crate::ui::{BottomPanel, Level, Panel, RestPoint, Target};
+use crate::view::ReasonMode;
 use quorumscope_core::course::curriculum::Bundle;
 use quorumscope_core::course::gradebook::{Flag, Gradebook, Marking};
 use quorumscope_core::course::{code, intake};
+use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::world;
 use quorumscope_core::export::link;
 
@@ -28,9 +32,8 @@ fn trace_hash(scenario: &Scenario) -> String {
     format!("{:016x}", world.trace_hash())
 }
 
-#[test]
-fn typed_links_give_the_same_runs() {
-    let text = sample("typed-links-0.14.0.txt");
+fn assert_same_runs(file: &str) {
+    let text = sample(file);
     // A later line for the same link is a correction.
     let hashes = BTreeMap::from_iter(rows(&text).map(|[hash, query]| (query, hash)));
     let mut changed = Vec::new();
@@ -43,6 +46,67 @@ fn typed_links_give_the_same_runs() {
         assert_eq!(link::open(query).map(|it| it.0), Ok(on_page), "{query}");
     }
     assert!(changed.is_empty(), "other runs:\n{}", changed.join("\n"));
+}
+
+#[test]
+fn typed_links_give_the_same_runs() {
+    assert_same_runs("typed-links-0.14.0.txt");
+    assert_same_runs("typed-links-0.15.1.txt");
+}
+
+/// The view of the stored link with this name.
+fn shared_view(name: &str) -> LinkView {
+    let text = sample("views-0.15.1.txt");
+    let [_, link] = rows(&text).find(|row| row[0] == name).unwrap();
+    address::read(&format!("{SITE}{link}")).unwrap().view
+}
+
+#[test]
+fn a_typed_link_keeps_its_view() {
+    let expected = LinkView {
+        rest: Some(RestPoint { action: None }),
+        language: Some("de"),
+        speed: Some(12.5),
+        by_events: true,
+        ..LinkView::at(Time(160_000))
+    };
+    assert_eq!(shared_view("typed"), expected);
+}
+
+#[test]
+fn packed_links_keep_their_views() {
+    let expected = LinkView {
+        rest: Some(RestPoint { action: Some(0) }),
+        rate: Some(8.0),
+        comparison: Some("raft".parse().unwrap()),
+        selected: Some(Target::Link(NodeId(1), NodeId(2))),
+        tabs: Tabs {
+            side: Some(Panel::Comparison),
+            bottom: Some(BottomPanel::Path),
+            reason: ReasonMode::Asked,
+            aligned: Some(true),
+            request: Some((NodeId(4), 1)),
+            level: Some(Level::Paper),
+            ..Tabs::default()
+        },
+        ..LinkView::at(Time(160_000))
+    };
+    assert_eq!(shared_view("comparison"), expected);
+
+    let tabs = shared_view("diagram").tabs;
+    let zoom = tabs.zoom.unwrap();
+    assert_eq!((zoom.from, zoom.span, zoom.follow), (50e3, 200e3, false));
+    let expected = Tabs {
+        side: Some(Panel::Log),
+        bottom: Some(BottomPanel::Both),
+        reason: ReasonMode::Dismissed,
+        zoom: Some(zoom),
+        timestamps: Some(true),
+        viewpoint: Some(NodeId(2)),
+        witnesses: Some(0b1100),
+        ..Tabs::default()
+    };
+    assert_eq!(tabs, expected);
 }
 
 #[test]
