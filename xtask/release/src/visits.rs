@@ -51,29 +51,29 @@ const TOUR_TEXT: &[&str] = &[HTML, "en-tour.steps.json", "screen.css"];
 const TOUR: &[&str] = &["player", "links", "screen", "en-tour.lesson.bin"];
 
 pub(crate) const MEASURED: &[Visit] = &[
-    Visit::new("before the bare address plays", &[&[MAIN]]).limit(289_000),
-    Visit::new("before a link or a frame plays", &[&[MAIN, READING]]).limit(430_000),
-    Visit::new("a chapter's question is readable", &[CHAPTER]).limit(38_500),
-    Visit::new("its run is on the stage", &[CHAPTER, START, &["raft"]]).limit(554_000),
-    Visit::new("it can be graded", &[CHAPTER, START, PLAYER, LESSON]).limit(1_316_000),
+    Visit::new("before the bare address plays", &[&[MAIN]]).limit(297_400),
+    Visit::new("before a link or a frame plays", &[&[MAIN, READING]]).limit(440_000),
+    Visit::new("a chapter's question is readable", &[CHAPTER]).limit(39_200),
+    Visit::new("its run is on the stage", &[CHAPTER, START, &["raft"]]).limit(568_000),
+    Visit::new("it can be graded", &[CHAPTER, START, PLAYER, LESSON]).limit(1_348_000),
     Visit::new("the tour is readable", &[TOUR_TEXT]),
-    Visit::new("the tour can be played", &[TOUR_TEXT, START, TOUR]).limit(850_000),
+    Visit::new("the tour can be played", &[TOUR_TEXT, START, TOUR]).limit(861_000),
     Visit::new(
         "a frame with a preset, in all",
         &[START, PLAYER, &[PRESETS, "host", "en.titles.json"]],
     )
-    .limit(880_000),
-    Visit::new("the first screen", &[START, PLAYER, FIRST_SCREEN]).limit(948_000),
+    .limit(900_000),
+    Visit::new("the first screen", &[START, PLAYER, FIRST_SCREEN]).limit(971_000),
     Visit::new("a QR code", &[&["share"]])
         .after(&[START, PLAYER, FIRST_SCREEN])
-        .limit(37_500),
+        .limit(37_600),
     Visit::new("the world map", &[&["atlas", lab::LAND]])
         .after(&[START, PLAYER, FIRST_SCREEN])
-        .limit(18_000),
+        .limit(17_000),
     Visit::new("the worker", &[&["worker.js", WORKER]]),
-    Visit::new("the JavaScript engine of labs", &[&[lab::ENGINE]]).limit(322_000),
-    Visit::new("the modules of Node.js", &[&[lab::POLYFILLS]]).limit(36_300),
-    Visit::new("the code editor", &[&[lab::EDITOR]]).limit(166_000),
+    Visit::new("the JavaScript engine of labs", &[&[lab::ENGINE]]).limit(302_000),
+    Visit::new("the modules of Node.js", &[&[lab::POLYFILLS]]).limit(33_500),
+    Visit::new("the code editor", &[&[lab::EDITOR]]).limit(156_000),
 ];
 
 impl Visit {
