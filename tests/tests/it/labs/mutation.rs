@@ -125,6 +125,14 @@ fn each_lab_has_two_solutions_and_its_notes_name_the_bugs_that_pass() {
     }
 }
 
+/// The first solution of each lab, which the gate tries, and the others. The first mutant is an edit
+/// of that solution, so the gate shows that the bug alone makes it fail.
+fn first_and_other_solutions() -> (Vec<Program>, Vec<Program>) {
+    let (all, mut labs) = (solutions(), BTreeSet::new());
+    let programs = all.iter().flat_map(|it| it.programs(None));
+    programs.partition(|it| labs.insert(it.lab.clone()))
+}
+
 /// The first mutant of each lab, which the gate tries, and the others.
 fn first_and_other_mutants() -> (Vec<Program>, Vec<Program>) {
     let (all, mut labs) = (solutions(), BTreeSet::new());
@@ -139,9 +147,15 @@ fn is_caught(why: Option<&str>) -> bool {
 
 #[test]
 #[ignore = "slow tier"]
-fn each_lab_accepts_its_solutions() {
-    let all = solutions();
-    let programs = all.iter().flat_map(|it| it.programs(None)).collect();
+fn each_lab_accepts_its_first_solution() {
+    let (programs, _) = first_and_other_solutions();
+    assert_eq!(surprises(programs, |why| why.is_none()), [""; 0]);
+}
+
+#[test]
+#[ignore = "slow tier"]
+fn each_lab_accepts_its_other_solutions() {
+    let (_, programs) = first_and_other_solutions();
     assert_eq!(surprises(programs, |why| why.is_none()), [""; 0]);
 }
 
