@@ -53,13 +53,13 @@ jobs:
       - run: cargo xtask weekly oldest-rust
   newest-rust:
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@v6
       - uses: ./.github/actions/setup
         with:
           rust: stable
-      - run: cargo xtask test rust weight
+      - run: cargo xtask test rust rust-gate weight
   release:
     runs-on: ubuntu-24.04
     timeout-minutes: 90

@@ -276,14 +276,20 @@ fn a_printed_link_is_the_scenario() {
 }
 
 #[test]
-fn presets_are_listed_and_run_by_name() {
+#[ignore = "slow tier"]
+fn every_listed_preset_has_a_link() {
     let list = text(&quorumscope(&["presets"], "").stdout);
-    assert!(list.lines().any(|line| line.starts_with("normal-case ")));
     for line in list.lines() {
         let name = line.split(' ').next().unwrap_or_default();
         let output = quorumscope(&["link", &format!("?preset={name}")], "");
         assert_eq!(output.status.code(), Some(0), "{line}");
     }
+}
+
+#[test]
+fn presets_are_listed_and_run_by_name() {
+    let list = text(&quorumscope(&["presets"], "").stdout);
+    assert!(list.lines().any(|line| line.starts_with("normal-case ")));
     let run = quorumscope(&["run", "--trace", "--preset", "normal-case"], "");
     assert_eq!(run.status.code(), Some(0));
 }

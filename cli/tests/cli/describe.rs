@@ -273,6 +273,7 @@ fn every_default_scenario_succeeds_with_every_guarantee() {
 }
 
 #[test]
+#[ignore = "slow tier"]
 fn every_starter_succeeds_with_every_guarantee() {
     for spec in systems::known() {
         assert_succeeds(source::scenario(&printed(&["new", spec.name])).unwrap());

@@ -99,6 +99,7 @@ fn the_summary_names_a_removed_rule() {
 }
 
 #[test]
+#[ignore = "slow tier"]
 fn every_preset_has_a_short_summary_without_templates() {
     let (all, mut lines) = (presets::known(), 0);
     for preset in &all {

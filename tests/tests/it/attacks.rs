@@ -52,6 +52,7 @@ fn acting(world: &dyn World) -> usize {
 }
 
 #[test]
+#[ignore = "slow tier"]
 fn every_behaviour_in_every_menu_deviates() {
     let mut idle = Vec::new();
     for spec in listed() {

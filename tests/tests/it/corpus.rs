@@ -66,8 +66,18 @@ fn every_stored_link_decodes_to_the_same_scenario() {
 }
 
 #[test]
+fn a_sample_of_the_stored_links_runs() {
+    assert_run(corpus().into_iter().step_by(25));
+}
+
+#[test]
+#[ignore = "slow tier"]
 fn every_stored_link_runs() {
-    for CorpusEntry { link, .. } in corpus() {
+    assert_run(corpus());
+}
+
+fn assert_run(entries: impl IntoIterator<Item = CorpusEntry>) {
+    for CorpusEntry { link, .. } in entries {
         let (scenario, _) = link::open(&link).unwrap();
         let mut world = open(&scenario);
         world.run_until(Time::NEVER, 20_000);

@@ -74,6 +74,7 @@ fn a_missing_response_is_waited_for_beyond_the_end_of_the_scenario() {
 }
 
 #[test]
+#[ignore = "slow tier"]
 fn no_correct_protocol_has_a_counterexample_within_its_fault_model() {
     for system in LISTED {
         let mut search = search(&json!({ "scenario": { "protocol": system.name } }));
@@ -144,6 +145,7 @@ fn crashes_include_those_in_the_middle_of_a_multicast() {
 }
 
 #[test]
+#[ignore = "slow tier"]
 fn a_run_of_any_size_can_be_searched() {
     for system in LISTED {
         let mut scenario = read(&json!({ "protocol": system.name, "until_ms": 0 }));

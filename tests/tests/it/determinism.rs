@@ -90,6 +90,7 @@ fn moves() -> impl Strategy<Value = Vec<(Time, usize)>> {
 
 /// In large clusters the engine delivers votes in batches, unless the run is single-stepped.
 #[test]
+#[ignore = "slow tier"]
 fn batched_delivery_equals_single_stepping() {
     let large = (0..)
         .map(|seed| (seed, scenario(seed)))
@@ -119,12 +120,14 @@ proptest! {
     #![proptest_config(ProptestConfig { failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
+    #[ignore = "slow tier"]
     fn repeated_runs_are_identical(seed in any::<u64>()) {
         let scenario = scenario(seed);
         assert_same(run(&scenario).as_ref(), run(&scenario).as_ref())?;
     }
 
     #[test]
+    #[ignore = "slow tier"]
     fn running_in_slices_changes_nothing(
         seed in any::<u64>(),
         slices in vec((0..300_000u64, 1..200u64), 1..50),
@@ -143,6 +146,7 @@ proptest! {
     }
 
     #[test]
+    #[ignore = "slow tier"]
     fn single_stepping_changes_nothing_and_time_is_monotonic(seed in any::<u64>()) {
         let scenario = scenario(seed);
         let mut world = open(&scenario);
@@ -185,6 +189,7 @@ proptest! {
     }
 
     #[test]
+    #[ignore = "slow tier"]
     fn recording_changes_nothing_and_may_begin_late(seed in any::<u64>(), stops in instants(2)) {
         let scenario = scenario(seed);
         let mut world = open(&scenario);
@@ -200,6 +205,7 @@ proptest! {
     }
 
     #[test]
+    #[ignore = "slow tier"]
     fn injected_actions_replay_from_a_link(
         seed in any::<u64>(),
         moves in moves(),
@@ -215,6 +221,7 @@ proptest! {
     }
 
     #[test]
+    #[ignore = "slow tier"]
     fn a_fork_shares_its_past_and_equals_a_fresh_run(
         seed in any::<u64>(),
         stops in instants(2),

@@ -187,6 +187,7 @@ fn a_failing_test_is_announced_and_then_loses_its_needless_faults() {
 }
 
 #[test]
+#[ignore = "slow tier"]
 fn a_counterexample_of_the_search_is_shrunk_on_the_same_servers() {
     let step = lab("broadcast", &[], "goal: holds");
     let reports = feedback(&step, SENDS_ONCE);

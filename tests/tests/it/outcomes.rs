@@ -72,6 +72,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(400))]
 
     #[test]
+    #[ignore = "slow tier"]
     fn each_number_of_a_reason_is_in_the_trace(scenario in first_screen()) {
         let world = recorded(&scenario);
         let outcome = outcome::of(world.as_ref()).expect("an ended run has an outcome");

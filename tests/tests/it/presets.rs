@@ -60,6 +60,7 @@ fn every_preset_meets_its_expectations() {
 }
 
 #[test]
+#[ignore = "slow tier"]
 fn agreement_violations_do_not_depend_on_the_seed() {
     let has_agreement = |preset: &&Preset| {
         let mut properties = preset.scenario().spec.promises.iter();

@@ -116,6 +116,7 @@ fn crowded(scenario: &Scenario, seed: u64) -> Scenario {
 }
 
 #[test]
+#[ignore = "slow tier"]
 fn every_system_delivers_in_send_order_and_no_message_is_stuck_after_the_faults() {
     for spec in systems() {
         let config = Config {

@@ -55,6 +55,7 @@ fn nothing_of_the_key_is_in_the_copy() {
 }
 
 #[test]
+#[ignore = "slow tier"]
 fn every_chapter_keeps_its_questions_and_loses_its_answers() {
     for text in library::identifiers().filter_map(library::source) {
         let copy = Bundle::new("a.md", text).without_key().unwrap();

@@ -69,6 +69,7 @@ fn assert_twins(pairs: &[[Value; 2]]) {
 }
 
 #[test]
+#[ignore = "slow tier"]
 fn healing_is_told_like_a_time_limit() {
     let pairs = faulty_openings().into_iter().map(|(mut document, end)| {
         let healed = with(&document, json!({ "do": "heal", "at_ms": end }));
@@ -80,6 +81,7 @@ fn healing_is_told_like_a_time_limit() {
 }
 
 #[test]
+#[ignore = "slow tier"]
 fn an_idle_fault_changes_no_word() {
     let pairs = faulty_openings().into_iter().filter_map(|(document, _)| {
         let idle = json!({ "do": "cut", "from": 1, "to": 0, "at_ms": 1, "until_ms": 2 });

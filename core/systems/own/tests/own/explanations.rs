@@ -93,6 +93,7 @@ fn the_two_requests_that_no_order_explains_come_first() {
 }
 
 #[test]
+#[ignore = "slow tier"]
 fn a_counterexample_tells_changes_of_role_before_those_of_a_counter() {
     let code = "const node = require('quorumscope');
         let beats = 0;

@@ -65,6 +65,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(64))]
 
     #[test]
+    #[ignore = "slow tier"]
     fn every_history_of_seq_kv_has_a_legal_order(seed in 0..1_000_000_u64) {
         prop_assert!(is_sequential("seq-kv", seed));
     }

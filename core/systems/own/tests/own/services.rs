@@ -154,6 +154,7 @@ fn only_the_proxy_to_lin_kv_is_linearizable() {
 }
 
 #[test]
+#[ignore = "slow tier"]
 fn a_search_finds_nothing_in_correct_users_of_services() {
     for (name, code, property) in [
         ("pn-counter", COUNTER.into(), "convergence"),

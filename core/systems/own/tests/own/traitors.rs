@@ -51,6 +51,7 @@ fn is_checked(document: &Value, property: &str) -> bool {
 }
 
 #[test]
+#[ignore = "slow tier"]
 fn a_set_survives_every_behaviour_and_is_really_checked() {
     for behaviour in SPEC.behaviours {
         let document = document("g-set", SET, 3, behaviour.name);
@@ -134,6 +135,7 @@ fn the_card_has_the_values_in_which_twins_differ_for_the_observer_only() {
 }
 
 #[test]
+#[ignore = "slow tier"]
 fn a_traitor_that_does_nothing_wrong_is_reported_as_idle() {
     let is_idle = |document: Value| !has_acted(&*run(&read(&document)));
     assert!(is_idle(against("g-set", SET, "require('./main.js');")));
@@ -148,6 +150,7 @@ fn a_traitor_that_does_nothing_wrong_is_reported_as_idle() {
 }
 
 #[test]
+#[ignore = "slow tier"]
 fn replies_errors_and_storms_of_a_traitor_violate_nothing() {
     for (traitor, error) in [
         (
@@ -302,6 +305,7 @@ fn the_default_traitor_is_shown_but_not_stored_and_a_missing_file_is_refused() {
 }
 
 #[test]
+#[ignore = "slow tier"]
 fn signed_votes_agree_under_every_behaviour_of_f_traitors() {
     for behaviour in SPEC.behaviours {
         for servers in [4, 7] {

@@ -142,6 +142,7 @@ fn check_captions(preset: &str, narrator: Narrator<'_>) -> bool {
 }
 
 #[test]
+#[ignore = "slow tier"]
 fn every_preset_has_current_captions_and_only_the_terms_of_its_system() {
     assert!(has_identifier("executes c4#1b") && !has_identifier("slot #1"));
     let (mut wrong, mut replaced) = (BTreeSet::new(), BTreeSet::new());

@@ -181,6 +181,7 @@ fn flaws(present: &Present, size: (f32, f32)) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "slow tier"]
 fn in_every_run_facts_are_legible_at_their_nodes_and_only_faulty_nodes_look_faulty() {
     let (mut found, mut systems) = (Vec::new(), Vec::new());
     for (name, mut session) in runs() {

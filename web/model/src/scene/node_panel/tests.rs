@@ -74,6 +74,7 @@ fn panels_are_legible_and_clear_of_the_nodes_at_every_size() {
 }
 
 #[test]
+#[ignore = "slow tier"]
 fn every_step_of_every_preset_is_legible() {
     let mut all = presets::known();
     all.retain(|it| it.scenario().spec.extensions().node_panel.is_some());

@@ -71,6 +71,7 @@ fn scripted(mut document: Value, script: Value) -> Session {
 }
 
 #[test]
+#[ignore = "slow tier"]
 fn every_partition_of_a_preset_an_experiment_or_a_counterexample_has_its_line() {
     let mut count = 0;
     for (name, mut session) in runs() {
@@ -97,6 +98,7 @@ fn every_partition_of_a_preset_an_experiment_or_a_counterexample_has_its_line() 
 }
 
 #[test]
+#[ignore = "slow tier"]
 fn any_grouping_has_its_line_in_every_system_until_it_heals() {
     for spec in systems::known() {
         let membership = Scenario::of(spec).cast;

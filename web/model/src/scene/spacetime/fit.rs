@@ -182,6 +182,7 @@ mod tests {
     }
 
     #[test]
+    #[ignore = "slow tier"]
     fn paused_diagram_is_never_blank() {
         for preset in presets::known() {
             let (mut session, window) = precomputed(preset.name);

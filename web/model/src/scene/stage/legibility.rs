@@ -214,6 +214,7 @@ pub(in crate::scene) fn problems(layout: &Layout, scene: &Scene) -> Vec<String> 
 }
 
 #[test]
+#[ignore = "slow tier"]
 fn no_text_overlaps_is_clipped_or_is_small_and_no_card_moves() {
     let mut found = Vec::new();
     for preset in presets::known() {

@@ -187,6 +187,7 @@ fn each_brief_names_something_and_each_kind_of_a_phase_has_one() {
 }
 
 #[test]
+#[ignore = "slow tier"]
 fn the_stories_of_the_opening_runs_and_experiments_are_unchanged_and_brief() {
     let mut faults = Vec::new();
     for system in systems::LISTED {

@@ -151,6 +151,7 @@ fn every_experiment_keeps_its_promise_at_any_time_and_after_another() {
 }
 
 #[test]
+#[ignore = "slow tier"]
 fn the_first_experiments_keep_their_promises_at_any_time() {
     let broken = play_openings(1).into_iter().flat_map(|(_, it)| it.broken);
     assert_eq!(broken.collect::<Vec<_>>(), [""; 0]);

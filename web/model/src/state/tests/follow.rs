@@ -85,6 +85,7 @@ fn the_result_is_announced_once_however_the_run_gets_there() {
 }
 
 #[test]
+#[ignore = "slow tier"]
 fn reduced_motion_jumps_to_where_playback_rests() {
     for system in systems::LISTED {
         let [played, jumped] = ["?autoplay=0", "?motion=0"].map(|path| {
@@ -109,6 +110,7 @@ fn a_jump_stops_where_a_traitor_asks_the_user() {
 }
 
 #[test]
+#[ignore = "slow tier"]
 fn latency_keeps_the_speed_and_the_axis_up_to_three_times() {
     let look = |page: &Page| {
         let view = &page.state.view;

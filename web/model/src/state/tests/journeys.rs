@@ -238,6 +238,7 @@ fn travel_all(seeds: std::ops::Range<u64>) {
 }
 
 #[test]
+#[ignore = "slow tier"]
 fn journeys_lose_and_reveal_nothing() {
     travel_all(0..24);
 }

@@ -53,6 +53,7 @@ fn choices(scenario: &Scenario, field: Field) -> Vec<(knob::Value, Edit)> {
 }
 
 #[test]
+#[ignore = "slow tier"]
 fn every_choice_among_the_first_settings_can_be_made() {
     let mut count = 0;
     for spec in systems::known() {

@@ -33,6 +33,7 @@ fn stars_at(page: &mut Page, at: Time) -> usize {
 }
 
 #[test]
+#[ignore = "slow tier"]
 fn a_run_has_one_length_and_marks_every_violation() {
     let (mut runs, mut without_event) = (0, 0);
     for (name, mut page) in complete_presets() {

@@ -152,6 +152,7 @@ fn partial_run_states_how_far_it_was_checked() {
 }
 
 #[test]
+#[ignore = "slow tier"]
 fn explanations_match_outcomes_in_every_system() {
     let faults = [
         crash(0),

@@ -108,6 +108,7 @@ fn flaw(conflict: &Conflict, witness: &Witness, present: &Present) -> Option<&'s
 
 /// `expected.txt` has examples from all systems, checked by hand against their witnesses.
 #[test]
+#[ignore = "slow tier"]
 fn every_violation_has_its_facts_at_the_nodes_that_hold_them() {
     let (mut found, mut flaws) = (Vec::new(), Vec::new());
     for (name, mut session) in runs() {

@@ -100,6 +100,7 @@ fn it_follows_the_phase_bar_in_both_directions_and_reaches_the_quorum() {
 }
 
 #[test]
+#[ignore = "slow tier"]
 fn a_selected_node_has_the_count_of_its_card() {
     let (mut wrong, mut compared) = (Vec::new(), 0);
     for preset in presets::known() {
