@@ -24,6 +24,8 @@ pub mod ui;
 pub mod place;
 pub mod run;
 
+pub mod visibility;
+
 pub mod scene;
 
 pub mod edit;

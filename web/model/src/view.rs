@@ -1,21 +1,26 @@
-//! The state of the page as plain values: all that components, links and host pages may read.
+//! All that components, links and host pages may read: the state of the page as values, and the
+//! run through the accessors of `reading`.
 
 mod about;
 mod bottom_panels;
 pub mod critical_path;
+mod differences;
 mod explanation;
+mod reading;
+mod restricted;
 pub mod slider;
 pub mod state;
 pub mod totals;
 
 pub use explanation::{Explanation, ReasonMode};
+pub use reading::Events;
+pub(crate) use restricted::shown_timeline;
 pub use state::Ui;
 
 use crate::narration::narrator::caption::Violation;
 use crate::narration::narrator::{Line, Narrator};
-use crate::run::exercise::reveals_fault;
 use crate::run::focus::Focus;
-use crate::run::knowledge::{LastReceived, can_observe};
+use crate::run::knowledge::LastReceived;
 use crate::run::marks::Tick;
 use crate::run::message_details::MessageDetails;
 use crate::run::phases::PhaseState;
@@ -26,6 +31,7 @@ use crate::run::timeline::Timeline;
 use crate::scene::layout::Layout;
 use crate::text::capital;
 use crate::ui::{BottomPanel, Level, Notice, Panel, Target};
+use crate::visibility::Fact;
 use quorumscope_core::analysis::adversary::SearchOutcome;
 use quorumscope_core::analysis::chart::{Chart, Plot};
 use quorumscope_core::analysis::forecast::Forecast;
@@ -39,7 +45,7 @@ use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::model::stage::Card;
 use quorumscope_core::engine::scenario::{OwnedNote, Scenario};
 use quorumscope_core::engine::text::language::decimal;
-use quorumscope_core::engine::trace::{Event, EventId, Transit};
+use quorumscope_core::engine::trace::{EventId, Transit};
 use quorumscope_core::engine::world::Awaited;
 use quorumscope_core::export::exercise;
 use quorumscope_core::systems::{charts_of, presets_of};
@@ -91,9 +97,9 @@ pub struct View {
     /// The scenario, with all injected actions.
     pub scenario: Rc<Scenario>,
     /// Read access to the run's events, including those simulated ahead.
-    pub reader: RunReader,
+    pub(crate) reader: RunReader,
     /// The run as it was before the last edit.
-    pub previous_run: Option<RunReader>,
+    pub(crate) previous_run: Option<RunReader>,
     /// Whether the previous run is drawn.
     pub shows_previous_run: bool,
     /// The phases of the request in focus.
@@ -198,7 +204,7 @@ pub struct ComparisonRun {
     /// The message delays of a request without faults: in the main run, and in this one.
     pub message_delays: [Option<usize>; 2],
     /// Read access to its events.
-    pub reader: RunReader,
+    pub(crate) reader: RunReader,
     /// The trace hash at its end, once that is known.
     pub final_hash: Option<u64>,
     /// The open chart for this run, if a lesson shows both.
@@ -223,7 +229,7 @@ impl View {
     /// The scenario and the format of an export; `None` if the format would reveal hidden faults.
     #[must_use]
     pub fn export(&self, format: &'static str) -> Option<(Rc<Scenario>, &'static str)> {
-        if !self.ui.mode.is_exercise() {
+        if self.ui.allows(Fact::Script) {
             return Some((Rc::clone(&self.scenario), format));
         }
         let format = exercise::variant_of(format)?;
@@ -245,7 +251,7 @@ impl View {
         (view.comparison, view.third_run) = (None, None);
         (view.present, view.scenario) = (other.present, other.scenario);
         (view.reader, view.final_hash, view.preset) = (other.reader, other.final_hash, None);
-        (view.ui.selection.current, view.ui.selection.viewpoint) = (None, None);
+        view.ui.selection.focus_on((None, None));
         view.clock.complete = false;
         Some(view)
     }
@@ -283,9 +289,10 @@ impl View {
     /// The system's charts; none in an exercise, where they would reveal the faults.
     #[must_use]
     pub fn charts(&self) -> &'static [&'static Chart] {
-        match self.ui.mode.hides_faults || self.ui.mode.hidden.contains(&"charts") {
-            true => &[],
-            false => charts_of(self.present.spec.name),
+        if self.ui.allows(Fact::Faults) && !self.ui.mode.hidden.contains(&"charts") {
+            charts_of(self.present.spec.name)
+        } else {
+            &[]
         }
     }
 
@@ -328,7 +335,7 @@ impl View {
             .is_some_and(|it| it == Panel::Presets || !ui.offers(Panel::Overview))
             && !ui.mode.embed
             && ui.place.study.is_none()
-            && self.is_global_view()
+            && self.ui.allows(Fact::GlobalState)
             && !self.has_commentary()
     }
 
@@ -350,31 +357,14 @@ impl View {
     /// A node's card, if built, restricted to what the viewpoint node can see.
     #[must_use]
     pub fn card(&self, node: NodeId) -> Option<Card> {
+        if !self.ui.visibility().shows_node(node) {
+            return None;
+        }
         let mut card = self.present.board.card(node)?.clone();
-        match self.ui.selection.viewpoint {
-            Some(viewpoint) if viewpoint != node => return None,
-            Some(_) => card.conceal(),
-            None => {}
+        if !self.ui.allows(Fact::OtherNodes) {
+            card.conceal();
         }
         Some(card)
-    }
-
-    /// Whether an event is visible: not concealed by an exercise or lesson, and known to the
-    /// viewpoint node.
-    #[must_use]
-    pub fn shows(&self, event: &Event) -> bool {
-        let happened = event.id < self.present.events;
-        let viewpoint = self.ui.selection.viewpoint;
-        let known = viewpoint.is_none_or(|node| happened && can_observe(event, node))
-            && (happened || !self.ui.hides_future());
-        known && !(self.ui.mode.hides_faults && reveals_fault(event))
-    }
-
-    /// Whether the global view is shown: it is not restricted to one node's knowledge, and faults
-    /// are not hidden.
-    #[must_use]
-    pub const fn is_global_view(&self) -> bool {
-        self.ui.selection.viewpoint.is_none() && !self.ui.mode.hides_faults
     }
 
     /// The selection as a fault target; an event resolves to its message or node.
@@ -424,18 +414,16 @@ impl View {
                     |transit| self.message_label(&transit),
                 )
             }
-            Target::Event(event) => self
-                .reader
-                .event_log(|event_log| {
-                    let event = event_log.event(event)?;
-                    let line = self
-                        .narrator()
-                        .with_log(event_log)
-                        .narrate(event, Level::Paper)?;
-                    Some(format!("{} ms: {}", decimal(event.at.ms(), 1), line.text))
-                })
-                .unwrap_or_default(),
+            Target::Event(id) => self.event_label(id).unwrap_or_default(),
         }
+    }
+
+    /// An event's time and sentence. One that was selected and is now hidden keeps only its time.
+    fn event_label(&self, id: EventId) -> Option<String> {
+        let at = self.reader.event_log(|log| Some(log.event(id)?.at))?;
+        let line = self.events(|events| events.narrate(events.get(id)?, Level::Paper));
+        let text = line.map(|it| format!(": {}", it.text)).unwrap_or_default();
+        Some(format!("{} ms{text}", decimal(at.ms(), 1)))
     }
 
     /// A message's kind, label, sender and recipient.
@@ -484,7 +472,8 @@ impl View {
                 || scenario.settings != plain.settings
                 || scenario.workload != plain.workload
         };
-        !(mode.embed || mode.hides_faults || self.ui.place.study.is_some() || self.preset.is_some())
+        self.ui.allows(Fact::Faults)
+            && !(mode.embed || self.ui.place.study.is_some() || self.preset.is_some())
             && states_something()
     }
 }

@@ -4,6 +4,7 @@ use crate::features::{Inset, loader};
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_model::run::colours::requests_in;
 use quorumscope_model::view::View;
+use quorumscope_model::visibility::Fact;
 use yew::prelude::*;
 
 /// The sentence. Its terms are linked only while the run is paused, since it changes otherwise,
@@ -15,7 +16,7 @@ pub(crate) fn annotated(view: &View, text: &str) -> Html {
         glossed.flatten().unwrap_or_else(|| part.into())
     };
     let (mut parts, mut from) = (Vec::new(), 0);
-    for (range, hue) in requests_in(text, &view.present, view.ui.selection.viewpoint.is_some()) {
+    for (range, hue) in requests_in(text, &view.present, !view.ui.allows(Fact::OtherNodes)) {
         parts.push(words(&text[from..range.start]));
         from = range.end;
         parts.push(html! { <b class="request" style={format!("--hue:var(--kind-{})", hue.0)}>{ &text[range] }</b> });

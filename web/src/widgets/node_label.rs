@@ -6,6 +6,7 @@ use quorumscope_model::run::present::Actor;
 use quorumscope_model::run::regions;
 use quorumscope_model::scene::cut;
 use quorumscope_model::view::View;
+use quorumscope_model::visibility::Fact;
 
 /// A node's accessible name: its card and its faults.
 pub(crate) fn node_label(view: &View, actor: &Actor, lag: u64) -> String {
@@ -29,12 +30,7 @@ fn summary_label(view: &View, actor: &Actor, lag: u64) -> String {
             asked = summary.done.max(actor.requests as u64)
         );
     }
-    if view
-        .ui
-        .selection
-        .viewpoint
-        .is_some_and(|viewpoint| viewpoint != actor.id)
-    {
+    if !view.ui.visibility().shows_node(actor.id) {
         return t!("{node}, as far as the others know", node);
     }
     let words = view.present.spec.words;
@@ -50,7 +46,8 @@ fn summary_label(view: &View, actor: &Actor, lag: u64) -> String {
         .principals
         .get(actor.id.index())
         .map(|it| &it.text);
-    let is_known = |it: &&Text| !it.is_empty() && (!it.observed || view.is_global_view());
+    let is_known =
+        |it: &&Text| !it.is_empty() && (!it.observed || view.ui.allows(Fact::GlobalState));
     parts.extend(principal.filter(is_known).map(|it| it.full.clone()));
     parts.push(t(summary.phase).into());
     parts.push(format!("{} {}", summary.done, t(words.done)));
@@ -60,7 +57,7 @@ fn summary_label(view: &View, actor: &Actor, lag: u64) -> String {
 
 /// Short labels for a node's faults, its lag, its part in a conflict, and its region.
 fn states(view: &View, actor: &Actor, lag: u64) -> Vec<String> {
-    let (condition, all_seen) = (actor.status, view.ui.selection.viewpoint.is_none());
+    let (condition, all_seen) = (actor.status, view.ui.allows(Fact::OtherNodes));
     let suspicions = suspicion_count(view, actor);
     let lag = if all_seen { lag } else { 0 };
     let by = (lag > 0).then(|| t!("{lag} behind", lag));

@@ -76,8 +76,8 @@ fn stage(scenario: &Scenario, shown: &LinkView, size: Size, is_exercise: bool) -
             focus: view.focus,
             viewpoint: view
                 .ui
-                .selection
-                .viewpoint
+                .visibility()
+                .viewpoint()
                 .zip(view.last_received.as_deref()),
             ..StageView::still(view.present.now)
         },

@@ -44,6 +44,7 @@ const ENGINE: &[&[&str]] = &[
 const MODEL: &[&[&str]] = &[
     &["geometry", "gesture", "study", "text", "ui"],
     &["place", "run"],
+    &["visibility"],
     &["scene", "edit"],
     &["narration", "evidence"],
     &["view"],
@@ -261,6 +262,44 @@ fn only_the_session_moves_a_world_and_components_see_neither() {
         &[],
         &["World", "Session", "browser::canvas"],
     );
+}
+
+#[test]
+fn only_the_visibility_decides_what_is_hidden() {
+    let flags = [
+        "mode.hides_faults",
+        "mode.audits",
+        "selection.viewpoint",
+        "session.hides_faults",
+        ".is_exercise()",
+        ".hides_future",
+        ".hides_chart",
+        ".withholds_chart",
+        "reveals_fault(",
+        "can_observe(",
+    ];
+    let owners = [
+        "src/visibility.rs",
+        "src/run/knowledge.rs",
+        "src/view/state.rs",
+        "src/view/slider.rs",
+        "src/state/",
+    ];
+    for source in sources(&["web/model", "web/src", "cli/src"]) {
+        if owners.iter().any(|it| source.path.contains(it)) {
+            continue;
+        }
+        // The formatter may break a chain of fields over several lines.
+        let code = String::from_iter(source.code().map(str::trim));
+        let read = flags.iter().find(|it| code.contains(**it));
+        assert_eq!(read, None, "{} must ask `Visibility`", source.path);
+    }
+}
+
+#[test]
+fn components_read_a_run_only_through_the_view() {
+    let raw = ["RunReader", "EventLog", ".reader", ".ghost", ".with_world"];
+    forbid(&["web/src"], &[], &raw);
 }
 
 #[test]

@@ -8,6 +8,7 @@ use crate::ui::{
     StepUnit, SweepRequest, Theme,
 };
 use crate::view::View;
+use crate::visibility::Fact;
 use quorumscope_core::course::library;
 use quorumscope_core::engine::audit::is_offered;
 use quorumscope_core::systems::bound_map::traitor_bound;
@@ -238,7 +239,7 @@ fn sweep(view: &View) -> Command {
     Command::new(text!("Parameter sweep"), UiAction::Sweep(Some(request)))
         .then(UiAction::ShowDialog(Some(Dialog::Sweep)))
         .keywords(text!("plot, vary"))
-        .enabled(view.ui.may_open(Dialog::Sweep) && !view.ui.hides_future())
+        .enabled(view.ui.may_open(Dialog::Sweep) && view.ui.allows(Fact::Future))
 }
 
 /// Tools for instructors.

@@ -13,6 +13,7 @@ use crate::run::playback::{Pace, Playback};
 use crate::scene::spacetime::Window;
 use crate::ui::{BottomPanel, Level, Panel, RestPoint, Target};
 use crate::view::{Clock, ReasonMode, Ui};
+use crate::visibility::Fact;
 pub(crate) use packed::{BOTTOM_PANELS, SIDE_PANELS};
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::model::protocol::NodeId;
@@ -164,6 +165,7 @@ impl LinkView {
 
     /// Opens the panels and the selection, in a run of `nodes` nodes.
     pub(crate) fn restore(&self, nodes: u16, ui: &mut Ui) {
+        let shows_faults = ui.allows(Fact::Faults);
         let (tabs, bottom, selection) = (self.tabs, &mut ui.bottom, &mut ui.selection);
         ui.side.panel = tabs.side.unwrap_or(ui.side.panel);
         ui.preferences.level = tabs.level.unwrap_or(ui.preferences.level);
@@ -171,10 +173,10 @@ impl LinkView {
         bottom.window = tabs.zoom.unwrap_or(bottom.window);
         bottom.timestamps = tabs.timestamps.or(bottom.timestamps);
         (bottom.request, bottom.aligned) = (tabs.request, tabs.aligned);
-        if !ui.mode.hides_faults {
+        if shows_faults {
             bottom.reason = tabs.reason;
         }
-        (selection.current, selection.viewpoint) = self.focus(nodes);
+        selection.focus_on(self.focus(nodes));
         if let Some(witnesses) = tabs.witnesses {
             (selection.witnesses, ui.side.panel) = (witnesses, Panel::Audit);
         }
@@ -214,8 +216,11 @@ impl Tabs {
             aligned: bottom.aligned.filter(|_| is_compared),
             request: bottom.request.filter(|_| bottom.panel == BottomPanel::Path),
             level: Some(ui.preferences.level).filter(|it| *it != Level::Summary),
-            viewpoint: ui.selection.viewpoint,
-            witnesses: ui.mode.audits.then_some(ui.selection.witnesses),
+            viewpoint: ui.visibility().viewpoint(),
+            witnesses: ui
+                .visibility()
+                .shows_audit()
+                .then_some(ui.selection.witnesses),
         }
     }
 

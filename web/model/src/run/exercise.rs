@@ -6,6 +6,18 @@ use quorumscope_core::engine::trace::event_log::NoEffectActions;
 use quorumscope_core::engine::world::NodeStatus;
 pub use quorumscope_core::export::exercise::reveals_fault;
 
+/// How far a run hides its faults.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Concealment {
+    /// It shows them.
+    #[default]
+    None,
+    /// Their marks are hidden while the audit is open, but they are no secret.
+    Marks,
+    /// They are the secret of an exercise, so the script is hidden too.
+    Secret,
+}
+
 /// The current state without fault marks and property verdicts.
 #[must_use]
 pub fn with_faults_hidden(present: Present) -> Present {

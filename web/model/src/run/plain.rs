@@ -22,19 +22,50 @@ use quorumscope_core::{systems, t};
 /// The first decision is looked for among this many events.
 const MAX_EVENTS: usize = 5_000;
 
+/// A run of which only what a screen draws can be read. A screen hides no faults.
+pub struct PlainRun(pub(crate) RunReader);
+
+impl PlainRun {
+    /// The run of a session.
+    #[must_use]
+    pub fn of(session: &Session) -> Self {
+        Self(session.reader())
+    }
+
+    /// Its [`cards`].
+    #[must_use]
+    pub fn cards(&self, present: &Present, details: &[Detail], has_begun: bool) -> [Vec<Card>; 2] {
+        self.0
+            .with_world(|it| cards(it, present, details, has_begun))
+    }
+
+    /// Its [`flights`].
+    #[must_use]
+    pub fn flights(&self, present: &Present, now: Time) -> Vec<Flight> {
+        self.0.with_world(|it| flights(it, present, now.0))
+    }
+
+    /// The request of the client with this index.
+    #[must_use]
+    pub fn request(&self, client: usize, present: &Present) -> Request {
+        self.0
+            .with_world(|it| Request::of_client(client, it, present))
+    }
+}
+
 /// The second run of a screen, which follows the clock of the first.
 #[derive(Default)]
 pub struct SecondRun(Option<(Shared<Scenario>, Session)>);
 
 impl SecondRun {
     /// The run of a scenario at an instant.
-    pub fn at(&mut self, scenario: &Shared<Scenario>, now: Time) -> (RunReader, Present) {
+    pub fn at(&mut self, scenario: &Shared<Scenario>, now: Time) -> (PlainRun, Present) {
         self.0.take_if(|it| it.0 != *scenario);
         let open = || (scenario.clone(), Session::open(scenario));
         let (_, session) = self.0.get_or_insert_with(open);
         session.seek(now);
         session.continue_move(&mut || true);
-        (session.reader(), session.present(Span::ZERO))
+        (PlainRun::of(session), session.present(Span::ZERO))
     }
 }
 

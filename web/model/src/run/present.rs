@@ -4,7 +4,6 @@ use crate::run::board::Board;
 use crate::run::marks::stride;
 use quorumscope_core::engine::base::rng::mix;
 use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::check::assumptions::FaultAssumptions;
 use quorumscope_core::engine::check::property::PropertyStatus;
 use quorumscope_core::engine::model::membership::Membership;
 use quorumscope_core::engine::model::protocol::{Kind, NodeDetails, NodeId, NodeSummary, Votes};
@@ -256,18 +255,6 @@ impl RunReader {
     /// Reads the world in its current state.
     pub fn with_world<R>(&self, with_world: impl FnOnce(&dyn World) -> R) -> R {
         with_world(self.0.borrow().as_ref())
-    }
-
-    /// The run's current fault assumptions.
-    #[must_use]
-    pub fn assumptions(&self) -> FaultAssumptions {
-        self.with_world(FaultAssumptions::of)
-    }
-
-    /// Whether a message from one node to another would be cut off now.
-    #[must_use]
-    pub fn severed(&self, from: NodeId, to: NodeId) -> bool {
-        self.0.borrow().severed(from, to)
     }
 
     /// The detailed current state of a node.

@@ -39,6 +39,7 @@ use crate::run::marks::Marks;
 use crate::run::present::{Actor, Present};
 use crate::run::time_scale::TimeScale;
 use crate::ui::Target;
+use crate::visibility::{Fact, Visibility};
 use figure::Figure;
 pub use fit::Extent;
 use labels::{LINE, Labels};
@@ -176,12 +177,8 @@ pub struct Sources<'a> {
     pub diverged_at: Time,
     /// The selection.
     pub focus: Focus,
-    /// Only what this node has seen is shown.
-    pub viewpoint: Option<NodeId>,
-    /// Whether injected faults are hidden.
-    pub hides_faults: bool,
-    /// Whether the future is hidden.
-    pub hides_future: bool,
+    /// What may be shown.
+    pub visibility: Visibility,
     /// The messages, events and intervals that a lesson highlights in this run.
     pub exhibits: &'a [&'a Exhibit],
 }
@@ -203,16 +200,14 @@ impl<'a> Sources<'a> {
             scenario,
             diverged_at: Time::ZERO,
             focus: Focus::default(),
-            viewpoint: None,
-            hides_faults: false,
-            hides_future: false,
+            visibility: Visibility::default(),
             exhibits: &[],
         }
     }
 
     /// Whether message losses and faults are shown.
-    const fn shows_faults(&self) -> bool {
-        self.viewpoint.is_none() && !self.hides_faults
+    fn shows_faults(&self) -> bool {
+        self.visibility.allows(Fact::GlobalState)
     }
 }
 
@@ -437,7 +432,7 @@ fn draw_lanes(scene: &mut Scene, labels: &mut Labels, sources: &Sources<'_>, gri
 /// Draws a node's lifeline, dashed from the crash onwards if the node is down.
 fn lifeline(scene: &mut Scene, sources: &Sources<'_>, grid: &Grid, actor: &Actor) {
     let (y, end) = (grid.y(actor.id), grid.size.0);
-    let known = sources.viewpoint.is_none_or(|node| node == actor.id);
+    let known = sources.visibility.shows_node(actor.id);
     let crash = actor.status.crashed.filter(|_| known);
     let crash = crash.and_then(|id| sources.event_log.event(id));
     let down = crash.map_or(end, |event| grid.x(event.at).clamp(grid.left(), end));

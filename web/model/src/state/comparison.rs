@@ -236,7 +236,7 @@ impl Comparison {
             let sources = Sources {
                 timestamps: self.marks.timestamps.as_ref(),
                 focus: self.focus,
-                hides_future: ui.hides_future(),
+                visibility: ui.visibility().of_compared_run(),
                 exhibits: &ui.exhibits()[1],
                 ..Sources::plain(
                     (&self.scenario, &self.present),

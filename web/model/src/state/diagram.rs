@@ -121,9 +121,7 @@ pub fn scene(State { track, ui, .. }: &State, size: (f32, f32)) -> Scene {
                 scenario: &track.visible_scenario,
                 diverged_at: diverged,
                 focus: track.focus.1,
-                viewpoint: ui.selection.viewpoint,
-                hides_faults: ui.mode.hides_faults,
-                hides_future: ui.hides_future(),
+                visibility: ui.visibility(),
                 exhibits: &ui.exhibits()[0],
             };
             spacetime_with(

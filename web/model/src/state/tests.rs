@@ -30,6 +30,7 @@ mod timeline;
 mod tour;
 mod verdict;
 mod views;
+mod visibility;
 
 use super::startup::Startup;
 use super::{Controller, Effect, Environment, State, update};

@@ -1,14 +1,13 @@
-//! Builds the `View` that components render.
+//! Builds the `View` that components render. `View::restricted` then blanks what is hidden.
 
 use super::track::Track;
 use super::{Signal, State};
 use crate::run::focus::Focus;
 use crate::run::marks::Tick;
-use crate::run::phases::{PhaseState, Progress};
 use crate::run::playback::Playback;
 use crate::run::time_scale::TimeScale;
 use crate::run::timeline::Timeline;
-use crate::view::{Clock, Explanation, Ui, View};
+use crate::view::{Clock, Explanation, Ui, View, shown_timeline};
 use quorumscope_core::engine::base::time::Time;
 use std::rc::Rc;
 
@@ -22,27 +21,22 @@ impl State {
         self.signal(Signal::Refreshing);
         let derived = std::mem::take(&mut self.derived);
         let (track, timeline) = (&self.track, self.timeline());
-        let timeline = match (self.ui.hides_future(), self.ui.mode.hides_faults) {
-            (true, _) => Timeline::linear(track.session.now()),
-            (false, true) => Timeline::linear(timeline.end()),
-            (false, false) => timeline,
-        };
         let (can_undo, can_redo) = track.session.can_undo_redo();
         let is_edit = self.edits.injected_at.is_some()
             && self.edits.injected_at == track.captioner.action_time();
         // The caption of a just-injected fault, with its undo button, takes precedence over a note.
         let note = self.narration.notes.cursor.shown();
         let note = note.filter(|at| !is_edit || self.edits.injected_at < Some(*at));
-        self.view = Rc::new(View {
+        let view = View {
             version: self.view.version + 1,
             present: Rc::clone(&track.present),
             scenario: Rc::clone(&track.visible_scenario),
             reader: track.session.reader(),
-            previous_run: track.session.ghost().filter(|_| !self.ui.hides_future()),
+            previous_run: track.session.ghost(),
             comparison: derived.comparison,
             third_run: derived.third_run,
             shows_previous_run: track.session.shown_ghost().is_some(),
-            phases: self.phases(),
+            phases: track.marks.phases.states(&track.present).into(),
             common_horizon: track.session.common_horizon(),
             forecast: track.forecast,
             ticks: self.ticks(&timeline, derived.explanation.as_deref()),
@@ -52,10 +46,7 @@ impl State {
             can_undo,
             can_redo,
             preset: track.preset,
-            link: match self.ui.mode.is_exercise() {
-                true => "".into(),
-                false => Rc::clone(&track.link),
-            },
+            link: Rc::clone(&track.link),
             place_link: Rc::clone(&self.address.place_link),
             final_hash: track.session.final_hash(),
             matches_link: track.matches_link,
@@ -82,22 +73,8 @@ impl State {
             last_received: track.last_received.clone(),
             plot: track.plot.clone(),
             choice_outcomes: track.search_outcome(),
-        });
-    }
-
-    /// The protocol phases. They are global knowledge, so a node's viewpoint and hidden-fault
-    /// exercises have none.
-    fn phases(&self) -> Rc<[PhaseState]> {
-        if self.ui.selection.viewpoint.is_some() || self.ui.mode.hides_faults {
-            return [].into();
-        }
-        let mut all = self.track.marks.phases.states(&self.track.present);
-        for state in &mut all {
-            state
-                .start
-                .take_if(|_| self.ui.hides_future() && state.progress == Progress::Ahead);
-        }
-        all.into()
+        };
+        self.view = Rc::new(view.restricted());
     }
 
     /// The axis of the run's story, which ends where only repeats are left.
@@ -108,8 +85,7 @@ impl State {
         track.marks.timeline(end, notes.collect())
     }
 
-    /// The timeline's markers: none while faults are hidden, and no future ones while a lesson asks
-    /// for a prediction.
+    /// The timeline's markers.
     fn ticks(&self, timeline: &Timeline, explanation: Option<&Explanation>) -> Rc<[Tick]> {
         let notes = self
             .narration
@@ -117,37 +93,24 @@ impl State {
             .all
             .iter()
             .map(|note| (note.at, "note"));
-        let ticks = self.track.marks.ticks(timeline).into_iter().chain(notes);
+        // Which markers touch depends on the axis that they are drawn on.
+        let axis = shown_timeline(timeline, self.ui.visibility(), self.track.present.now);
+        let ticks = self.track.marks.ticks(&axis).into_iter().chain(notes);
         let causes = explanation.map_or(&[][..], |it| it.outcome.causes()).iter();
         let mut causes = Vec::from_iter(
             causes.filter_map(|it| Some((it.action(&self.track.scenario)?.at, "cause"))),
         );
         causes.dedup();
-        let ticks = ticks.chain(causes);
-        let now = self.track.session.now();
-        match (self.ui.mode.hides_faults, self.ui.hides_future()) {
-            (true, _) => [].into(),
-            (false, true) => ticks.filter(|(at, _)| *at <= now).collect(),
-            (false, false) => ticks.collect(),
-        }
+        ticks.chain(causes).collect()
     }
 
-    /// The playback state, without the length of a run whose future is hidden.
+    /// The playback state.
     pub(super) fn clock(&self) -> Clock {
-        let clock = Clock {
+        Clock {
             is_adjusted: self.is_speed_adjusted(),
             is_chosen: self.player.speed_chosen,
             rest: self.rest_point(),
             ..clock(&self.track, &self.playback)
-        };
-        match self.ui.hides_future() {
-            true => Clock {
-                horizon: self.track.session.now(),
-                complete: false,
-                repeats_from: None,
-                ..clock
-            },
-            false => clock,
         }
     }
 }
@@ -220,4 +183,5 @@ pub(crate) fn initial(track: &Track, playback: &Playback, ui: &Ui) -> View {
         plot: None,
         choice_outcomes: None,
     }
+    .restricted()
 }

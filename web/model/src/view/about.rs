@@ -2,6 +2,7 @@
 
 use super::View;
 use crate::ui::BottomPanel;
+use crate::visibility::Fact;
 use quorumscope_core::engine::fault::Family;
 use quorumscope_core::engine::scenario::OwnedNote;
 use quorumscope_core::systems::comparison::short_title;
@@ -56,7 +57,7 @@ impl View {
         self.comparison.is_some()
             && ui.bottom.panel == BottomPanel::SpaceTime
             && ui.place.study.is_none()
-            && self.is_global_view()
+            && self.ui.allows(Fact::GlobalState)
     }
 
     /// Whether it does: by the user's choice, or else for three runs.
@@ -75,7 +76,7 @@ impl View {
             .map(|(role, nodes)| role.counted(nodes.len() as u16))
             .collect();
         let byzantine_count = crate::edit::setup::byzantine_nodes(scenario).len();
-        if byzantine_count > 0 && !self.ui.mode.audits {
+        if byzantine_count > 0 && self.ui.allows(Fact::Faults) {
             all.push(t!(
                 "{traitors:# Byzantine node|# Byzantine nodes}",
                 traitors = byzantine_count

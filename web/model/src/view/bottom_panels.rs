@@ -2,6 +2,7 @@
 
 use super::View;
 use crate::ui::BottomPanel;
+use crate::visibility::Fact;
 use quorumscope_core::analysis::chart::Chart;
 use quorumscope_core::text;
 
@@ -30,7 +31,8 @@ impl View {
                 *title = text!("Table of replica logs");
             }
         }
-        let has_paths = self.scenario.cast.clients() > 0 && shown("path") && !ui.mode.hides_faults;
+        let has_paths =
+            self.scenario.cast.clients() > 0 && shown("path") && ui.allows(Fact::Faults);
         if has_paths || chosen == BottomPanel::Path {
             all.insert(
                 all.len() - 1,

@@ -6,6 +6,7 @@ use crate::edit::next_step::NextStep;
 use crate::narration::verdict::{Known, Verdict};
 use crate::scene::phase_bar::PhaseBar;
 use crate::ui::BottomPanel;
+use crate::visibility::Fact;
 use quorumscope_core::analysis::outcome::{Outcome, OutcomeKind};
 use quorumscope_core::engine::check::common_properties::PROGRESS;
 use quorumscope_core::engine::world::World;
@@ -43,7 +44,7 @@ impl View {
     /// Whether this run's outcome can be told: the page hides nothing and shows no second run.
     #[must_use]
     pub fn can_explain(&self) -> bool {
-        self.is_global_view() && !self.ui.hides_future() && self.comparison.is_none()
+        self.ui.allows(Fact::Outcome) && self.comparison.is_none()
     }
 
     /// The verdict on the run, if it is shown alone.
@@ -54,7 +55,7 @@ impl View {
             outcome,
             scenario: self.can_explain().then_some(&self.scenario),
             is_unattacked: outcome.is_none()
-                && self.is_global_view()
+                && self.ui.allows(Fact::GlobalState)
                 && self.has_only_idle_traitors(),
         };
         Verdict::of(&self.present, known)
@@ -63,13 +64,16 @@ impl View {
     /// Whether a verdict that names no violation is hidden, because it would suggest an answer.
     #[must_use]
     pub fn withholds_verdict(&self) -> bool {
-        self.ui.hides_future() || self.ui.mode.hides_faults
+        !self.ui.allows(Fact::Future) || !self.ui.allows(Fact::Faults)
     }
 
     /// The phases and the verdict of each run on the stage, for exports; the main run's are first.
     /// An exercise and a node's viewpoint have none.
     #[must_use]
     pub fn phase_bars(&self) -> Vec<PhaseBar> {
+        if !self.ui.allows(Fact::GlobalState) {
+            return Vec::new();
+        }
         let bar = |other: Option<&ComparisonRun>| {
             let verdict = match self.comparison {
                 None => self.verdict(),
@@ -83,7 +87,7 @@ impl View {
             }
         };
         let runs = std::iter::once(None).chain(self.compared_runs().map(Some));
-        runs.filter(|_| self.is_global_view()).map(bar).collect()
+        runs.map(bar).collect()
     }
 
     /// Whether the run is over, has Byzantine nodes, and none of them has deviated.

@@ -6,6 +6,7 @@ use crate::edit::variation::Variation;
 use crate::geometry::Rect;
 use crate::geometry::{Point, Stroke};
 use crate::place::Place;
+use crate::run::exercise::Concealment;
 use crate::scene::layout::zoom;
 use crate::scene::signs::Sign;
 use crate::scene::spacetime::Window;
@@ -13,6 +14,7 @@ use crate::study::{Shared, Study};
 use crate::ui::{
     BottomPanel, Dialog, Level, LoopMark, Panel, Picture, StepUnit, SweepRequest, Target, Theme,
 };
+use crate::visibility::{Fact, Visibility};
 use quorumscope_core::analysis::chart::Pick;
 use quorumscope_core::course::curriculum::Bundle;
 use quorumscope_core::course::lesson::{Exhibit, Screen};
@@ -81,7 +83,7 @@ impl Ui {
             Panel::Lesson => in_course,
             // Preset descriptions would reveal answers, and the course has its own runs.
             Panel::Presets | Panel::Comparison => !in_course,
-            Panel::Audit => !in_course && !mode.is_exercise(),
+            Panel::Audit => !in_course && self.allows(Fact::Script),
             _ => true,
         };
         fits && !is_hidden && !mode.hides_side && !hides("side")
@@ -100,28 +102,49 @@ impl Ui {
         self.side.expanded.extend(open.then_some(name));
     }
 
+    /// What may be shown of the run on the stage.
+    #[must_use]
+    pub fn visibility(&self) -> Visibility {
+        let concealment = match (self.mode.hides_faults, self.mode.audits) {
+            (false, _) => Concealment::None,
+            (true, true) => Concealment::Marks,
+            (true, false) => Concealment::Secret,
+        };
+        let own = Visibility::new(self.selection.viewpoint, concealment);
+        match &self.place.study {
+            Some(study) => own.in_lesson(study, self.bottom.panel),
+            None => own,
+        }
+    }
+
+    /// Whether this kind of knowledge may be shown.
+    #[must_use]
+    pub fn allows(&self, fact: Fact) -> bool {
+        self.visibility().allows(fact)
+    }
+
     /// Whether the future of the run is hidden, because it answers an open question.
     #[must_use]
-    pub fn hides_future(&self) -> bool {
+    pub(crate) fn hides_future(&self) -> bool {
         self.place.study.as_ref().is_some_and(Study::hides_future)
     }
 
     /// How the comparison run differs, unless the course or hidden faults keep it off the stage.
     #[must_use]
     pub fn shown_comparison(&self) -> Option<&Variation> {
-        let is_shown = self.place.study.is_none() && !self.mode.hides_faults;
-        self.comparison.as_ref().filter(|_| is_shown)
+        if self.place.study.is_some() || !self.allows(Fact::Faults) {
+            return None;
+        }
+        self.comparison.as_ref()
     }
 
     /// A lesson's comparison run, unless the main run's faults are hidden.
     #[must_use]
     pub fn second_run(&self) -> Option<&Shared<Scenario>> {
-        let study = self
-            .place
-            .study
-            .as_ref()
-            .filter(|_| !self.mode.hides_faults)?;
-        study.runs.second.as_ref()
+        if !self.allows(Fact::Faults) {
+            return None;
+        }
+        self.place.study.as_ref()?.runs.second.as_ref()
     }
 
     /// The evidence that a lesson shows in its first run, and in the run beside it.
@@ -139,7 +162,7 @@ impl Ui {
 
     /// Whether a lesson withholds the open chart until its question is answered.
     #[must_use]
-    pub fn withholds_chart(&self) -> bool {
+    pub(crate) fn withholds_chart(&self) -> bool {
         let study = self.place.study.as_ref();
         study.is_some_and(|study| study.hides_chart(self.bottom.panel))
     }
@@ -173,17 +196,17 @@ impl Ui {
                     .place
                     .study
                     .as_ref()
-                    .map_or(!self.mode.is_exercise(), |it| !it.has_keyword());
+                    .map_or(self.allows(Fact::Script), |it| !it.has_keyword());
         }
         if matches!(
             dialog,
             Dialog::Counterexample { .. } | Dialog::BoundMap | Dialog::Game
         ) {
             // Their runs could give away the answer to a lesson's question or an assignment.
-            let is_assessing = |study: &Study| study.hides_future() || study.is_assigned();
             return !self.mode.locked
-                && !self.mode.is_exercise()
-                && !self.place.study.as_ref().is_some_and(is_assessing);
+                && self.allows(Fact::Script)
+                && self.allows(Fact::Future)
+                && !self.place.study.as_ref().is_some_and(Study::is_assigned);
         }
         let in_course = self.place.study.is_some();
         match dialog {
@@ -193,7 +216,7 @@ impl Ui {
             Dialog::Share | Dialog::Systems if in_course => true,
             // An exercise offers the formats that hide its faults.
             Dialog::Files if !in_course => true,
-            _ => !self.mode.is_exercise(),
+            _ => self.allows(Fact::Script),
         }
     }
 }
@@ -214,9 +237,9 @@ pub struct Mode {
     /// Whether the run is read-only.
     pub locked: bool,
     /// Whether the script is concealed, as in an exercise.
-    pub hides_faults: bool,
+    pub(crate) hides_faults: bool,
     /// Whether the faults are hidden only because the audit is open, and are no secret.
-    pub audits: bool,
+    pub(crate) audits: bool,
     /// Whether the page was opened by its bare address, and not in a frame.
     pub is_bare: bool,
 }
@@ -224,7 +247,7 @@ pub struct Mode {
 impl Mode {
     /// Whether the faults are a secret that the user must not look up.
     #[must_use]
-    pub const fn is_exercise(&self) -> bool {
+    pub(crate) const fn is_exercise(&self) -> bool {
         self.hides_faults && !self.audits
     }
 }
@@ -304,12 +327,17 @@ pub struct Selection {
     /// The servers that the open accusation names, one bit each; `None` before any choice.
     pub accused: Option<u64>,
     /// The node whose local knowledge alone is shown.
-    pub viewpoint: Option<NodeId>,
+    pub(crate) viewpoint: Option<NodeId>,
     /// The servers whose logs the audit pools, one bit each.
     pub witnesses: u64,
 }
 
 impl Selection {
+    /// Sets the selected object and the viewpoint.
+    pub(crate) const fn focus_on(&mut self, focus: (Option<Target>, Option<NodeId>)) {
+        (self.current, self.viewpoint) = focus;
+    }
+
     /// Pools the logs of these servers. A single one becomes the viewpoint.
     pub fn pool(&mut self, witnesses: u64) {
         let first = NodeId(witnesses.trailing_zeros() as u16);

@@ -6,6 +6,7 @@ use super::{ComparisonRun, View};
 use crate::narration::comparison::mean_latency;
 use crate::narration::verdict::{Known, Verdict};
 use crate::text::ms;
+use crate::visibility::Fact;
 use quorumscope_core::engine::check::no_effect::warning;
 use quorumscope_core::engine::check::property::PropertyStatus;
 use quorumscope_core::engine::fault::FaultInjection;
@@ -25,7 +26,7 @@ pub fn verdict_of(view: &View, other: Option<&ComparisonRun>) -> Verdict {
     let explanation = &view.compared_outcomes[place.map_or(0, |it| it + 1)];
     let known = Known {
         outcome: explanation.as_ref().map(|it| &it.outcome),
-        scenario: (view.is_global_view() && !view.ui.hides_future()).then_some(scenario),
+        scenario: view.ui.allows(Fact::Outcome).then_some(scenario),
         is_unattacked: is_unattacked(view, other),
     };
     Verdict::of(present, known)

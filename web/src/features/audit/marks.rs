@@ -2,7 +2,6 @@
 
 use super::chosen;
 use crate::widgets::audit::mark;
-use quorumscope_core::engine::audit;
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::t;
 use quorumscope_model::evidence::Standing;
@@ -13,9 +12,7 @@ use yew::prelude::*;
 /// The marks at the present instant.
 pub(super) fn marks(view: &View) -> Html {
     let (layout, scale, chosen) = (view.layout(), view.ui.viewport.scale, chosen(view));
-    let standings = view.reader.with_world(|world| {
-        audit::of(world).map_or_else(Vec::new, |audit| Standing::all(&audit, chosen))
-    });
+    let standings = view.standings(chosen);
     let place = |node: NodeId| {
         let shape = layout.nodes.get(node.index())?;
         let bounds = shape.bounds();

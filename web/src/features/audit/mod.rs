@@ -29,7 +29,9 @@ impl Feature for Entry {
     fn view(&self, slot: Slot, context: &PageContext) -> Option<Html> {
         Some(match slot {
             Slot::Panel(Panel::Audit) => html! { <panel::AuditPanel ..context.clone() /> },
-            Slot::Overlay if context.view.ui.mode.audits => marks::marks(&context.view),
+            Slot::Overlay if context.view.ui.visibility().shows_audit() => {
+                marks::marks(&context.view)
+            }
             _ => return None,
         })
     }

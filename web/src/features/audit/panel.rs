@@ -44,10 +44,7 @@ pub(super) fn AuditPanel(context: &PageContext) -> Html {
         scenario: Rc::clone(&view.scenario),
         chosen,
         events: view.present.events,
-        evidence: view
-            .reader
-            .with_world(|it| Evidence::of(it, chosen))
-            .map(Rc::new),
+        evidence: view.evidence(chosen).map(Rc::new),
     });
     let evidence = reading.evidence.clone().filter(|_| !chosen.is_empty());
     kept.replace(Some(reading));

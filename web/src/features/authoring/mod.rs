@@ -31,6 +31,7 @@ use quorumscope_model::state::Controller;
 use quorumscope_model::study::{CourseAction, ParsedLessons, Shared};
 use quorumscope_model::ui::{BottomPanel, Dialog};
 use quorumscope_model::view::View;
+use quorumscope_model::visibility::Fact;
 use store::Store;
 use yew::html::Scope;
 use yew::prelude::*;
@@ -193,7 +194,7 @@ impl Component for LessonEditor {
             }
             _ => {}
         }
-        was || is || before.view.ui.mode.hides_faults != ctx.props().view.ui.mode.hides_faults
+        was || is || before.view.ui.allows(Fact::Faults) != ctx.props().view.ui.allows(Fact::Faults)
     }
 
     fn update(&mut self, ctx: &Context<Self>, message: Message) -> bool {

@@ -16,6 +16,7 @@ use quorumscope_model::run::challenge::{Evaluation, Verdict};
 use quorumscope_model::text::ms;
 use quorumscope_model::ui::Dialog;
 use quorumscope_model::view::View;
+use quorumscope_model::visibility::Fact;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
@@ -37,14 +38,16 @@ fn banner(context: &PageContext) -> Html {
     let Some(name) = removable::removed(&scenario.settings) else {
         return Html::default();
     };
-    let title = (!ui.mode.hides_faults).then(|| match rules::removed(scenario) {
-        Some(rule) => t!(
-            "{title} (removed: {rule})",
-            title = rule.title,
-            rule = rule.term
-        ),
-        None => name.into(),
-    });
+    let title = ui
+        .allows(Fact::Faults)
+        .then(|| match rules::removed(scenario) {
+            Some(rule) => t!(
+                "{title} (removed: {rule})",
+                title = rule.title,
+                rule = rule.term
+            ),
+            None => name.into(),
+        });
     let rule = rules::removed(scenario).filter(|_| offers_challenges(context));
     let is_playing = ui.side.expanded.contains(&CHALLENGE);
     let is_compared = ui.comparison == Some(rules::restored());
@@ -70,7 +73,7 @@ fn banner(context: &PageContext) -> Html {
                 } else if let Some(rule) = rule.filter(|_| !is_playing && !ui.mode.embed) {
                     <button type="button" class="button" onclick={challenge(context, rule)}>{ t!("Try to break it") }</button>
                 }
-                if !ui.mode.locked && !ui.mode.hides_faults {
+                if !ui.mode.locked && ui.allows(Fact::Faults) {
                     <button type="button" class="button" onclick={restore}>{ t!("Restore the rule") }</button>
                 }
             </div>

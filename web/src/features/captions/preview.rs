@@ -6,6 +6,7 @@ use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::trace::EventKind;
 use quorumscope_core::t;
 use quorumscope_model::view::View;
+use quorumscope_model::visibility::Fact;
 use yew::prelude::*;
 
 /// How many events are scanned backwards for a narrated line or a message.
@@ -18,11 +19,11 @@ pub(crate) fn preview(context: &PageContext) -> Html {
     let view = &context.view;
     let at = |part: f64| view.timeline.time_at(part);
     // An exercise does not reveal future events.
-    let under = view
-        .ui
-        .timeline
-        .hovered
-        .filter(|_| !view.ui.mode.hides_faults);
+    let under = if view.ui.allows(Fact::Faults) {
+        view.ui.timeline.hovered
+    } else {
+        None
+    };
     // Show no preview near the current time, which the caption already describes.
     let now = view.timeline.fraction(view.present.now);
     let under = under.filter(|part| (part - now).abs() > NEAR);
@@ -39,14 +40,9 @@ pub(crate) fn preview(context: &PageContext) -> Html {
 
 /// The last message and the last narrated line at or before `at`.
 fn around(view: &View, at: Time) -> (String, String) {
-    view.reader.event_log(|event_log| {
-        let events = &event_log.events;
-        let narrator = view.narrator().with_log(event_log);
-        let past = events[..events.partition_point(|event| event.at <= at)].iter();
-        let past = past.filter(|event| view.shows(event));
-        let transit = past
-            .clone()
-            .rev()
+    view.events(|events| {
+        let transit = events
+            .back_from(at)
             .take(DEPTH)
             .find_map(|event| match event.what {
                 EventKind::Delivered(transit) | EventKind::Dropped(transit, _) => Some(transit),
@@ -62,10 +58,10 @@ fn around(view: &View, at: Time) -> (String, String) {
             let round = round.map(|round| format!(" · {} {}", t(round), transit.label.view));
             format!(" {kind}{}", round.unwrap_or_default())
         });
-        let line = past
-            .rev()
+        let line = events
+            .back_from(at)
             .take(DEPTH)
-            .find_map(|event| narrator.narrate(event, view.ui.preferences.level));
+            .find_map(|event| events.narrate(event, view.ui.preferences.level));
         (
             phase.unwrap_or_default(),
             line.map(|line| line.text).unwrap_or_default(),

@@ -17,6 +17,7 @@ use quorumscope_model::scene::chart::is_world_map;
 use quorumscope_model::state::charts::Charts;
 use quorumscope_model::state::{Controller, State};
 use quorumscope_model::ui::BottomPanel;
+use quorumscope_model::visibility::Fact;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -42,10 +43,10 @@ const MAX_ROWS: usize = 300;
 /// The caption, controls and data table of the open chart.
 fn chart_text(context: &PageContext) -> Html {
     let Some((chart, plot)) = context.view.chart().zip(context.view.plot.as_ref()) else {
-        if context.view.ui.withholds_chart() {
+        if context.view.ui.visibility().chart_awaits_answer() {
             return html! { <p class="asks">{ t!("This chart is shown after you answer.") }</p> };
         }
-        if context.view.is_global_view() {
+        if context.view.ui.allows(Fact::GlobalState) {
             // The system's charts are still being fetched.
             return Html::default();
         }

@@ -19,6 +19,7 @@ use quorumscope_model::study::Study;
 use quorumscope_model::ui::Panel;
 use quorumscope_model::view::ComparisonRun;
 use quorumscope_model::view::totals::{totals, verdict_of};
+use quorumscope_model::visibility::Fact;
 use std::cell::RefCell;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -115,7 +116,7 @@ fn footer(context: &PageContext, other: Option<&ComparisonRun>) -> Html {
     let name = view.third_run.as_ref().map(|_| short_title(present.spec));
     let title = name.or(title.map(|it| &*it.title));
     let label = study.map(|study| study.runs.labels[usize::from(other.is_some())].to_string());
-    let observed = view.ui.selection.viewpoint.is_none();
+    let observed = view.ui.allows(Fact::OtherNodes);
     let verdict = observed.then(|| verdict(context, verdict_of(view, other), other.is_none()));
     html! {
         <>

@@ -14,7 +14,7 @@ use quorumscope_core::systems::comparison::short_title;
 use quorumscope_core::t;
 use quorumscope_model::action::{Action, Change, Navigation, UiAction};
 use quorumscope_model::edit::variation::{Variation, available_variations, title};
-use quorumscope_model::narration::comparison::{ComparedRun, Difference, difference, summarize};
+use quorumscope_model::narration::comparison::Difference;
 use quorumscope_model::run::present::Present;
 use quorumscope_model::view::totals::without_effect;
 use quorumscope_model::view::{ComparisonRun, View};
@@ -117,7 +117,7 @@ fn VariationSelect(props: &VariationSelectProps) -> Html {
 /// The comparison: omitted faults, metrics, and a button to the first difference.
 fn results(context: &PageContext, second: &ComparisonRun) -> Html {
     let view = &context.view;
-    let (result, difference) = compare_runs(view, second);
+    let (result, difference) = view.compare_with(second);
     let has_three = view.third_run.is_some();
     let is_same = view.present.spec == second.present.spec;
     let here = match is_same {
@@ -233,28 +233,9 @@ fn message_breakdown(runs: &[(&str, &Present)]) -> Html {
     html! { <div class="counted">{ for runs.iter().filter(|_| differ).map(part) }</div> }
 }
 
-/// Compares another run with the main one: in a sentence, and in detail.
-fn compare_runs(view: &View, other: &ComparisonRun) -> (String, Difference) {
-    let now = view.present.now.max(other.present.now);
-    view.reader.event_log(|mine| {
-        other.reader.event_log(|theirs| {
-            let here = ComparedRun {
-                scenario: &view.scenario,
-                event_log: mine,
-            };
-            let there = ComparedRun {
-                scenario: &other.scenario,
-                event_log: theirs,
-            };
-            let result = summarize(&other.title, [here, there], now);
-            (result, difference(here, there, now))
-        })
-    })
-}
-
 /// The metrics that all runs have. `difference` compares the first two.
 fn rows(view: &View, difference: &Difference, runs: &[(&str, &Present)]) -> Vec<Row> {
-    let third = view.third_run.as_ref().map(|it| compare_runs(view, it).1);
+    let third = view.third_run.as_ref().map(|it| view.compare_with(it).1);
     let extended = |(name, values): &(String, [String; 2])| {
         let mut values = values.to_vec();
         if let Some(third) = &third {

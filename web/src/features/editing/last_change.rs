@@ -11,11 +11,16 @@ use yew::prelude::*;
 pub(crate) fn comparison_toggle(context: &PageContext) -> Html {
     let view = &context.view;
     let shown = !view.ui.mode.embed && !view.ui.mode.locked;
-    let labels = view.previous_run.as_ref().filter(|_| shown).map(|other| {
-        let theirs = other.with_world(|world| world.scenario().clone());
-        let (older, newer) = match view.can_redo {
-            true => (&*view.scenario, &theirs),
-            false => (&theirs, &*view.scenario),
+    let previous = if shown {
+        view.previous_scenario()
+    } else {
+        None
+    };
+    let labels = previous.map(|theirs| {
+        let (older, newer) = if view.can_redo {
+            (&*view.scenario, &theirs)
+        } else {
+            (&theirs, &*view.scenario)
         };
         (names(older, newer), short_names(older, newer))
     });

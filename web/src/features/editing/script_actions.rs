@@ -7,6 +7,7 @@ use quorumscope_core::t;
 use quorumscope_model::action::{Action, Edit, Navigation, Pointer, UiAction};
 use quorumscope_model::edit::setup::with_action_at;
 use quorumscope_model::ui::Panel;
+use quorumscope_model::visibility::Fact;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -24,7 +25,7 @@ type Dragged = (usize, Time);
 pub(crate) fn ScriptActions(context: &PageContext) -> Html {
     let dragged = use_state(|| None::<Dragged>);
     let view = &context.view;
-    let read_only = view.ui.mode.embed || view.ui.mode.locked || !view.is_global_view();
+    let read_only = view.ui.mode.embed || view.ui.mode.locked || !view.ui.allows(Fact::GlobalState);
     let script = &view.scenario.script;
     // A preset's own script can be moved while the Faults panel is open.
     let is_given = view.preset.is_some() && view.ui.side.panel != Panel::Faults;

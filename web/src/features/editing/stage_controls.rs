@@ -10,6 +10,7 @@ use quorumscope_model::scene::partition::Border;
 use quorumscope_model::text::hundredths;
 use quorumscope_model::ui::Target;
 use quorumscope_model::view::View;
+use quorumscope_model::visibility::Fact;
 use serde_json::json;
 use yew::prelude::*;
 
@@ -22,7 +23,7 @@ const REACH: f32 = 7.0;
 fn is_editable(view: &View) -> bool {
     let (mode, tools) = (&view.ui.mode, &view.ui.tools);
     let is_drawing = tools.partitioning || tools.stroke.is_some_and(|it| it.from != it.to);
-    !(mode.embed || mode.locked || mode.audits || is_drawing) && view.is_global_view()
+    !(mode.embed || mode.locked || is_drawing) && view.ui.allows(Fact::GlobalState)
 }
 
 /// Centres an element on an area of the stage.

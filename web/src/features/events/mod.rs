@@ -13,9 +13,9 @@ use quorumscope_core::t;
 use quorumscope_model::action::{Action, Navigation, UiAction};
 use quorumscope_model::narration::narrator::Line;
 use quorumscope_model::narration::narrator::filter::{Category, Search, involves};
-use quorumscope_model::narration::narrator::story::Story;
 use quorumscope_model::ui::{Level, Panel, Target};
 use quorumscope_model::view::View;
+use quorumscope_model::visibility::Fact;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
@@ -216,10 +216,9 @@ fn change<E: 'static>(
 fn visible_lines(view: &View, filter: &LogFilter) -> VisibleLines {
     let search = Search::new(&filter.query, view.scenario.cast);
     let wanted = |event: &Event| {
-        view.shows(event)
-            && filter
-                .category
-                .is_none_or(|category| Category::of(&event.what) == category)
+        filter
+            .category
+            .is_none_or(|category| Category::of(&event.what) == category)
             && filter.node.is_none_or(|node| involves(event, node))
     };
     let limit = LINES * (1 + filter.earlier);
@@ -228,27 +227,21 @@ fn visible_lines(view: &View, filter: &LogFilter) -> VisibleLines {
     } else {
         MAX_SEARCHED_LINES.max(limit)
     };
-    view.reader.event_log(|event_log| {
+    view.story(wanted, |story| {
         let happened = view.present.events as usize;
-        let narrator = view.narrator().with_log(event_log);
-        let story = Story::new(narrator, view.ui.preferences.level, &wanted)
-            .scale_scan_limit(1 + filter.earlier);
+        let story = story.scale_scan_limit(1 + filter.earlier);
         let mut past = story.before(happened, scanned);
         let more = past.len() == scanned || happened > story.scan_limit();
         past.retain(|line| search.matches(line));
         let surplus = past.len().saturating_sub(limit);
         past.drain(..surplus);
         let past = past.into_iter().map(|line| search.retarget(line)).collect();
-        let mut ahead = match view.clock.playing || !view.is_global_view() {
-            true => Vec::new(),
-            false => story.after(
-                happened,
-                if search.is_empty() {
-                    MAX_FUTURE_LINES
-                } else {
-                    MAX_SEARCHED_LINES / 10
-                },
-            ),
+        let mut ahead = if view.clock.playing || !view.ui.allows(Fact::Outcome) {
+            Vec::new()
+        } else if search.is_empty() {
+            story.after(happened, MAX_FUTURE_LINES)
+        } else {
+            story.after(happened, MAX_SEARCHED_LINES / 10)
         };
         ahead.retain(|line| search.matches(line));
         ahead.truncate(MAX_FUTURE_LINES);
@@ -260,12 +253,11 @@ fn visible_lines(view: &View, filter: &LogFilter) -> VisibleLines {
         let ahead = ahead.into_iter().map(|line| search.retarget(first(line)));
         let ahead = ahead.collect();
         let more = more || surplus > 0;
-        let first = event_log.events.first().filter(|first| first.id > 0);
         VisibleLines {
             past,
             ahead,
             more,
-            since: first.filter(|_| !more).map(|first| first.at),
+            since: if more { None } else { view.log_kept_since() },
         }
     })
 }

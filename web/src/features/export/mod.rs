@@ -20,9 +20,9 @@ use quorumscope_core::engine::base::time::{Span, Time};
 use quorumscope_core::export::{Size, Stretch, exercise, supports};
 use quorumscope_core::{t, text};
 use quorumscope_model::action::UiAction;
-use quorumscope_model::run::request::focused_request;
 use quorumscope_model::state::{Controller, State};
 use quorumscope_model::ui::Dialog;
+use quorumscope_model::visibility::Fact;
 use save::{ExportedFile, Options};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -146,7 +146,7 @@ fn is_offered(format: &ExportFormat, context: &PageContext, saved: &PageContext)
     let is_main = Rc::ptr_eq(&saved.view, &context.view);
     match format.name {
         "stage-svg" | "stage-png" | "diagram-png" => true,
-        name if context.view.ui.mode.is_exercise() => exercise::variant_of(name).is_some(),
+        name if !context.view.ui.allows(Fact::Script) => exercise::variant_of(name).is_some(),
         "reason-svg" => context.view.explanation.is_some(),
         name if name.starts_with("chart") => {
             !saved.view.charts().is_empty() && (is_main || !format.is_on_screen())
@@ -213,11 +213,7 @@ fn instant(ms: f64) -> Time {
 
 /// The name and time range of the selected request, or else of the latest.
 fn this_request(context: &PageContext, end: f64) -> Option<(String, (f64, f64))> {
-    let view = &context.view;
-    let (focus, now) = (view.selection(), view.present.now);
-    let request = view
-        .reader
-        .event_log(|run| focused_request(run, &focus, now))?;
+    let request = context.view.focused_request()?;
     let answered = request.answered.map(|(at, _)| at);
     let done = answered.or(request.failed.map(|(at, _)| at));
     let to = done.map_or(end, Time::ms);

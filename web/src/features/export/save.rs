@@ -7,7 +7,6 @@ use crate::browser::theme::Theme;
 use crate::browser::{download, gzip, js, picture, print, window, worker};
 use crate::widgets::PageContext;
 use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::trace::event_log::EventLog;
 use quorumscope_core::export::{Size, Stretch};
 use quorumscope_core::t;
 use quorumscope_model::action::{Action, Navigation};
@@ -287,7 +286,7 @@ fn picture(view: &View, size: Option<Size>) -> Result<String, String> {
 
 /// The stage as the user sees it, but still.
 fn stage_view(view: &View, focus: Focus) -> StageView<'_> {
-    let viewpoint = view.ui.selection.viewpoint;
+    let viewpoint = view.ui.visibility().viewpoint();
     StageView {
         reduced_motion: view.ui.preferences.reduced_motion,
         focus,
@@ -454,11 +453,7 @@ fn stages(view: &View) -> Option<Vec<(HtmlCanvasElement, String)>> {
 /// The action that returns to the current position: to the last event if it is at this instant.
 fn restore_position(view: &View) -> Action {
     let now = view.present.now;
-    let last = view.present.events.checked_sub(1);
-    let last = last.filter(|id| {
-        let at = |event_log: &EventLog| event_log.event(*id).map(|event| event.at);
-        view.reader.event_log(at) == Some(now)
-    });
+    let last = view.position_in_instant();
     last.map_or(Action::Navigation(Navigation::Seek(now)), |event| {
         Action::Navigation(Navigation::GoTo(event))
     })

@@ -12,6 +12,7 @@ use quorumscope_core::engine::fault::{Fault, actions};
 use quorumscope_core::t;
 use quorumscope_model::action::{Action, UiAction};
 use quorumscope_model::ui::Panel;
+use quorumscope_model::visibility::Fact;
 use yew::prelude::*;
 
 pub(super) struct Entry;
@@ -62,8 +63,8 @@ fn faults(context: &PageContext) -> Html {
             { drag_preview(dragged) }
             <h2 key="title">{ t!("Faults in this run") }</h2>
             <div key="script"><script::Script ..context.clone() /></div>
-            <p key="hidden" class="lead" hidden={view.ui.selection.viewpoint.is_none()}>{ t!("Hidden until you press Reveal: no node has this information.") }</p>
-            <p key="none" class="lead" hidden={!view.scenario.script.is_empty() || view.ui.selection.viewpoint.is_some()}>{ t!("None yet.") }</p>
+            <p key="hidden" class="lead" hidden={view.ui.allows(Fact::OtherNodes)}>{ t!("Hidden until you press Reveal: no node has this information.") }</p>
+            <p key="none" class="lead" hidden={!view.scenario.script.is_empty() || !view.ui.allows(Fact::OtherNodes)}>{ t!("None yet.") }</p>
         </>
     }
 }

@@ -9,6 +9,7 @@ use quorumscope_model::action::{Action, Edit, Navigation};
 use quorumscope_model::run::sorting::insertion_sort_by_key;
 use quorumscope_model::text::ms;
 use quorumscope_model::view::View;
+use quorumscope_model::visibility::Fact;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
@@ -20,11 +21,10 @@ pub(super) fn Script(context: &PageContext) -> Html {
     // The row just removed; its successor gets the focus.
     let removed_row = use_mut_ref(|| None::<usize>);
     // The script is not part of any node's local knowledge.
-    let has_viewpoint = context.view.ui.selection.viewpoint.is_some();
-    let rows = if has_viewpoint {
-        Vec::new()
-    } else {
+    let rows = if context.view.ui.allows(Fact::OtherNodes) {
         rows(&context.view)
+    } else {
+        Vec::new()
     };
     use_effect_with(rows.len(), {
         let (list, removed_row) = (list.clone(), removed_row.clone());
@@ -80,7 +80,7 @@ fn is_future(view: &View, index: usize) -> bool {
 /// One action: its time, description and remove button.
 fn entry(context: &PageContext, index: usize, remove: Callback<MouseEvent>) -> Html {
     let view = &context.view;
-    let (action, narrator) = (&view.scenario.script[index], view.narrator());
+    let action = &view.scenario.script[index];
     let later = is_future(view, index);
     // Until the action has begun, show a reference such as "leader" instead of the node that it
     // resolves to.
@@ -89,13 +89,12 @@ fn entry(context: &PageContext, index: usize, remove: Callback<MouseEvent>) -> H
     } else {
         action.clone()
     };
-    let description = view
-        .reader
-        .event_log(|event_log| narrator.with_log(event_log).describe_action(action));
+    let description = view.describe_action(action);
     let until = action.until.map(|until| t!("Until {at}.", at = ms(until)));
-    let note = match later && action.at <= view.scenario.until {
-        true => Some(t!("Not yet.").into()),
-        false => view.reader.with_world(|run| warning(run, index as u32)),
+    let note = if later && action.at <= view.scenario.until {
+        Some(t!("Not yet.").into())
+    } else {
+        view.world(|run| warning(run, index as u32)).flatten()
     };
     let label = t!("Remove: {says}", says = description);
     html! {

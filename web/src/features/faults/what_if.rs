@@ -4,16 +4,14 @@ use crate::widgets::PageContext;
 use quorumscope_core::engine::text::language::decimal;
 use quorumscope_core::t;
 use quorumscope_model::action::{Action, Navigation, UiAction};
-use quorumscope_model::narration::comparison::{ComparedRun, Difference, difference, names};
+use quorumscope_model::narration::comparison::Difference;
 use quorumscope_model::ui::Target;
-use quorumscope_model::view::View;
 use yew::prelude::*;
 
 /// The effect of the last change, as a sentence and a table; hidden if there is no previous run.
 pub(crate) fn what_if(context: &PageContext) -> Html {
     let view = &context.view;
-    let known = view.previous_run.is_some() && view.ui.selection.viewpoint.is_none();
-    let Some((names, difference)) = known.then(|| compare(view)).flatten() else {
+    let Some((names, difference)) = view.effect_of_last_change() else {
         return html! { <section class="futures" hidden=true></section> };
     };
     let row = |(name, values): &(String, [String; 2])| {
@@ -31,32 +29,6 @@ pub(crate) fn what_if(context: &PageContext) -> Html {
             { divergence_button(context, &difference) }
         </section>
     }
-}
-
-/// What the two runs are called and how they differ, the older first.
-fn compare(view: &View) -> Option<([String; 2], Difference)> {
-    let other = view.previous_run.as_ref()?;
-    let theirs = other.with_world(|world| world.scenario().clone());
-    view.reader.event_log(|mine| {
-        other.event_log(|ghost| {
-            let here = ComparedRun {
-                scenario: &view.scenario,
-                event_log: mine,
-            };
-            let there = ComparedRun {
-                scenario: &theirs,
-                event_log: ghost,
-            };
-            // If redo is possible, the other run is the newer one.
-            let [older, newer] = if view.can_redo {
-                [here, there]
-            } else {
-                [there, here]
-            };
-            let names = names(older.scenario, newer.scenario);
-            Some((names, difference(older, newer, view.common_horizon)))
-        })
-    })
 }
 
 /// The button that goes to the first difference, if this run is the newer one.

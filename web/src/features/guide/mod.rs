@@ -8,6 +8,7 @@ use crate::features::{Feature, Inset, Slot};
 use crate::widgets::fields::forecast::size_warning;
 use crate::widgets::{PageContext, glossed};
 use quorumscope_model::ui::Panel;
+use quorumscope_model::visibility::Fact;
 use yew::prelude::*;
 
 pub(super) struct Entry;
@@ -38,7 +39,7 @@ fn overview(context: &PageContext) -> Html {
     html! {
         <>
             { size_warning(context) }
-            if view.is_global_view() && view.ui.offers(Panel::Faults) { <experiments::Experiments ..context.clone() /> }
+            if view.ui.allows(Fact::GlobalState) && view.ui.offers(Panel::Faults) { <experiments::Experiments ..context.clone() /> }
         </>
     }
 }

@@ -65,8 +65,8 @@ pub(super) fn list(view: &View) -> Html {
     let stage = StageView {
         viewpoint: view
             .ui
-            .selection
-            .viewpoint
+            .visibility()
+            .viewpoint()
             .zip(view.last_received.as_deref()),
         ..StageView::still(view.present.now)
     };

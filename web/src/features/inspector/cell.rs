@@ -11,7 +11,7 @@ use yew::prelude::*;
 
 pub(super) fn cell(context: &PageContext, node: NodeId, slot: u64) -> Html {
     let view = &context.view;
-    let details = view.reader.node_details(node);
+    let details = view.node_details(node).unwrap_or_default();
     let found = details.log.iter().find(|cell| cell.slot == slot);
     let log = Terms::of(view.present.spec).has_log();
     let gone = t!("This node does not hold this entry at the current time.");

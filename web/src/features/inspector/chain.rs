@@ -6,8 +6,6 @@ use quorumscope_core::engine::trace::EventId;
 use quorumscope_core::t;
 use quorumscope_model::action::{Action, Navigation, UiAction};
 use quorumscope_model::narration::narrator::Line;
-use quorumscope_model::run::exercise::reveals_fault;
-use quorumscope_model::run::message_details::votes;
 use quorumscope_model::ui::{Level, Target};
 use yew::prelude::*;
 
@@ -16,14 +14,8 @@ const MAX_CAUSES: usize = 40;
 
 /// The chain of causes of an event, itself first, back to where it began.
 pub(super) fn chain(context: &PageContext, event: EventId) -> Html {
-    let causes = context.view.reader.event_log(|event_log| {
-        let ancestors = event_log.causal_chain(event).take(MAX_CAUSES);
-        ancestors.map(|event| event.id).collect::<Vec<_>>()
-    });
-    let votes = context
-        .view
-        .reader
-        .event_log(|event_log| votes(event_log, event));
+    let causes = context.view.events(|it| it.causes(event, MAX_CAUSES));
+    let votes = context.view.events(|it| it.votes(event));
     html! {
         <>
             <h3 key="why">{ t!("Causal chain: why this happened") }</h3>
@@ -36,14 +28,10 @@ pub(super) fn chain(context: &PageContext, event: EventId) -> Html {
 
 /// Events as a list of steps.
 pub(super) fn events(context: &PageContext, ids: &[EventId]) -> Html {
-    let view = &context.view;
-    let lines = view.reader.event_log(|event_log| {
-        let found = ids.iter().filter_map(|id| event_log.event(*id));
-        let found = found.filter(|event| !(view.ui.mode.hides_faults && reveals_fault(event)));
-        let narrated = found.filter_map(|event| {
-            let narrator = view.narrator().with_log(event_log);
-            narrator.narrate(event, Level::Paper)
-        });
+    let lines = context.view.events(|events| {
+        let narrated = ids
+            .iter()
+            .filter_map(|id| events.narrate(events.get(*id)?, Level::Paper));
         narrated.collect::<Vec<_>>()
     });
     html! { <ol class="chain">{ for lines.iter().map(|line| step(context, line)) }</ol> }

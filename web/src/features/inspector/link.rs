@@ -4,10 +4,12 @@ use super::target_button;
 use crate::widgets::PageContext;
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::network::LinkFaultKind;
-use quorumscope_core::engine::trace::{EventKind, Transit, event_index};
+use quorumscope_core::engine::trace::{EventKind, Transit};
 use quorumscope_core::t;
 use quorumscope_model::action::UiAction;
 use quorumscope_model::ui::Target;
+use quorumscope_model::view::View;
+use quorumscope_model::visibility::Fact;
 use yew::prelude::*;
 
 /// The maximum number of recent messages listed.
@@ -38,13 +40,26 @@ pub(super) fn link(context: &PageContext, from: NodeId, to: NodeId) -> Html {
 /// The faults and the in-flight count of one direction of the link.
 fn direction(context: &PageContext, from: NodeId, to: NodeId) -> Html {
     let view = &context.view;
-    let present = &view.present;
+    let state = state(view, from, to).unwrap_or_else(|| t!("not known").into());
+    html! {
+        <><dt>{ format!("{} → {}", view.short_name(from), view.short_name(to)) }</dt><dd>{ state }</dd></>
+    }
+}
+
+/// The state of one direction in words, unless it is hidden.
+fn state(view: &View, from: NodeId, to: NodeId) -> Option<String> {
+    let (is_severed, count) = view.world_for(Fact::GlobalState, |world| {
+        let mut count = 0;
+        world.in_flight(&mut |it| {
+            count += usize::from((it.transit.from, it.transit.to) == (from, to));
+        });
+        (world.severed(from, to), count)
+    })?;
     let mut faults: Vec<&str> = Vec::new();
-    let hidden = !view.is_global_view();
-    if !hidden && view.reader.severed(from, to) {
+    if is_severed {
         faults.push(t!("link down"));
     }
-    for rule in present.impairments.iter().filter(|_| !hidden) {
+    for rule in &view.present.impairments {
         if rule.joins(from, to) {
             faults.push(match rule.ill {
                 LinkFaultKind::Cut => continue,
@@ -55,37 +70,21 @@ fn direction(context: &PageContext, from: NodeId, to: NodeId) -> Html {
             });
         }
     }
-    let ends = (from, to);
-    let mut count = 0;
-    view.reader.with_world(|world| {
-        world.in_flight(&mut |f| {
-            count += usize::from((f.transit.from, f.transit.to) == ends);
-        });
-    });
-    let state = match faults.as_slice() {
-        _ if hidden => t!("not known").into(),
+    Some(match faults.as_slice() {
         [] => t!("healthy; {count} in flight", count),
         faults => t!(
             "{state}; {count} in flight",
             state = faults.join(", "),
             count
         ),
-    };
-    html! {
-        <><dt>{ format!("{} → {}", view.short_name(from), view.short_name(to)) }</dt><dd>{ state }</dd></>
-    }
+    })
 }
 
 /// The latest messages delivered or dropped on the link.
 fn last(context: &PageContext, a: NodeId, b: NodeId) -> Vec<Transit> {
-    let view = &context.view;
-    view.reader.event_log(|event_log| {
-        let so_far = event_index(&event_log.events, view.present.events);
-        let past = event_log.events[..so_far]
-            .iter()
-            .rev()
-            .take(MAX_SCANNED_EVENTS);
-        past.filter(|event| view.shows(event))
+    context.view.events(|events| {
+        events
+            .recent(MAX_SCANNED_EVENTS)
             .filter_map(|event| match event.what {
                 EventKind::Delivered(transit) | EventKind::Dropped(transit, _) => Some(transit),
                 _ => None,

@@ -14,6 +14,7 @@ use quorumscope_model::narration::narrator::drop_reason;
 use quorumscope_model::run::message_details::MessageDetails;
 use quorumscope_model::text::ms;
 use quorumscope_model::ui::Target;
+use quorumscope_model::visibility::Fact;
 use yew::prelude::*;
 
 /// The selected message, unless the viewpoint node has not seen it.
@@ -22,8 +23,8 @@ pub(super) fn message(context: &PageContext, details: &MessageDetails) -> Html {
     let transit = details.transit;
     if let Some(node) = view
         .ui
-        .selection
-        .viewpoint
+        .visibility()
+        .viewpoint()
         .filter(|node| !is_known_to(details, *node))
     {
         let fields = Fields::new(&view.present.membership).node("node", node);
@@ -38,6 +39,8 @@ pub(super) fn message(context: &PageContext, details: &MessageDetails) -> Html {
     let contents = details.contents.as_ref();
     let body = match (contents, details.lost) {
         (Some(contents), _) => json::readable(view, contents),
+        // That it never left its sender would give the sender away.
+        (None, Some(_)) if !view.ui.allows(Fact::Faults) => Html::default(),
         (None, Some(DropReason::Silent | DropReason::Withheld)) => unsent(context, transit.label),
         (None, _) => {
             html! { <p class="lead">{ t!("It was sent too long ago: its contents are no longer stored.") }</p> }
@@ -112,14 +115,8 @@ fn delivery_status(context: &PageContext, details: &MessageDetails) -> String {
     let transit = details.transit;
     let (sent, to) = (ms(transit.sent), view.present.membership.name(transit.to));
     // The sender does not know whether its message was delivered.
-    let hidden = view.ui.mode.hides_faults && details.lost.is_some();
-    if hidden
-        || view
-            .ui
-            .selection
-            .viewpoint
-            .is_some_and(|node| node == transit.from)
-    {
+    let hidden = !view.ui.allows(Fact::Faults) && details.lost.is_some();
+    if hidden || view.ui.visibility().viewpoint() == Some(transit.from) {
         return t!("Sent at {sent} to {to}.", sent, to);
     }
     if let Some(reason) = details.lost {
@@ -130,11 +127,7 @@ fn delivery_status(context: &PageContext, details: &MessageDetails) -> String {
             reason = drop_reason(reason)
         );
     }
-    let delivered_at = details.arrival.and_then(|id| {
-        let at = |event: &quorumscope_core::engine::trace::Event| event.at;
-        view.reader
-            .event_log(|event_log| event_log.event(id).map(at))
-    });
+    let delivered_at = view.events(|events| Some(events.get(details.arrival?)?.at));
     if let Some(at) = delivered_at {
         return t!(
             "Sent at {sent}, delivered to {to} at {taken}, {later} later.",

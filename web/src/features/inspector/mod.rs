@@ -64,10 +64,13 @@ fn selected(context: &PageContext) -> Html {
     let exists = |node: NodeId| node.index() < view.present.actors.len();
     match view.ui.selection.current {
         Some(Target::Node(which)) if exists(which) => node::node(context, which),
-        Some(Target::Cell(which, sequence)) if exists(which) => match view.ui.selection.viewpoint {
-            Some(viewpoint) if viewpoint != which => node::node(context, which),
-            _ => cell::cell(context, which, sequence),
-        },
+        Some(Target::Cell(which, sequence)) if exists(which) => {
+            if view.ui.visibility().shows_node(which) {
+                cell::cell(context, which, sequence)
+            } else {
+                node::node(context, which)
+            }
+        }
         Some(Target::Link(from, to)) if exists(from) && exists(to) => link::link(context, from, to),
         Some(Target::Message(..)) => match &view.details {
             Some(details) => message::message(context, details),

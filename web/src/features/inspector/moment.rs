@@ -1,32 +1,27 @@
 //! Inspects an event and its causes.
 
-use super::{chain, json, target_button};
+use super::{chain, json, node, target_button};
 use crate::widgets::PageContext;
 use quorumscope_core::engine::trace::EventId;
 use quorumscope_core::export::trace_json;
 use quorumscope_core::t;
 use quorumscope_model::action::Navigation;
-use quorumscope_model::run::exercise::reveals_fault;
 use quorumscope_model::ui::{Level, Target};
+use quorumscope_model::visibility::Fact;
 use yew::prelude::*;
 
 pub(super) fn moment(context: &PageContext, event: EventId) -> Html {
     let view = &context.view;
-    let found = view.reader.event_log(|event_log| {
-        let event = event_log.event(event)?;
-        if view.ui.mode.hides_faults && reveals_fault(event) {
-            return None;
-        }
-        // A program's run may have met more message kinds since the view was built.
-        let spec = view.reader.with_world(|world| world.scenario().spec);
-        let raw = format!("{:#}", trace_json::event(event, spec));
-        let line = view
-            .narrator()
-            .with_log(event_log)
-            .narrate(event, Level::Paper);
-        Some((raw, event.node, line))
+    let found = view.events(|events| {
+        let event = events.get(event)?;
+        let raw = format!("{:#}", trace_json::event(event, view.latest_spec()));
+        Some((raw, event.node, events.narrate(event, Level::Paper)))
     });
     let Some((raw, node, line)) = found else {
+        if !view.ui.allows(Fact::OtherNodes) {
+            // The viewpoint node cannot tell whether it has happened.
+            return node::target_list(context);
+        }
         return html! { <p class="lead">{ t!("That has not happened in this run.") }</p> };
     };
     let (text, why) = line.map_or_else(Default::default, |line| {

@@ -12,6 +12,7 @@ use quorumscope_model::action::{Action, UiAction};
 use quorumscope_model::narration::narrator::cells::{self, Terms};
 use quorumscope_model::text::ms;
 use quorumscope_model::ui::Target;
+use quorumscope_model::visibility::Fact;
 use yew::prelude::*;
 
 /// The template for the last message that the viewpoint node received from another.
@@ -22,7 +23,7 @@ const LAST_RECEIVED: &str = text!(
 
 /// A node's state, or only its last message if another node is the viewpoint.
 pub(super) fn node(context: &PageContext, node: NodeId) -> Html {
-    match context.view.ui.selection.viewpoint {
+    match context.view.ui.visibility().viewpoint() {
         Some(viewpoint) if viewpoint != node => from_viewpoint(context, node, viewpoint),
         _ => full_state(context, node),
     }
@@ -80,9 +81,9 @@ fn from_viewpoint(context: &PageContext, node: NodeId, viewpoint: NodeId) -> Htm
 
 fn full_state(context: &PageContext, node: NodeId) -> Html {
     let view = &context.view;
-    let details = view.reader.node_details(node);
+    let details = view.node_details(node).unwrap_or_default();
     let raw = serde_json::to_string_pretty(&details).unwrap_or_default();
-    let viewpoint = view.ui.selection.viewpoint == Some(node);
+    let viewpoint = view.ui.visibility().viewpoint() == Some(node);
     let seen = Action::Ui(UiAction::Viewpoint((!viewpoint).then_some(node)));
     let read_only = view.ui.mode.embed || view.ui.mode.locked;
     let slots = view.present.spec.words.slot.is_some();
@@ -138,7 +139,9 @@ fn facts(
         (text!("role"), Some(role_name(context, node, summary.leads))),
         (
             text!("state"),
-            (!view.ui.mode.hides_faults).then(|| node_status(context, node)),
+            view.ui
+                .allows(Fact::Faults)
+                .then(|| node_status(context, node)),
         ),
         (
             words.round.unwrap_or_default(),
@@ -235,9 +238,9 @@ fn progress_label(context: &PageContext, node: NodeId, words: Words) -> &'static
 
 /// Describes the node's faults; just "up" when only local knowledge is shown.
 fn node_status(context: &PageContext, node: NodeId) -> String {
-    let actor = context.view.present.actors.get(node.index());
-    let Some(actor) = actor.filter(|_| context.view.ui.selection.viewpoint.is_none()) else {
-        return t!("up").into();
+    let actor = match context.view.present.actors.get(node.index()) {
+        Some(actor) if context.view.ui.allows(Fact::OtherNodes) => actor,
+        _ => return t!("up").into(),
     };
     let condition = actor.status;
     let slow = t!(
@@ -280,10 +283,10 @@ const MAX_LISTED: usize = 60;
 pub(super) fn target_list(context: &PageContext) -> Html {
     let view = &context.view;
     let actors = view.present.actors.iter();
-    let seen = |from: NodeId| view.ui.selection.viewpoint.is_none_or(|node| node == from);
+    let visibility = view.ui.visibility();
     let flights = view.present.flights.iter();
     let listed: Vec<Target> = flights
-        .filter(|flight| seen(flight.transit.from))
+        .filter(|flight| visibility.shows_node(flight.transit.from))
         .take(MAX_LISTED)
         .map(|flight| Target::Message(flight.transit.message, flight.transit.to))
         .collect();

@@ -16,9 +16,12 @@ const MAX_LINES: usize = 200;
 #[component]
 pub(super) fn Console(context: &PageContext) -> Html {
     let (view, chosen) = (&context.view, use_state(|| None::<NodeId>));
-    let (servers, viewpoint) = (view.scenario.cast.servers(), view.ui.selection.viewpoint);
+    let (servers, viewpoint) = (
+        view.scenario.cast.servers(),
+        view.ui.visibility().viewpoint(),
+    );
     let only = viewpoint.or(chosen.filter(|it| it.0 < servers));
-    let mut lines = view.reader.with_world(own::console);
+    let mut lines = view.of_shown_nodes(own::console, |it| it.node);
     lines.retain(|it| only.is_none_or(|node| node == it.node));
     let lines = &lines[lines.len().saturating_sub(MAX_LINES)..];
     let onchange = Callback::from(move |event: Event| {

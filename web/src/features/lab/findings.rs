@@ -9,6 +9,7 @@ use quorumscope_core::engine::model::programmable::{Diagnosis, diagnose};
 use quorumscope_core::systems::{self, own::ProgramError};
 use quorumscope_core::t;
 use quorumscope_model::text::ms;
+use quorumscope_model::visibility::Fact;
 use yew::prelude::*;
 
 pub(super) fn error(
@@ -49,7 +50,9 @@ impl Violations {
         for (property, status) in view.present.properties.iter().enumerate() {
             if let Some(witness) = status.witnesses.first()
                 && self.0.iter().all(|it| it.property != property)
-                && let Some(diagnosis) = view.reader.with_world(|it| diagnose(it, property))
+                && let Some(diagnosis) = view
+                    .world_for(Fact::GlobalState, |it| diagnose(it, property))
+                    .flatten()
             {
                 let witness = witness.clone();
                 self.0.push(Violation {
@@ -94,7 +97,7 @@ pub(super) fn idle_traitors(context: &PageContext) -> Html {
     let script = (0..).zip(&view.scenario.script).filter(|_| view.is_over());
     let attacks = script.filter(|(_, action)| action.fault.name == "corrupt");
     let notes = attacks.filter_map(|(index, action)| {
-        let why = view.reader.with_world(|world| warning(world, index))?;
+        let why = view.world_for(Fact::GlobalState, |world| warning(world, index))??;
         let node = view.short_name(action.args.fixed_node("node")?);
         Some(html! { <p class="lab-idle"><b>{ node }</b>{ " " }{ why }</p> })
     });

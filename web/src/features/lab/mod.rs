@@ -29,6 +29,7 @@ use quorumscope_model::action::{Change, Navigation};
 use quorumscope_model::edit::program_drafts::{Draft, Drafts, Files, fingerprint};
 use quorumscope_model::state::Controller;
 use quorumscope_model::study::CourseAction;
+use quorumscope_model::visibility::Fact;
 use std::rc::Rc;
 use wasm_bindgen::JsValue;
 use yew::html::Scope;
@@ -151,7 +152,7 @@ impl Component for Lab {
     fn changed(&mut self, ctx: &Context<Self>, old: &PageContext) -> bool {
         self.context = ctx.props().clone();
         self.follow_given();
-        if !self.context.view.reader.ptr_eq(&old.view.reader) {
+        if !self.context.view.has_same_run(&old.view) {
             (self.error, self.violations) = Default::default();
             self.follow_program();
             self.show_file();
@@ -259,7 +260,7 @@ impl Component for Lab {
                 }
                 <div class="lab-findings" aria-live="polite">
                     { for self.refusal.as_deref().into_iter().chain(unsaved).map(|text| html! { <p role="alert">{ text }</p> }) }
-                    if context.view.is_global_view() {
+                    if context.view.ui.allows(Fact::GlobalState) {
                         if let Some(error) = &self.error { { findings::error(context, error, link.callback(|_| Message::GoToError)) } }
                         { self.violations.view(context) }
                         { findings::idle_traitors(context) }
@@ -305,7 +306,7 @@ impl Lab {
     fn follow_findings(&mut self) {
         self.violations.follow(&self.context);
         if self.error.is_none() {
-            let errors = self.context.view.reader.with_world(own::errors);
+            let errors = self.context.view.of_shown_nodes(own::errors, |it| it.node);
             self.error = errors.into_iter().min_by_key(|it| it.at);
             if self.error.is_some() {
                 self.mark_error();

@@ -14,6 +14,7 @@ use quorumscope_model::narration::narrator::cells::Terms;
 use quorumscope_model::run::present::Actor;
 use quorumscope_model::text::capital;
 use quorumscope_model::ui::{BottomPanel, Panel, Target};
+use quorumscope_model::visibility::Fact;
 use yew::prelude::*;
 
 pub(super) struct Entry;
@@ -139,8 +140,8 @@ fn cell_button(context: &PageContext, actor: &Actor, column: &Column, cell: &Tab
         act.emit(Action::Ui(UiAction::Select(Some(target))));
         act.emit(Action::Ui(UiAction::OpenPanel(Panel::Inspect)));
     });
-    let honest = actor.status.honest || view.ui.selection.viewpoint.is_some();
-    let honest = honest && !view.ui.mode.hides_faults;
+    let honest = actor.status.honest || !view.ui.allows(Fact::OtherNodes);
+    let honest = honest && view.ui.allows(Fact::Faults);
     let conflict_class = match column.disagreement {
         Disagreement::Conflict if honest && cell.is_decided() => Some("clash"),
         Disagreement::Proposals if honest => Some("differs"),

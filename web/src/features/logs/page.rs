@@ -6,6 +6,7 @@ use quorumscope_core::t;
 use quorumscope_model::narration::narrator::cells::{self, Terms};
 use quorumscope_model::run::present::Actor;
 use quorumscope_model::view::View;
+use quorumscope_model::visibility::Fact;
 
 /// How many slots are shown at once.
 pub(super) const COLUMNS: u64 = 12;
@@ -120,7 +121,7 @@ fn sorted_servers(view: &View) -> Vec<(u64, &Actor)> {
     let mut lags = view.present.lags();
     lags.resize(servers.len(), 0);
     let mut all: Vec<(u64, &Actor)> = lags.into_iter().zip(servers).collect();
-    if view.ui.bottom.sort_by_lag && view.ui.selection.viewpoint.is_none() {
+    if view.ui.bottom.sort_by_lag && view.ui.allows(Fact::OtherNodes) {
         all.sort_by_key(|(lag, _)| std::cmp::Reverse(*lag));
     }
     all
@@ -140,7 +141,7 @@ fn visible_rows<T>(servers: &[T], row: usize) -> (usize, &[T]) {
 
 /// The violations between nodes in these slots, including nodes whose rows are not rendered.
 fn violations(view: &View, first: u64, last: u64) -> Vec<(u64, String)> {
-    if view.ui.selection.viewpoint.is_some() {
+    if !view.ui.allows(Fact::OtherNodes) {
         return Vec::new();
     }
     let properties = view.present.properties.iter();
@@ -188,22 +189,14 @@ fn row<'a>(view: &View, actor: &'a Actor, lag: u64, (first, last): (u64, u64)) -
         state: String::new(),
         cells: Vec::new(),
     };
-    if view
-        .ui
-        .selection
-        .viewpoint
-        .is_some_and(|node| node != actor.id)
-    {
+    let Some(details) = view.node_details(actor.id) else {
         row.state = t!("not seen").into();
         return row;
-    }
+    };
     row.state = state(view, actor, lag);
     let spec = view.present.spec;
-    view.reader.event_log(|event_log| {
-        let executed = event_log.executed.get(actor.id.index());
-        let executed = executed.map_or(&[] as &[_], Vec::as_slice);
-        let so_far = executed.partition_point(|entry| entry.at <= view.present.now);
-        let shown = executed[..so_far].iter().rev();
+    view.executed(actor.id, |executed| {
+        let shown = executed.iter().rev();
         for entry in shown.take_while(|entry| entry.sequence >= first) {
             // A slot re-executed after state loss appears twice; the newest entry wins.
             if entry.sequence <= last && row.get(entry.sequence).is_none() {
@@ -218,7 +211,7 @@ fn row<'a>(view: &View, actor: &'a Actor, lag: u64, (first, last): (u64, u64)) -
             }
         }
     });
-    for cell in view.reader.node_details(actor.id).log {
+    for cell in details.log {
         if (first..=last).contains(&cell.slot) {
             row.set(cell.slot, table_cell(view, cell));
         }
@@ -229,7 +222,7 @@ fn row<'a>(view: &View, actor: &'a Actor, lag: u64, (first, last): (u64, u64)) -
 /// A node's status label: its round, fault and lag.
 fn state(view: &View, actor: &Actor, lag: u64) -> String {
     let condition = actor.status;
-    let byzantine = !condition.honest && view.ui.selection.viewpoint.is_none();
+    let byzantine = !condition.honest && view.ui.allows(Fact::OtherNodes);
     let fault = match () {
         () if !condition.up => t!("crashed"),
         () if byzantine => t!("Byzantine"),

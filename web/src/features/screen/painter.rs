@@ -5,8 +5,8 @@ use crate::browser::theme::Theme;
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_model::geometry::rect;
-use quorumscope_model::run::plain::{SecondRun, flights};
-use quorumscope_model::run::present::{Present, RunReader};
+use quorumscope_model::run::plain::{PlainRun, SecondRun};
+use quorumscope_model::run::present::Present;
 use quorumscope_model::scene::Scene;
 use quorumscope_model::scene::plain::draw;
 use quorumscope_model::state::State;
@@ -22,7 +22,7 @@ thread_local! {
 }
 
 /// The screen's second run at an instant, if it shows two.
-pub(super) fn second_run(runs: &StepRuns, now: Time) -> Option<(RunReader, Present)> {
+pub(super) fn second_run(runs: &StepRuns, now: Time) -> Option<(PlainRun, Present)> {
     let scenario = runs.screen.second.as_ref()?;
     Some(SECOND.with_borrow_mut(|it| it.at(scenario, now)))
 }
@@ -58,26 +58,23 @@ fn scene(state: &State, theme: &Theme, canvas: &NodeRef) -> Option<Scene> {
     let (study, session) = (state.ui.place.study.as_ref()?, &state.track.session);
     let is_playing = matches!(study.phase, Phase::Running(_)) && state.playback.playing;
     let confer = !state.ui.screen()?.details.is_empty();
-    let picture = |area: &Element, reader: &RunReader, present: &Present| {
+    let picture = |area: &Element, run: &PlainRun, present: &Present| {
         let card = |node: NodeId| {
             let found = area.query_selector(&format!("[data-node='{}']", node.0));
             Some((node, bounds(&found.ok()??)))
         };
         let cards: Vec<_> = present.actors.iter().filter_map(|it| card(it.id)).collect();
-        let flights = match is_playing {
-            true => reader.with_world(|it| flights(it, present, session.now().0)),
-            false => Vec::new(),
+        let flights = if is_playing {
+            run.flights(present, session.now())
+        } else {
+            Vec::new()
         };
         draw(&cards, &flights, bounds(area).bottom(), confer)
     };
     let first = stage.query_selector(".screen-run").ok()?.unwrap_or(stage);
-    let mut scene = picture(&first, &session.reader(), &state.track.present);
-    if let Some((reader, present)) = second_run(&study.runs, session.now()) {
-        scene.append(&mut picture(
-            &first.next_element_sibling()?,
-            &reader,
-            &present,
-        ));
+    let mut scene = picture(&first, &PlainRun::of(session), &state.track.present);
+    if let Some((run, present)) = second_run(&study.runs, session.now()) {
+        scene.append(&mut picture(&first.next_element_sibling()?, &run, &present));
     }
     Some(scene)
 }

@@ -7,8 +7,8 @@ use crate::widgets::node_label::node_label;
 use crate::widgets::tell::tell;
 use quorumscope_core::t;
 use quorumscope_model::narration::stage::describe;
-use quorumscope_model::run::plain::{self, Card, Request, Votes};
-use quorumscope_model::run::present::{Present, RunReader};
+use quorumscope_model::run::plain::{Card, PlainRun, Request, Votes};
+use quorumscope_model::run::present::Present;
 use quorumscope_model::study::{CourseAction, Phase};
 use yew::prelude::*;
 
@@ -28,10 +28,9 @@ pub(super) fn stage(page: &Page<'_>, is_busy: bool) -> Html {
         return ordinary(page);
     }
     let has_begun = matches!(page.study.phase, Phase::Running(_) | Phase::Explained(_));
-    let cards = |reader: &RunReader, present: &Present| {
-        reader.with_world(|it| plain::cards(it, present, &page.screen.details, has_begun))
-    };
-    let first = cards(&view.reader, &view.present);
+    let cards =
+        |run: &PlainRun, present: &Present| run.cards(present, &page.screen.details, has_begun);
+    let first = cards(&view.plain_run(), &view.present);
     let all = || first.iter().flatten();
     let has_lies = all().any(|it| it.is_traitor) && all().any(|it| it.votes.is_some());
     let addressed = runs.given.as_ref().map(|it| page.screen.addressed(it));
@@ -39,14 +38,14 @@ pub(super) fn stage(page: &Page<'_>, is_busy: bool) -> Html {
     let message = |card: &Card| {
         let bit = addressed.iter().position(|it| *it == card.node)?;
         let client = runs.choice >> bit & 1;
-        let request = (view.reader).with_world(|it| Request::of_client(client, it, &view.present));
+        let request = view.plain_run().request(client, &view.present);
         let class = classes!(look(&request), is_busy.then_some("sent"));
         let onclick = page.act(CourseAction::Prepare(runs.choice ^ 1 << bit));
         Some(tell(&card.name, &request.name, class, onclick))
     };
     let mut shown = rows(&first, &view.present, &message);
-    if let Some((reader, present)) = painter::second_run(runs, view.present.now) {
-        let second = cards(&reader, &present);
+    if let Some((run, present)) = painter::second_run(runs, view.present.now) {
+        let second = cards(&run, &present);
         columns = columns.max(second[1].len());
         let both = [shown, rows(&second, &present, &|_| None)]
             .into_iter()

@@ -4,6 +4,7 @@ use crate::widgets::PageContext;
 use quorumscope_core::analysis::metric::{Metric, THROUGHPUT, throughput_caveat};
 use quorumscope_core::engine::text::language::numeral;
 use quorumscope_core::{systems, t};
+use quorumscope_model::visibility::Fact;
 use yew::prelude::*;
 
 /// A row for each metric: its name, what it means, its value at this instant.
@@ -34,10 +35,10 @@ fn row(context: &PageContext, metric: &'static Metric) -> Html {
 /// traitors, so a node's local view and an exercise have none.
 fn value(context: &PageContext, metric: &Metric) -> Html {
     let view = &context.view;
-    if !view.is_global_view() {
+    let Some(measured) = view.world_for(Fact::GlobalState, metric.measure) else {
         return html! { <span class="none">{ t!("not known") }</span> };
-    }
-    match view.reader.with_world(metric.measure) {
+    };
+    match measured {
         Some(value) => {
             html! { <><b>{ numeral(&metric.unit.shown(value)) }</b><span class="unit">{ metric.unit.sign() }</span></> }
         }

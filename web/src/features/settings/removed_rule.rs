@@ -9,6 +9,7 @@ use quorumscope_core::systems::removable_rules;
 use quorumscope_core::t;
 use quorumscope_model::action::UiAction;
 use quorumscope_model::edit::rules;
+use quorumscope_model::visibility::Fact;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
@@ -17,7 +18,7 @@ use yew::prelude::*;
 pub(super) fn field(context: &PageContext, parameter: &'static Parameter) -> Html {
     let scenario = &context.view.scenario;
     let (spec, all) = (scenario.spec, removable_rules(scenario.spec.name));
-    if all.is_empty() || context.view.ui.mode.hides_faults {
+    if all.is_empty() || !context.view.ui.allows(Fact::Faults) {
         return Html::default();
     }
     let names = std::iter::once(NONE).chain(all.iter().map(|rule| rule.name));

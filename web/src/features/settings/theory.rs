@@ -11,13 +11,14 @@ use quorumscope_model::action::UiAction;
 use quorumscope_model::edit::setup::Field;
 use quorumscope_model::ui::Dialog;
 use quorumscope_model::view::View;
+use quorumscope_model::visibility::Fact;
 use yew::prelude::*;
 
 /// A table of each property's theoretical guarantee and its status in this run.
 pub(super) fn theory(context: &PageContext) -> Html {
     let view = &context.view;
-    let assumptions = view.reader.assumptions();
-    let verdicts = view.reader.with_world(verdicts);
+    let assumptions = view.world_for(Fact::Faults, FaultAssumptions::of);
+    let verdicts = view.world_for(Fact::Faults, verdicts).unwrap_or_default();
     let formula = view.scenario.quorums().map(|votes| {
         t!(
             "n = {n} tolerates f = {f} · quorum {quorum}",
@@ -27,7 +28,8 @@ pub(super) fn theory(context: &PageContext) -> Html {
         )
     });
     let now = view
-        .is_global_view()
+        .ui
+        .allows(Fact::GlobalState)
         .then(|| view.present.byzantine_count());
     let central = Field::first(view.scenario.spec).contains(&Field::Byzantine);
     let search = Dialog::Counterexample { searches: true };
@@ -45,7 +47,7 @@ pub(super) fn theory(context: &PageContext) -> Html {
                     { for view.present.properties.iter().zip(verdicts).map(|(state, verdict)| row(view, state, verdict)) }
                 </tbody>
             </table>
-            if !view.ui.mode.hides_faults { { warning(&assumptions) } }
+            if let Some(assumptions) = assumptions { { warning(&assumptions) } }
         </section>
     }
 }
@@ -94,9 +96,10 @@ fn with_reason(property: &str, why: String, verdict: Html) -> Html {
 
 /// Hides the verdict in a node's local view.
 fn unless_local_view(view: &View, shown: Html) -> Html {
-    match view.ui.selection.viewpoint {
-        Some(_) => verdict(None, t!("not known"), ""),
-        None => shown,
+    if view.ui.allows(Fact::OtherNodes) {
+        shown
+    } else {
+        verdict(None, t!("not known"), "")
     }
 }
 

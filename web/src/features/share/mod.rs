@@ -20,6 +20,7 @@ use quorumscope_model::address::share::{self, Format};
 use quorumscope_model::study::Study;
 use quorumscope_model::ui::{Dialog, EditorStart};
 use quorumscope_model::view::View;
+use quorumscope_model::visibility::Fact;
 use std::rc::Rc;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
@@ -87,8 +88,8 @@ fn offers_run_alone(view: &View) -> bool {
     let has_run =
         |study: &Study| study.runs.given.is_some() && study.step().is_some_and(|it| !it.withheld);
     view.ui.place.study.as_ref().is_some_and(has_run)
-        && !view.ui.mode.is_exercise()
-        && !view.ui.hides_future()
+        && view.ui.allows(Fact::Script)
+        && view.ui.allows(Fact::Future)
 }
 
 /// The link with the selected options, or why there is none; empty while the dialog is closed.

@@ -11,9 +11,7 @@ pub(crate) fn headline(context: &PageContext) -> Html {
     if !view.ui.mode.hidden.contains(&"stage") {
         return html! { <div hidden=true></div> };
     }
-    let headline = view.reader.with_world(|world| world.visuals().headline());
-    // Figures are global state: no node knows them, and they would give an exercise away.
-    let figures = headline.figures.iter().filter(|_| view.is_global_view());
+    let headline = view.headline();
     let figure = |Figure { label, value }: &Figure| {
         let bad = (value.tone == Tone::Bad).then_some("bad");
         html! { <div class={classes!(bad)}><dt>{ label }</dt><dd>{ &value.full }</dd></div> }
@@ -21,7 +19,7 @@ pub(crate) fn headline(context: &PageContext) -> Html {
     html! {
         <div class="headline">
             <h2>{ &headline.title.full }</h2>
-            <dl>{ for figures.map(figure) }</dl>
+            <dl>{ for headline.figures.iter().map(figure) }</dl>
         </div>
     }
 }

@@ -10,6 +10,7 @@ use quorumscope_core::t;
 use quorumscope_model::action::commands::{self, Command};
 use quorumscope_model::ui::Panel;
 use quorumscope_model::view::View;
+use quorumscope_model::visibility::Fact;
 use yew::prelude::*;
 
 /// The side panel. It is marked as busy while any feature that the page needs `is_loading`.
@@ -47,7 +48,7 @@ fn introduction(view: &View) -> Html {
     };
     let preset = view
         .preset
-        .filter(|it| view.is_global_view() && is_chosen(it.name));
+        .filter(|it| view.ui.allows(Fact::GlobalState) && is_chosen(it.name));
     let (title, text) = preset.map_or((spec.title, t(spec.asks).into()), |it| {
         (it.title, gloss(t(it.watch)))
     });

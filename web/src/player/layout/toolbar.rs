@@ -15,7 +15,11 @@ pub(crate) fn toolbar(context: &PageContext) -> Html {
 fn local_knowledge(context: &PageContext) -> Html {
     // The audit's panel names the viewpoint itself.
     let ui = &context.view.ui;
-    let viewpoint = ui.selection.viewpoint.filter(|_| !ui.mode.audits);
+    let viewpoint = if ui.visibility().shows_audit() {
+        None
+    } else {
+        ui.visibility().viewpoint()
+    };
     let text = viewpoint.map(|node| {
         let node = context.view.present.membership.name(node);
         t!("Local knowledge of {node}", node)

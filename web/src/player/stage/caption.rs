@@ -16,6 +16,7 @@ use quorumscope_model::narration::ongoing;
 use quorumscope_model::run::delay::sampled_mean;
 use quorumscope_model::run::phases::Progress;
 use quorumscope_model::view::View;
+use quorumscope_model::visibility::Fact;
 use yew::prelude::*;
 
 /// The caption.
@@ -109,23 +110,23 @@ fn current(view: &View) -> Option<String> {
     const DELAYS: u64 = 4;
     let (line, present) = (view.caption.as_deref()?, &view.present);
     let is_old = present.now.since(line.last.1).0 > DELAYS * sampled_mean(&view.scenario.latency).0;
-    if !is_old || view.clock.playing || line.members.is_empty() || !view.is_global_view() {
+    if !is_old
+        || view.clock.playing
+        || line.members.is_empty()
+        || !view.ui.allows(Fact::GlobalState)
+    {
         return None;
     }
-    let timeout = || {
-        view.reader
-            .event_log(|log| ongoing::next_timeout(log, present))
-    };
-    ongoing::in_flight(present).or_else(|| timeout().filter(|_| !view.ui.hides_future()))
+    let timeout = || view.world(|it| ongoing::next_timeout(it.event_log(), present))?;
+    ongoing::in_flight(present).or_else(timeout)
 }
 
 /// Describes the stall that ended the run, if any; only in the global view.
 fn stalled(view: &View) -> Option<String> {
-    let open = view.is_over() && !view.ui.hides_future() && view.is_global_view();
-    Some(
-        open.then(|| view.reader.with_world(stall_so_far))??
-            .description(),
-    )
+    if !view.is_over() {
+        return None;
+    }
+    Some(view.world(stall_so_far)??.description())
 }
 
 /// The caption before the first event.

@@ -6,7 +6,6 @@ use crate::widgets::PageContext;
 use quorumscope_core::engine::model::protocol::Kind;
 use quorumscope_core::engine::model::spec::Spec;
 use quorumscope_core::{systems, t};
-use quorumscope_model::run::knowledge::kinds_seen;
 use quorumscope_model::run::present::Present;
 use web_sys::Element;
 use yew::prelude::*;
@@ -56,9 +55,11 @@ impl Entry {
 
 /// The message types to list, in protocol order. Counts are hidden in a node's local view.
 fn entries(context: &PageContext, present: &Present, second: bool) -> Vec<Entry> {
-    let viewpoint = context.view.ui.selection.viewpoint.filter(|_| !second);
-    let reader = &context.view.reader;
-    let seen = viewpoint.map(|node| reader.event_log(|run| kinds_seen(run, present, node)));
+    let seen = if second {
+        None
+    } else {
+        context.view.kinds_seen()
+    };
     let mut all = Vec::new();
     for (index, kind) in present.kinds.iter().enumerate() {
         let sent = present.stats.sent.get(index).copied().unwrap_or(0);

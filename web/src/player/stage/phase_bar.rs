@@ -10,6 +10,7 @@ use quorumscope_core::t;
 use quorumscope_model::action::Navigation;
 use quorumscope_model::run::delay::sampled_mean;
 use quorumscope_model::run::phases::{PhaseState, Progress};
+use quorumscope_model::visibility::Fact;
 use yew::prelude::*;
 
 /// The bar. Side by side, each run has its verdict under its own stage.
@@ -22,7 +23,7 @@ pub(crate) fn phase_bar(context: &PageContext) -> Html {
                 <ol aria-label={t!("Phases")}>{ for view.phases.iter().map(|state| phase(context, state)) }</ol>
             }
             { legend::legend(context) }
-            if view.comparison.is_none() && view.ui.selection.viewpoint.is_none() { { verdict(context, view.verdict(), true) } }
+            if view.comparison.is_none() && view.ui.allows(Fact::OtherNodes) { { verdict(context, view.verdict(), true) } }
         </div>
     }
 }

@@ -26,9 +26,9 @@ pub(crate) fn ring(
     let cutting = view.ui.tools.partitioning;
     html! {
         <section class={classes!("stage", cutting.then_some("cutting"), view.ui.tools.menu.map(|_| "asks"))} aria-label={t!("Stage")}>
-            <canvas ref={canvas.clone()} data-picture="ring" role="img" aria-label={describe(&view.present, view.ui.selection.viewpoint)}></canvas>
+            <canvas ref={canvas.clone()} data-picture="ring" role="img" aria-label={describe(&view.present, view.ui.visibility().viewpoint())}></canvas>
             { buttons(context, controls) }
-            <p class="visually-hidden figures">{ headline(&view.present, view.ui.selection.viewpoint) }</p>
+            <p class="visually-hidden figures">{ headline(&view.present, view.ui.visibility().viewpoint()) }</p>
             { overlay }
         </section>
     }

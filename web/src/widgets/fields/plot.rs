@@ -4,6 +4,7 @@ use crate::widgets::PageContext;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_model::action::UiAction;
 use quorumscope_model::ui::{Dialog, SweepRequest};
+use quorumscope_model::visibility::Fact;
 use serde_json::json;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -20,7 +21,7 @@ pub(crate) fn prepared(
     prepare: impl Fn(&Scenario) -> (Scenario, String) + 'static,
 ) -> Option<Callback<MouseEvent>> {
     let (act, view) = (context.act.clone(), Rc::clone(&context.view));
-    let is_offered = view.ui.may_open(Dialog::Sweep) && !view.ui.hides_future();
+    let is_offered = view.ui.may_open(Dialog::Sweep) && view.ui.allows(Fact::Future);
     is_offered.then(|| {
         Callback::from(move |_| {
             let (scenario, path) = prepare(&view.scenario);

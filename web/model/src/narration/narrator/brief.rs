@@ -7,6 +7,7 @@ use super::{Line, Narrator, Tone};
 use crate::run::phases::Stretch;
 use crate::run::votes::{Ballots, cast, stated};
 use crate::ui::Level;
+use crate::visibility::Fact;
 use quorumscope_core::analysis::overview::Speech;
 use quorumscope_core::engine::model::protocol::{Claim, NodeId};
 use quorumscope_core::engine::text::template::{Arg, Fields, Rendered, capital, list, say};
@@ -204,7 +205,8 @@ impl Narrator<'_> {
     ) -> (Topic, String) {
         let spec = self.scenario.spec;
         let own = spec.mask_of(stretch.brief.names);
-        let is_known = |it: &&Event| !viewer.hides_future || it.id < world.events();
+        let is_known =
+            |it: &&Event| viewer.visibility.allows(Fact::Future) || it.id < world.events();
         let (earlier, later) = self
             .events()
             .split_at(event_index(self.events(), stretch.event));

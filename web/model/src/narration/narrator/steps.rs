@@ -6,13 +6,11 @@
 use super::brief::LIE;
 use super::{Line, Narrator, Tone};
 use crate::run::delay::sampled_mean;
-use crate::run::exercise::reveals_fault;
-use crate::run::knowledge::can_observe;
 use crate::run::phases::{Phases, Stretch};
 use crate::run::present::Present;
 use crate::ui::Level;
+use crate::visibility::{Fact, Visibility};
 use quorumscope_core::engine::base::time::{Span, Time};
-use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::trace::{Event, EventId, EventKind, event_index};
 use quorumscope_core::engine::world::World;
 use quorumscope_core::t;
@@ -31,18 +29,14 @@ const LOOK_AHEAD: EventId = 10_000;
 /// What captions may tell, and how quickly they may change.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) struct Viewer {
-    pub(crate) viewpoint: Option<NodeId>,
-    pub(crate) hides_faults: bool,
-    pub(crate) hides_future: bool,
-    pub(crate) has_phases: bool,
+    pub(crate) visibility: Visibility,
     /// For how long a step is safe from a repeated one.
     pub(crate) dwell: Span,
 }
 
 impl Viewer {
     pub(crate) fn sees(&self, event: &Event) -> bool {
-        self.viewpoint.is_none_or(|node| can_observe(event, node))
-            && !(self.hides_faults && reveals_fault(event))
+        self.visibility.shows_once_past(event)
     }
 
     /// A caption that lasts less than this would only flicker.
@@ -50,8 +44,8 @@ impl Viewer {
         Span(self.dwell.0 / 2)
     }
 
-    pub(super) const fn knows_traitors(&self) -> bool {
-        self.viewpoint.is_none() && !self.hides_faults
+    pub(super) fn knows_traitors(&self) -> bool {
+        self.visibility.allows(Fact::GlobalState)
     }
 }
 
@@ -124,7 +118,11 @@ impl Steps {
         viewer: Viewer,
     ) -> Caption {
         let none = Phases::default();
-        let phases = if viewer.has_phases { phases } else { &none };
+        let phases = if viewer.visibility.allows(Fact::GlobalState) {
+            phases
+        } else {
+            &none
+        };
         let now = present.now;
         self.update(narrator, &phases.stretches, viewer, present.events);
         let begun = self

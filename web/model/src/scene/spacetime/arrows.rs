@@ -8,6 +8,7 @@ use crate::geometry::{Point, at};
 use crate::run::colours;
 use crate::scene::shapes::{COLOURS, colour, star};
 use crate::ui::Target;
+use crate::visibility::Fact;
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::trace::DropReason;
 
@@ -51,7 +52,7 @@ fn hue(figure: &Figure<'_>, arrow: &Arrow) -> u8 {
     let conflict = sources
         .present
         .board
-        .conflict_for(sources.viewpoint.is_some());
+        .conflict_for(!sources.visibility.allows(Fact::OtherNodes));
     colour(
         colours::of_message(
             (sources.scenario, sources.event_log),
@@ -118,8 +119,8 @@ fn draw_arrow(scene: &mut Scene, figure: &Figure<'_>, arrow: &Arrow, opacity: Op
 
 /// Whether a message's arrival is visible.
 fn arrives(sources: &Sources<'_>, arrow: &Arrow) -> bool {
-    let hidden = sources.viewpoint == Some(arrow.transit.from)
-        || arrow.lost.is_some() && sources.hides_faults;
+    let hidden = sources.visibility.viewpoint() == Some(arrow.transit.from)
+        || arrow.lost.is_some() && !sources.visibility.allows(Fact::Faults);
     arrow.arrival <= sources.now && !hidden
 }
 
@@ -144,10 +145,12 @@ fn endpoints(figure: &Figure<'_>, arrow: &Arrow) -> Option<(Point, Point)> {
     if to.x < grid.left() || from.x > grid.size.0 {
         return None;
     }
-    let (from, to) = match figure.sources.viewpoint {
+    let (from, to) = match figure.sources.visibility.viewpoint() {
         Some(node) if arrow.transit.from == node => (from, from.lerp(to, STUB)),
         Some(_) => (to.lerp(from, STUB), to),
-        None if arrow.lost.is_some() && figure.sources.hides_faults => (from, from.lerp(to, STUB)),
+        None if arrow.lost.is_some() && !figure.sources.visibility.allows(Fact::Faults) => {
+            (from, from.lerp(to, STUB))
+        }
         None => (from, to),
     };
     Some((clip(from, to, grid.left()), to))

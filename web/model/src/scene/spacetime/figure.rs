@@ -2,9 +2,8 @@
 
 use super::super::Scene;
 use super::{Grid, Sources, arrows, bands, markers};
-use crate::run::exercise::reveals_fault;
-use crate::run::knowledge::can_observe;
 use crate::run::marks::{sample, stride};
+use crate::visibility::Fact;
 use quorumscope_core::analysis::space_time::{self, Kind, Marker};
 use quorumscope_core::engine::base::time::{Span, Time};
 use quorumscope_core::engine::model::protocol::NodeId;
@@ -84,7 +83,9 @@ impl<'a> Figure<'a> {
             markers: Vec::new(),
             stride: 1,
         };
-        if let Some(ghost) = sources.ghost.filter(|_| sources.viewpoint.is_none()) {
+        if let Some(ghost) = sources.ghost
+            && sources.visibility.allows(Fact::Outcome)
+        {
             figure.add_ghost(ghost);
         }
         figure.add_deliveries();
@@ -139,15 +140,15 @@ impl<'a> Figure<'a> {
 
     /// An event's opacity; `None` if it is hidden.
     fn alpha(&self, event: &Event) -> Option<f32> {
-        match event.id < self.sources.present.events {
-            true => Some(1.0),
-            // Future events are shown only in the global view, and only if no lesson or exercise
-            // hides them.
-            false => {
-                let shown = self.sources.shows_faults() && !self.sources.hides_future;
-                shown.then_some(FUTURE_ALPHA)
-            }
+        if event.id < self.sources.present.events {
+            return Some(1.0);
         }
+        self.shows(event).then_some(FUTURE_ALPHA)
+    }
+
+    fn shows(&self, event: &Event) -> bool {
+        let happened = self.sources.present.events;
+        self.sources.visibility.shows_event(event, happened)
     }
 
     /// Whether only the messages that changed their recipient are drawn. In a large population, the
@@ -157,13 +158,13 @@ impl<'a> Figure<'a> {
         let Sources {
             present,
             exhibits,
-            viewpoint,
+            visibility,
             ..
         } = self.sources;
         present.board.is_field()
             && present.actors.len() > MAX_NODES
             && exhibits.is_empty()
-            && viewpoint.is_none()
+            && visibility.allows(Fact::OtherNodes)
     }
 
     /// Adds the message that led to each marked step.
@@ -230,16 +231,11 @@ impl<'a> Figure<'a> {
             let Some(alpha) = self.alpha(event) else {
                 continue;
             };
-            let visible = self
-                .sources
-                .viewpoint
-                .is_none_or(|node| can_observe(event, node));
-            let visible = visible && !(self.sources.hides_faults && reveals_fault(event));
-            let visible = visible && !self.is_trigger(event);
+            let visible = self.shows(event) && !self.is_trigger(event);
             if let Some(arrow) = self.visible_arrow(event) {
                 self.add_arrow(arrow.transit, arrow.ended, (arrow.lost, true), alpha);
-            } else if let Some(marker) =
-                Marker::of(event, self.sources.scenario).filter(|_| visible)
+            } else if let Some(marker) = Marker::of(event, self.sources.scenario)
+                && visible
             {
                 self.markers.push(LaneMarker {
                     marker,
@@ -267,8 +263,8 @@ impl<'a> Figure<'a> {
             let (x, is_past) = (self.grid.x(at), at <= sources.now);
             // A click on the marker selects the last event by then.
             let event = events[..events.partition_point(|event| event.at <= at)].last();
-            let is_shown =
-                (x - last_x).abs() >= MIN_VIOLATION_GAP && (is_past || !sources.hides_future);
+            let is_shown = (x - last_x).abs() >= MIN_VIOLATION_GAP
+                && (is_past || sources.visibility.allows(Fact::Future));
             if let Some(event) = event.filter(|_| is_shown) {
                 last_x = x;
                 self.markers.push(LaneMarker {
@@ -306,7 +302,7 @@ impl<'a> Figure<'a> {
         let arrow = space_time::Arrow::of(event)?;
         // An exercise hides messages that were withheld.
         let withheld = matches!(arrow.lost, Some(DropReason::Silent | DropReason::Withheld));
-        (!self.sources.hides_faults || !withheld).then_some(arrow)
+        (self.sources.visibility.allows(Fact::Faults) || !withheld).then_some(arrow)
     }
 
     /// Adds in-flight messages, sampled if there are many; or else the news.
@@ -341,7 +337,7 @@ impl<'a> Figure<'a> {
     ) {
         let delivered = ended && lost.is_none();
         let known_to = |node: NodeId| transit.from == node || transit.to == node && delivered;
-        if self.sources.viewpoint.is_none_or(known_to) {
+        if self.sources.visibility.viewpoint().is_none_or(known_to) {
             self.arrows.push(Arrow {
                 transit,
                 arrival,

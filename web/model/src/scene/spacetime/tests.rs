@@ -53,9 +53,7 @@ fn with_exhibits(
                 event: selected.map(|event| (event.id, event.at)),
                 ..Focus::default()
             },
-            viewpoint: None,
-            hides_faults: false,
-            hides_future: false,
+            visibility: Visibility::default(),
         };
         spacetime(&sources, Window::following(ms as f64 * 2e3), size)
     })

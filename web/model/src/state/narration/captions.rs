@@ -8,6 +8,7 @@ use crate::narration::narrator::{Line, Narrator, Tone};
 use crate::run::playback::Wait;
 use crate::state::{Controller, Signal, State};
 use crate::ui::Level;
+use crate::visibility::Fact;
 use quorumscope_core::engine::base::time::{Span, Time};
 use quorumscope_core::engine::trace::Event;
 use quorumscope_core::engine::trace::event_log::EventLog;
@@ -69,10 +70,7 @@ impl State {
     /// Chooses the caption, and returns the violations so far.
     fn update_caption(&mut self) -> Vec<Violation> {
         let viewer = Viewer {
-            viewpoint: self.ui.selection.viewpoint,
-            hides_faults: self.track.session.hides_faults(),
-            hides_future: self.ui.hides_future(),
-            has_phases: self.ui.selection.viewpoint.is_none() && !self.ui.mode.hides_faults,
+            visibility: self.ui.visibility(),
             dwell: Span((DWELL_MS * self.playback.speed()) as u64),
         };
         let mut captioner = std::mem::take(&mut self.track.captioner);
@@ -80,7 +78,9 @@ impl State {
         let violated = self.track.session.reader().with_world(|world| {
             let (narrator, track) = (self.narrator(world.event_log()), &self.track);
             let mut violated = violations(&narrator);
-            violated.retain(|_| viewer.viewpoint.is_none());
+            if !viewer.visibility.allows(Fact::OtherNodes) {
+                violated.clear();
+            }
             if self.playback.playing {
                 let run = (world, &*track.present, &track.marks.phases);
                 let caption = captioner.steps.caption(narrator, run, viewer);

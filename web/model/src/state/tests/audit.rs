@@ -3,6 +3,7 @@
 use super::Page;
 use crate::action::{Change, History, Navigation, Pointer, UiAction};
 use crate::ui::{BottomPanel, Dialog, Panel};
+use crate::visibility::Fact;
 use quorumscope_core::engine::audit::is_on;
 use quorumscope_core::engine::model::protocol::NodeId;
 
@@ -22,7 +23,7 @@ fn the_audit_hides_the_marks_until_it_is_closed_or_undone() {
     assert!(page.faults() == 2 && page.state.ui.may_open(Dialog::Share));
 
     page.act(UiAction::OpenPanel(Panel::Log));
-    assert!(marks_a_traitor(&page) && page.state.view.is_global_view());
+    assert!(marks_a_traitor(&page) && page.state.ui.allows(Fact::GlobalState));
     page.finish(Change::Audit(true));
     page.finish(History::Undo);
     assert!(!is_on(&page.state.view.scenario.settings) && marks_a_traitor(&page));

@@ -70,6 +70,7 @@ fn the_future_is_hidden_until_the_run_has_shown_the_answer() {
     for (typed, is_right) in [("4", true), ("5", false)] {
         let mut page = open_step(LESSON);
         assert!(!page.state.view.clock.complete && page.state.view.ticks.is_empty());
+        super::visibility::assert_hides_outcome(&page.state.view);
         page.state.enter_number(&typed.into());
         assert!(page.state.ui.hides_future());
         page.settle();

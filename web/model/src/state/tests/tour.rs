@@ -111,8 +111,8 @@ fn every_pair_shows_both_attacks_and_only_the_least_that_survives_has_the_formul
         let (nodes, quorum) = (6 + choice % 3, 3 + choice / 3);
         let text = page.try_choice(choice);
         let (study, offer) = (page.study(), page.state.view.ui.screen().unwrap());
-        let (reader, present) = second.at(study.runs.screen.second.as_ref().unwrap(), page.now());
-        let [_, silence] = reader.with_world(|it| plain::cards(it, &present, &offer.details, true));
+        let (run, present) = second.at(study.runs.screen.second.as_ref().unwrap(), page.now());
+        let [_, silence] = run.cards(&present, &offer.details, true);
         let [_, lies] = page.cards();
         for cards in [&lies, &silence] {
             let needed = cards[0].votes.as_ref().unwrap().needed;

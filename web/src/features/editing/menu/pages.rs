@@ -16,6 +16,7 @@ use quorumscope_model::edit::setup::regions::{moved, neighbours, to_each};
 use quorumscope_model::run::regions::{title, title_of};
 use quorumscope_model::text::capital;
 use quorumscope_model::ui::{PageRegion, Target};
+use quorumscope_model::visibility::Fact;
 use yew::prelude::*;
 
 /// The page that the menu opens with.
@@ -72,9 +73,10 @@ impl Pages<'_> {
     fn first(&self, all: &[ApplicableFault]) -> Html {
         let view = &self.context.view;
         // Node states are hidden outside the global view.
-        let actors = match view.is_global_view() {
-            true => view.present.actors.as_slice(),
-            false => &[],
+        let actors = if view.ui.allows(Fact::GlobalState) {
+            view.present.actors.as_slice()
+        } else {
+            &[]
         };
         let mut frequent = Vec::new();
         for one in common(view.fault_target(), &view.scenario, actors) {
@@ -122,7 +124,7 @@ impl Pages<'_> {
             (t!("Crash all its servers"), "crash", up),
             (t!("Restart all its servers"), "restart", down),
         ] {
-            if !nodes.is_empty() && view.is_global_view() {
+            if !nodes.is_empty() && view.ui.allows(Fact::GlobalState) {
                 let onclick = self.context.on(Change::InjectAll(to_each(action, &nodes)));
                 items.push(item(title, "", onclick));
             }

@@ -8,6 +8,7 @@ use quorumscope_core::t;
 use quorumscope_model::action::{Action, Navigation, Pointer};
 use quorumscope_model::run::marks::Tick;
 use quorumscope_model::run::timeline::Timeline;
+use quorumscope_model::visibility::Fact;
 use std::rc::Rc;
 use web_sys::{HtmlInputElement, PointerEvent};
 use yew::prelude::*;
@@ -61,7 +62,7 @@ pub(super) fn scrubber(context: &PageContext, action_handles: Html) -> Html {
                 { span("gone", 0.0, now) }
                 <rect class="round" hidden={off} style={format!("x:{};width:calc({:.5} * (100% - 16px))", x(from), to - from)} y="5" height="26" rx="3" />
             </svg>
-            if view.ui.selection.viewpoint.is_none() { <Ticks ticks={view.ticks.clone()} timeline={view.timeline.clone()} /> }
+            if view.ui.allows(Fact::OtherNodes) { <Ticks ticks={view.ticks.clone()} timeline={view.timeline.clone()} /> }
             <input type="range" min="0" max={RESOLUTION.to_string()} step="1" aria-label={t!("Instant")} aria-valuetext={view.present.now.to_string()}
                 value={(now * RESOLUTION).round().to_string()} {oninput} {onpointermove} onpointerleave={leave} />
             { action_handles }

@@ -47,15 +47,14 @@ pub(super) fn check(page: &Page) {
             "the secret is told: {text}"
         );
     }
-    if !state
-        .track
-        .scenario
-        .canonical()
-        .to_string()
-        .contains(SECRET[0])
-    {
-        return;
+    let script = state.track.scenario.canonical().to_string();
+    if script.contains(SECRET[0]) {
+        check_staged_homework(state);
     }
+}
+
+fn check_staged_homework(state: &State) {
+    let view = &state.view;
     assert!(
         view.present.actors.iter().all(|it| it.status.honest),
         "the traitor is marked"
@@ -66,6 +65,11 @@ pub(super) fn check(page: &Page) {
             && view.harmless.is_none()
             && view.violations.is_empty(),
         "the run is explained"
+    );
+    assert!(view.world(|_| ()).is_none(), "the world can be read");
+    assert!(
+        !view.events(|it| it.back_from(Time::NEVER).any(exercise::reveals_fault)),
+        "a fault's event can be read"
     );
     assert!(
         !matches!(

@@ -1,0 +1,69 @@
+//! How the run differs from the one before the last change, and from those beside it.
+
+use super::{ComparisonRun, View};
+use crate::narration::comparison::{ComparedRun, Difference, difference, names, summarize};
+use crate::run::present::RunReader;
+use crate::visibility::Fact;
+use quorumscope_core::engine::scenario::Scenario;
+
+impl View {
+    /// The scenario that the last change, or its undoing, has replaced.
+    #[must_use]
+    pub fn previous_scenario(&self) -> Option<Scenario> {
+        let previous = self.previous_run.as_ref()?;
+        Some(previous.with_world(|world| world.scenario().clone()))
+    }
+
+    /// What the runs without and with the last change are called, and how they differ.
+    #[must_use]
+    pub fn effect_of_last_change(&self) -> Option<([String; 2], Difference)> {
+        if !self.ui.allows(Fact::Outcome) {
+            return None;
+        }
+        let (scenario, reader) = (self.previous_scenario()?, self.previous_run.as_ref()?);
+        Some(self.beside(&scenario, reader, |here, there| {
+            // If redo is possible, the other run is the newer one.
+            let [older, newer] = if self.can_redo {
+                [here, there]
+            } else {
+                [there, here]
+            };
+            let names = names(older.scenario, newer.scenario);
+            (names, difference(older, newer, self.common_horizon))
+        }))
+    }
+
+    /// Compares another run with the main one up to the present: in a sentence, and in detail.
+    #[must_use]
+    pub fn compare_with(&self, other: &ComparisonRun) -> (String, Difference) {
+        let now = self.present.now.max(other.present.now);
+        self.beside(&other.scenario, &other.reader, |here, there| {
+            let summary = summarize(&other.title, [here, there], now);
+            (summary, difference(here, there, now))
+        })
+    }
+
+    /// Reads the main run and another.
+    fn beside<R>(
+        &self,
+        scenario: &Scenario,
+        reader: &RunReader,
+        read: impl for<'a> FnOnce(ComparedRun<'a>, ComparedRun<'a>) -> R,
+    ) -> R {
+        self.reader.event_log(|event_log| {
+            let here = ComparedRun {
+                scenario: &self.scenario,
+                event_log,
+            };
+            reader.event_log(|event_log| {
+                read(
+                    here,
+                    ComparedRun {
+                        scenario,
+                        event_log,
+                    },
+                )
+            })
+        })
+    }
+}

@@ -1,0 +1,241 @@
+//! How components read the run behind a view.
+//!
+//! A run is too large to copy into each view, and code that reads it for one feature must stay in
+//! that feature's download. So components read on demand, but only here, where the visibility is
+//! applied for them. [`View::events`] leaves out hidden events, and [`View::world`] gives nothing
+//! while anything is hidden. What must work in spite of a restriction has an accessor of its own.
+
+use super::View;
+use crate::evidence::{Evidence, Standing};
+use crate::narration::narrator::Line;
+use crate::narration::narrator::story::Story;
+use crate::run::knowledge::kinds_seen;
+use crate::run::message_details::votes;
+use crate::run::plain::PlainRun;
+use crate::run::request::focused_request;
+use crate::ui::Level;
+use crate::visibility::{Fact, Visibility};
+use quorumscope_core::engine::audit::{self, Servers};
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::fault::FaultInjection;
+use quorumscope_core::engine::model::protocol::{NodeDetails, NodeId};
+use quorumscope_core::engine::model::spec::Spec;
+use quorumscope_core::engine::model::stage::Headline;
+use quorumscope_core::engine::trace::event_log::{EventLog, Executed, RequestRecord};
+use quorumscope_core::engine::trace::{Event, EventId, event_index};
+use quorumscope_core::engine::world::World;
+
+/// The events of a run that may be shown.
+#[derive(Clone, Copy)]
+pub struct Events<'a> {
+    view: &'a View,
+    log: &'a EventLog,
+    visibility: Visibility,
+}
+
+impl<'a> Events<'a> {
+    fn shows(self, event: &Event) -> bool {
+        self.visibility.shows_event(event, self.view.present.events)
+    }
+
+    /// The event with this number.
+    #[must_use]
+    pub fn get(self, id: EventId) -> Option<&'a Event> {
+        self.log.event(id).filter(|it| self.shows(it))
+    }
+
+    /// Those among the last `scanned` that have happened, newest first.
+    pub fn recent(self, scanned: usize) -> impl Iterator<Item = &'a Event> {
+        let all = &self.log.events;
+        let past = all[..event_index(all, self.view.present.events)].iter();
+        past.rev().take(scanned).filter(move |it| self.shows(it))
+    }
+
+    /// Those at or before an instant, which may lie ahead, newest first.
+    pub fn back_from(self, at: Time) -> impl Iterator<Item = &'a Event> {
+        let all = &self.log.events;
+        let earlier = all[..all.partition_point(|it| it.at <= at)].iter();
+        earlier.rev().filter(move |it| self.shows(it))
+    }
+
+    /// Those among the first `scanned` of an event's causal chain, which begins with itself.
+    #[must_use]
+    pub fn causes(self, id: EventId, scanned: usize) -> Vec<EventId> {
+        let chain = self.log.causal_chain(id).take(scanned);
+        chain.filter(|it| self.shows(it)).map(|it| it.id).collect()
+    }
+
+    /// The deliveries of one kind of message that an event required together.
+    #[must_use]
+    pub fn votes(self, id: EventId) -> Vec<EventId> {
+        let mut all = votes(self.log, id);
+        all.retain(|it| self.get(*it).is_some());
+        all
+    }
+
+    /// Describes an event, if this level includes it.
+    #[must_use]
+    pub fn narrate(self, event: &Event, level: Level) -> Option<Line> {
+        self.view
+            .narrator()
+            .with_log(self.log)
+            .narrate(event, level)
+    }
+}
+
+impl View {
+    /// Reads the events that may be shown.
+    pub fn events<R>(&self, read: impl FnOnce(Events<'_>) -> R) -> R {
+        let visibility = self.ui.visibility();
+        self.reader.event_log(|log| {
+            read(Events {
+                view: self,
+                log,
+                visibility,
+            })
+        })
+    }
+
+    /// Reads the narration of the `wanted` events that may be shown, at the user's level.
+    pub fn story<R>(
+        &self,
+        wanted: impl Fn(&Event) -> bool,
+        read: impl FnOnce(Story<'_>) -> R,
+    ) -> R {
+        self.events(|events| {
+            let is_told = |event: &Event| events.shows(event) && wanted(event);
+            let narrator = self.narrator().with_log(events.log);
+            read(Story::new(narrator, self.ui.preferences.level, &is_told))
+        })
+    }
+
+    /// Reads the world, unless any of it is hidden.
+    pub fn world<R>(&self, read: impl FnOnce(&dyn World) -> R) -> Option<R> {
+        self.world_for(Fact::Outcome, read)
+    }
+
+    /// Reads the world if this kind of fact may be shown. The caller must take no other kind from
+    /// it: its log also holds the events that were simulated ahead.
+    pub fn world_for<R>(&self, fact: Fact, read: impl FnOnce(&dyn World) -> R) -> Option<R> {
+        self.ui.allows(fact).then(|| self.reader.with_world(read))
+    }
+
+    /// Lists what belongs to the present state of single nodes, without that of hidden nodes.
+    pub fn of_shown_nodes<T>(
+        &self,
+        list: impl FnOnce(&dyn World) -> Vec<T>,
+        owner: impl Fn(&T) -> NodeId,
+    ) -> Vec<T> {
+        let (mut all, visibility) = (self.reader.with_world(list), self.ui.visibility());
+        all.retain(|it| visibility.shows_node(owner(it)));
+        all
+    }
+
+    /// A node's detailed state, unless it is hidden.
+    #[must_use]
+    pub fn node_details(&self, node: NodeId) -> Option<NodeDetails> {
+        let is_shown = self.ui.visibility().shows_node(node);
+        is_shown.then(|| self.reader.node_details(node))
+    }
+
+    /// Reads what a node has executed so far; nothing if its state is hidden.
+    pub fn executed<R>(&self, node: NodeId, read: impl FnOnce(&[Executed]) -> R) -> R {
+        self.reader.event_log(|log| {
+            let all = match log.executed.get(node.index()) {
+                Some(all) if self.ui.visibility().shows_node(node) => all.as_slice(),
+                _ => &[],
+            };
+            read(&all[..all.partition_point(|it| it.at <= self.present.now)])
+        })
+    }
+
+    /// The kinds of message that the viewpoint node has sent or received, as a bit mask.
+    #[must_use]
+    pub fn kinds_seen(&self) -> Option<u64> {
+        let node = self.ui.visibility().viewpoint()?;
+        Some(
+            self.reader
+                .event_log(|log| kinds_seen(log, &self.present, node)),
+        )
+    }
+
+    /// The headline, whose figures are global state.
+    #[must_use]
+    pub fn headline(&self) -> Headline {
+        let mut headline = self.reader.with_world(|it| it.visuals().headline());
+        if !self.ui.allows(Fact::GlobalState) {
+            headline.figures.clear();
+        }
+        headline
+    }
+
+    /// The selected request, or else the latest.
+    #[must_use]
+    pub fn focused_request(&self) -> Option<RequestRecord> {
+        let (focus, now) = (self.selection(), self.present.now);
+        let mut request = self
+            .reader
+            .event_log(|log| focused_request(log, &focus, now))?;
+        if !self.ui.allows(Fact::Future) {
+            request.answered.take_if(|(at, _)| *at > now);
+            request.failed.take_if(|(at, _)| *at > now);
+        }
+        Some(request)
+    }
+
+    /// What the logs of these servers prove. The auditor is not told the faults, so it cannot tell
+    /// them.
+    #[must_use]
+    pub fn evidence(&self, chosen: Servers) -> Option<Evidence> {
+        self.reader.with_world(|it| Evidence::of(it, chosen))
+    }
+
+    /// The standing of each node according to those logs.
+    #[must_use]
+    pub fn standings(&self, chosen: Servers) -> Vec<(NodeId, Standing)> {
+        self.reader.with_world(|world| {
+            audit::of(world).map_or_else(Vec::new, |audit| Standing::all(&audit, chosen))
+        })
+    }
+
+    /// The run as a screen shows it.
+    #[must_use]
+    pub fn plain_run(&self) -> PlainRun {
+        PlainRun(self.reader.clone())
+    }
+
+    /// Describes an action of the script, naming the messages that it refers to.
+    #[must_use]
+    pub fn describe_action(&self, action: &FaultInjection) -> String {
+        self.reader
+            .event_log(|log| self.narrator().with_log(log).describe_action(action))
+    }
+
+    /// The number of the last event, if it is at the present instant. It serves as a position, so
+    /// the event may be a hidden one.
+    #[must_use]
+    pub fn position_in_instant(&self) -> Option<EventId> {
+        let last = self.present.events.checked_sub(1)?;
+        let at = self.reader.event_log(|log| Some(log.event(last)?.at))?;
+        (at == self.present.now).then_some(last)
+    }
+
+    /// When the log begins, if its older events were dropped to save memory.
+    #[must_use]
+    pub fn log_kept_since(&self) -> Option<Time> {
+        self.reader
+            .event_log(|log| Some(log.events.first().filter(|it| it.id > 0)?.at))
+    }
+
+    /// The system as it is now. A program may have met more message kinds since the view was built.
+    #[must_use]
+    pub fn latest_spec(&self) -> &'static Spec {
+        self.reader.with_world(|it| it.scenario().spec)
+    }
+
+    /// Whether another view shows the same run, at any instant.
+    #[must_use]
+    pub fn has_same_run(&self, other: &Self) -> bool {
+        self.reader.ptr_eq(&other.reader)
+    }
+}

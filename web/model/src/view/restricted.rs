@@ -1,0 +1,110 @@
+//! Blanks the fields of a view that may not be shown.
+//!
+//! The patterns name every field, without `..`, so a new field does not compile until someone has
+//! decided here what hides it.
+
+use super::{Clock, ComparisonRun, View};
+use crate::run::phases::{PhaseState, Progress};
+use crate::run::timeline::Timeline;
+use crate::visibility::{Fact, Visibility};
+use quorumscope_core::engine::base::time::Time;
+
+impl View {
+    /// This view without what its visibility hides. Components get no other.
+    pub(crate) fn restricted(mut self) -> Self {
+        #[rustfmt::skip]
+        let Self {
+            ui, present, link, preset, previous_run, shows_previous_run, common_horizon, comparison,
+            third_run, choice_outcomes, phases, ticks, violations, timeline, clock, plot, path,
+            explanation, compared_outcomes, harmless,
+            // Private, and read through the accessors of `reading`.
+            reader: _,
+            // Like `present`, these are built from what may be shown, since they cannot be blank.
+            scenario: _, notes: _, note: _, place_link: _, caption: _, announcement: _,
+            last_received: _,
+            // The user's own selection. The inspector asks before it tells a message's fate.
+            focus: _, details: _,
+            // These only arrange events that are shown.
+            diagram_scale: _, repeats: _,
+            // These tell nothing of what happens in the run.
+            version: _, forecast: _, final_hash: _, matches_link: _, can_undo: _, can_redo: _,
+            notice: _, action_error: _, caption_is_edit: _, is_resting: _,
+        } = &mut self;
+        let (visibility, now) = (ui.visibility(), present.now);
+        if !visibility.allows(Fact::Script) {
+            (*link, *preset) = ("".into(), None);
+        }
+        if !visibility.allows(Fact::Faults) {
+            // The difference from another run would point at the faults.
+            (*previous_run, *comparison, *third_run) = (None, None, None);
+            *choice_outcomes = None;
+        }
+        if !visibility.allows(Fact::GlobalState) {
+            (*phases, *ticks, *violations) = ([].into(), [].into(), [].into());
+        }
+        if !visibility.allows(Fact::Future) {
+            // A preset's title and description tell how it ends.
+            (*previous_run, *preset) = (None, None);
+            *common_horizon = now.min(*common_horizon);
+            *phases = phases.iter().copied().map(without_future_start).collect();
+            *ticks = ticks.iter().copied().filter(|(at, _)| *at <= now).collect();
+            *clock = Clock {
+                horizon: now,
+                complete: false,
+                repeats_from: None,
+                ..*clock
+            };
+        }
+        if !visibility.allows(Fact::Chart) {
+            (*plot, *path) = (None, None);
+        }
+        if !visibility.allows(Fact::Outcome) {
+            (*explanation, *harmless) = (None, None);
+            *compared_outcomes = Default::default();
+        }
+        *shows_previous_run &= previous_run.is_some();
+        *timeline = shown_timeline(timeline, visibility, now);
+        for run in comparison.iter_mut().chain(third_run) {
+            run.restrict(visibility);
+        }
+        self
+    }
+}
+
+impl ComparisonRun {
+    fn restrict(&mut self, visibility: Visibility) {
+        let Self {
+            plot,
+            title: _,
+            present: _,
+            scenario: _,
+            omitted: _,
+            adapted: _,
+            message_delays: _,
+            reader: _,
+            final_hash: _,
+        } = self;
+        if !visibility.allows(Fact::Chart) {
+            *plot = None;
+        }
+    }
+}
+
+/// The axis that may be shown. Its end tells the length of the run, and its compressed stretches
+/// tell when faults act.
+pub(crate) fn shown_timeline(timeline: &Timeline, visibility: Visibility, now: Time) -> Timeline {
+    if !visibility.allows(Fact::Future) {
+        Timeline::linear(now)
+    } else if visibility.allows(Fact::Faults) {
+        timeline.clone()
+    } else {
+        Timeline::linear(timeline.end())
+    }
+}
+
+fn without_future_start(mut state: PhaseState) -> PhaseState {
+    if state.progress == Progress::Ahead {
+        state.start = None;
+    }
+    state
+}
