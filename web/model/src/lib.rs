@@ -28,6 +28,8 @@ pub mod visibility;
 
 pub mod scene;
 
+pub mod hooks;
+
 pub mod edit;
 
 pub mod narration;

@@ -24,13 +24,13 @@ macro_rules! register {
             quorumscope_browser_sandbox::install();
         }
         if const { systems::$system::SPEC.extensions().illustration.is_some() } {
-            quorumscope_model::scene::illustration::install();
+            quorumscope_model::hooks::install_illustrations();
         }
         if const { matches!(PANEL, Some(NodePanel::Votes(_))) } {
-            quorumscope_model::scene::node_panel::install_votes();
+            quorumscope_model::hooks::install_votes();
         }
         if const { matches!(PANEL, Some(NodePanel::Chain(_))) } {
-            quorumscope_model::scene::node_panel::install_chain();
+            quorumscope_model::hooks::install_chain();
         }
         display_names::add(
             SYSTEM.spec.name,

@@ -40,7 +40,7 @@ const ENGINE: &[&[&str]] = &[
     &["report"],
 ];
 
-/// The same for the page's model.
+/// The same for the page's model, whose registry is `hooks`.
 const MODEL: &[&[&str]] = &[
     &["geometry", "gesture", "study", "text", "ui"],
     &["place", "run"],
@@ -138,7 +138,7 @@ fn modules_import_downwards() {
             let own = module(&source, folder);
             let Some(own_level) = level(own) else {
                 assert!(
-                    ["lib", "main", "registry"].contains(&own),
+                    ["lib", "main", "registry", "hooks"].contains(&own),
                     "{own} is in no layer"
                 );
                 continue;

@@ -1,9 +1,10 @@
 //! The data of the stage at one instant: cards, labels of messages, and headline figures.
 
+use crate::hooks;
 use crate::run::conflict::Conflict;
 use crate::run::node_panel::Panel;
 use crate::run::present::{Actor, Present};
-use crate::run::tally::{self, Tally};
+use crate::run::tally::Tally;
 use crate::run::{colours, sides};
 use crate::ui::Target;
 use quorumscope_core::engine::base::time::{Span, Time};
@@ -177,8 +178,9 @@ impl Board {
             board.labels = flights.map(|one| visuals.label(&one.transit)).collect();
         }
         let chosen = [active.viewpoint, active.selected[0]];
-        board.tally =
-            tally::builder().and_then(|it| it(world, present, board.conflict.as_ref(), chosen));
+        board.tally = hooks::installed()
+            .build_tally
+            .and_then(|it| it(world, present, board.conflict.as_ref(), chosen));
         board.arrangement = arrangement;
         board.add_colours_and_log_end(world, present, active.viewpoint.is_some());
         board

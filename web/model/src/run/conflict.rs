@@ -6,6 +6,7 @@ mod statements;
 #[cfg(test)]
 pub(crate) mod tests;
 
+use crate::hooks;
 use crate::run::present::Present;
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::check::property::Witness;
@@ -18,26 +19,12 @@ use quorumscope_core::engine::trace::event_log::EventLog;
 use quorumscope_core::engine::world::World;
 use quorumscope_core::t;
 use statements::{Statement, Topic, topic_of};
-use std::cell::Cell;
 
 /// A Byzantine node's card has room for this many different values.
 const MAX_TOLD: usize = 3;
 
 /// Finds the conflict of an instant.
-type Finder = fn(&dyn World, &Present) -> Option<Conflict>;
-
-thread_local! {
-    /// The split page downloads the finder only for a run that can have a conflict.
-    static FINDER: Cell<Option<Finder>> = const {
-        let is_split = cfg!(all(feature = "split", target_arch = "wasm32"));
-        Cell::new(if is_split { None } else { Some(Conflict::find) })
-    };
-}
-
-/// Lets each later instant have its conflict.
-pub(crate) fn install() {
-    FINDER.set(Some(Conflict::find));
-}
+pub(crate) type Finder = fn(&dyn World, &Present) -> Option<Conflict>;
 
 /// The colour and shape of a value while values conflict.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -165,10 +152,10 @@ pub struct Conflict {
 impl Conflict {
     /// The conflict of `present`, if it has one. It finds none in faults that `present` hides.
     pub(super) fn of(world: &dyn World, present: &Present) -> Option<Self> {
-        FINDER.get()?(world, present)
+        hooks::installed().find_conflict?(world, present)
     }
 
-    fn find(world: &dyn World, present: &Present) -> Option<Self> {
+    pub(crate) fn find(world: &dyn World, present: &Present) -> Option<Self> {
         let (values, mut conflict) = (present.spec.extensions().values, Self::default());
         let witness = facts::disagreement(present);
         let known = witness.and_then(|it| Some((it, conflict.add_decisions(world, values?, it)?)));

@@ -3,12 +3,12 @@
 //! A system's part installs the builder of its kind of panel, which so stays out of the first
 //! download.
 
+use crate::hooks;
 use crate::run::present::{Actor, Present};
 use quorumscope_core::engine::model::illustration::NodePanel;
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::world::World;
 use std::any::Any;
-use std::cell::Cell;
 use std::mem::take;
 use std::rc::Rc;
 
@@ -26,34 +26,14 @@ pub struct Panel {
 }
 
 /// Builds the panel of a run, given the node that the user has chosen.
-type Builder = fn(&dyn World, &Present, Option<NodeId>) -> Option<Panel>;
-
-/// Whether the page downloads its systems one by one.
-pub(crate) const IS_SPLIT: bool = cfg!(all(feature = "split", target_arch = "wasm32"));
-
-thread_local! {
-    static VOTES: Cell<Option<Builder>> =
-        const { Cell::new(if IS_SPLIT { None } else { Some(votes) }) };
-    static CHAIN: Cell<Option<Builder>> =
-        const { Cell::new(if IS_SPLIT { None } else { Some(chain) }) };
-}
-
-/// Lets each later instant have its vote table.
-pub(crate) fn install_votes() {
-    VOTES.set(Some(votes));
-}
-
-/// Lets each later instant have its chain.
-pub(crate) fn install_chain() {
-    CHAIN.set(Some(chain));
-}
+pub(crate) type Builder = fn(&dyn World, &Present, Option<NodeId>) -> Option<Panel>;
 
 impl Panel {
     /// The panel of `present`, if its system has one.
     pub(super) fn of(world: &dyn World, present: &Present, chosen: Option<NodeId>) -> Option<Self> {
         let builder = match present.spec.extensions().node_panel? {
-            NodePanel::Votes(_) => VOTES.get(),
-            _ => CHAIN.get(),
+            NodePanel::Votes(_) => hooks::installed().build_votes,
+            _ => hooks::installed().build_chain,
         };
         builder?(world, present, chosen)
     }
@@ -74,7 +54,7 @@ impl Present {
     }
 }
 
-fn votes(world: &dyn World, present: &Present, chosen: Option<NodeId>) -> Option<Panel> {
+pub(crate) fn votes(world: &dyn World, present: &Present, chosen: Option<NodeId>) -> Option<Panel> {
     let NodePanel::Votes(build) = present.spec.extensions().node_panel? else {
         return None;
     };
@@ -87,7 +67,7 @@ fn votes(world: &dyn World, present: &Present, chosen: Option<NodeId>) -> Option
     })
 }
 
-fn chain(world: &dyn World, present: &Present, chosen: Option<NodeId>) -> Option<Panel> {
+pub(crate) fn chain(world: &dyn World, present: &Present, chosen: Option<NodeId>) -> Option<Panel> {
     let NodePanel::Chain(build) = present.spec.extensions().node_panel? else {
         return None;
     };

@@ -6,7 +6,6 @@ mod index;
 
 use super::colours::request_at;
 use super::conflict::{Conflict, Look};
-use super::node_panel::IS_SPLIT;
 use super::phases::Phases;
 use super::present::Present;
 use super::sorting::insertion_sort_by_key;
@@ -18,7 +17,6 @@ use quorumscope_core::engine::model::protocol::{Label, NodeId};
 use quorumscope_core::engine::model::stage::{Hue, Text};
 use quorumscope_core::engine::world::World;
 use quorumscope_core::{systems, t};
-use std::cell::Cell;
 use std::rc::Rc;
 
 /// The votes for one value.
@@ -72,22 +70,8 @@ impl PartialEq for Tally {
 }
 
 /// Builds the tally, given the viewpoint and the selected node.
-type Builder =
+pub(crate) type Builder =
     fn(&dyn World, &Present, Option<&Conflict>, [Option<NodeId>; 2]) -> Option<Rc<Tally>>;
-
-thread_local! {
-    static BUILDER: Cell<Option<Builder>> = const { Cell::new(if IS_SPLIT { None } else { Some(build) }) };
-}
-
-/// Lets each later instant have its tally.
-pub(crate) fn install() {
-    BUILDER.set(Some(build));
-}
-
-/// The builder, once it is installed.
-pub(super) fn builder() -> Option<Builder> {
-    BUILDER.get()
-}
 
 impl Present {
     /// Whether its system counts votes.
@@ -103,7 +87,7 @@ impl Present {
     }
 }
 
-fn build(
+pub(crate) fn build(
     world: &dyn World,
     present: &Present,
     conflict: Option<&Conflict>,

@@ -14,13 +14,13 @@ use super::shapes::on_circle;
 use super::token::is_free;
 use super::{Ink, Mark, Scene, card, headline};
 use crate::geometry::{Point, Rect, rect};
+use crate::hooks;
 use crate::run::present::Present;
 use crate::run::regions;
 use land::Projection;
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::model::stage::Flow;
 use quorumscope_core::engine::network::latency::Regions;
-use std::cell::Cell;
 
 /// A node that is dropped this near to a region goes there.
 const REACH: f32 = 36.0;
@@ -85,14 +85,14 @@ impl Layout {
 }
 
 /// The stage's entry points into the code that only a run with regions needs.
-pub(super) trait Painter {
+pub(crate) trait Painter {
     /// Moves the nodes of the usual layout into their regions, if `area` has room for that.
     fn place(&self, present: &Present, area: Rect, layout: &mut Layout);
     /// Draws the land and the pins on the lowest layer, and the names on the highest.
     fn draw(&self, layers: [&mut Scene; 2], layout: &Layout, taken: &mut Vec<Rect>);
 }
 
-struct Cartographer;
+pub(crate) struct Cartographer;
 
 impl Painter for Cartographer {
     fn place(&self, present: &Present, area: Rect, layout: &mut Layout) {
@@ -200,24 +200,13 @@ fn card_sites(present: &Present, regions: &Regions, layout: &Layout) -> Vec<Site
     sites.collect()
 }
 
-thread_local! {
-    static PAINTER: Cell<Option<&'static dyn Painter>> = const {
-        let is_split = cfg!(all(feature = "split", target_arch = "wasm32"));
-        Cell::new(if is_split { None } else { Some(&Cartographer) })
-    };
-}
-
-/// Lets the stage show regions. Their feature calls this when it loads.
-pub fn install() {
-    PAINTER.set(Some(&Cartographer));
-}
-
 /// The painter, if the run has regions and no picture of its own.
 pub(super) fn painter(present: &Present) -> Option<&'static dyn Painter> {
     let board = &present.board;
-    PAINTER
-        .get()
-        .filter(|_| board.regions.is_some() && board.illustration.is_none())
+    if board.regions.is_none() || board.illustration.is_some() {
+        return None;
+    }
+    hooks::installed().atlas_painter
 }
 
 /// The regions that decide the layout of a run, if any do.

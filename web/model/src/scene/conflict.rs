@@ -14,12 +14,12 @@ use super::stage_view::StageView;
 use super::token::is_free;
 use super::{Align, Ink, Scene, partition};
 use crate::geometry::{Point, Rect, at, rect};
+use crate::hooks;
 use crate::run::conflict::{Conflict, Fact, Look, Told};
 use crate::run::present::Present;
 use quorumscope_core::engine::model::membership::Membership;
 use quorumscope_core::engine::model::stage::Text;
 use quorumscope_core::t;
-use std::cell::Cell;
 
 /// The height of a value's box, and the padding at each side of its text.
 const CHIP: f32 = 20.0;
@@ -30,7 +30,7 @@ const HEADING: f32 = 15.0;
 pub(super) const TELLS_HEIGHT: f32 = HEADING + CHIP + 5.0;
 
 /// The stage's entry points into the drawings that only a run with a conflict or a partition needs.
-pub(super) trait Painter {
+pub(crate) trait Painter {
     /// See [`tells`].
     fn tells(&self, scene: &mut Scene, all: &[Told], membership: &Membership, room: Rect);
     /// Draws a fact at the left of a card's row.
@@ -46,7 +46,7 @@ pub(super) trait Painter {
     );
 }
 
-struct Conflicts;
+pub(crate) struct Conflicts;
 
 impl Painter for Conflicts {
     fn tells(&self, scene: &mut Scene, all: &[Told], membership: &Membership, room: Rect) {
@@ -71,22 +71,9 @@ impl Painter for Conflicts {
     }
 }
 
-thread_local! {
-    static PAINTER: Cell<Option<&'static dyn Painter>> = const {
-        let is_split = cfg!(all(feature = "split", target_arch = "wasm32"));
-        Cell::new(if is_split { None } else { Some(&Conflicts) })
-    };
-}
-
-/// Lets the stage find and draw conflicts. Their feature calls this when it loads.
-pub(crate) fn install() {
-    crate::run::conflict::install();
-    PAINTER.set(Some(&Conflicts));
-}
-
 /// The painter, once it has loaded.
 pub(super) fn painter() -> Option<&'static dyn Painter> {
-    PAINTER.get()
+    hooks::installed().conflict_painter
 }
 
 /// The conflict, unless it would tell the viewpoint node what it cannot know.

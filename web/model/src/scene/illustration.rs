@@ -23,15 +23,15 @@ use super::stage_view::StageView;
 use super::token::is_free;
 use super::{Scene, card};
 use crate::geometry::{Point, Rect};
+use crate::hooks;
 use crate::run::present::Present;
 use orbit::Orbit;
 use quorumscope_core::engine::model::illustration::{Illustration, Panel, Shape};
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::model::stage::Text;
-use std::cell::Cell;
 
 /// The stage's entry points into this module.
-pub(super) trait Painter {
+pub(crate) trait Painter {
     /// Positions the nodes in an empty layout.
     fn place(&self, present: &Present, layout: &mut Layout);
     /// Draws the layers below and above the messages, and adds their texts to `taken`.
@@ -46,30 +46,22 @@ pub(super) trait Painter {
 
 /// What an illustration has drawn in place of the stage.
 #[derive(Clone, Copy, Default)]
-pub(super) struct Drawn {
+pub(crate) struct Drawn {
     /// The messages in flight.
     pub(super) messages: bool,
     /// The details of the selected node, which replace its expanded card.
     pub(super) details: bool,
 }
 
-struct Illustrator;
-
-thread_local! {
-    static PAINTER: Cell<Option<&'static dyn Painter>> = const {
-        let is_split = cfg!(all(feature = "split", target_arch = "wasm32"));
-        Cell::new(if is_split { None } else { Some(&Illustrator) })
-    };
-}
-
-/// Enables illustrations. The part of each system that has one calls this when it loads.
-pub fn install() {
-    PAINTER.set(Some(&Illustrator));
-}
+pub(crate) struct Illustrator;
 
 /// The painter, if the run has an illustration.
 pub(super) fn painter(present: &Present) -> Option<&'static dyn Painter> {
-    present.board.illustration.as_ref().and(PAINTER.get())
+    present
+        .board
+        .illustration
+        .as_ref()
+        .and(hooks::installed().illustration_painter)
 }
 
 /// The legend of the run's illustration; empty if it has none.

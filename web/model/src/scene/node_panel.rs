@@ -15,13 +15,12 @@ use super::layout::Layout;
 use super::legend::Entry;
 use super::stage_view::StageView;
 use crate::geometry::{Rect, rect};
-use crate::run::node_panel::IS_SPLIT;
+use crate::hooks;
 use crate::run::present::Present;
 use crate::run::tally::Tally;
 use quorumscope_core::engine::model::illustration::{Chain, VoteTable};
 use quorumscope_core::engine::model::protocol::NodeId;
 use std::any::Any;
-use std::cell::Cell;
 
 /// The distance of a panel from the edge of the stage.
 pub(super) const MARGIN: f32 = 8.0;
@@ -38,7 +37,7 @@ const TALLY_HEIGHT: f32 = 108.0;
 const MIN_NODES: (f32, f32) = (160.0, 120.0);
 
 /// What a kind of panel does.
-pub(super) trait Content {
+pub(crate) trait Content {
     /// Its place, if a stage has room for it below `top`. It must depend only on the scenario.
     fn place(&self, size: (f32, f32), top: f32, servers: usize) -> Option<Place>;
     /// Whether it counts votes itself, so that it needs no tally beside it.
@@ -55,7 +54,7 @@ pub(super) trait Content {
 
 /// How a stage is divided.
 #[derive(Clone, Copy)]
-pub(super) struct Place {
+pub(crate) struct Place {
     /// The size that is left for the nodes, at the top left.
     pub(super) nodes: (f32, f32),
     /// The panel.
@@ -116,41 +115,19 @@ impl Place {
 }
 
 /// Finds the drawing code for the data of one kind of panel.
-type Reader = fn(&dyn Any) -> Option<&dyn Content>;
+pub(crate) type Reader = fn(&dyn Any) -> Option<&dyn Content>;
 
 fn read<T: Content + 'static>(data: &dyn Any) -> Option<&dyn Content> {
     Some(data.downcast_ref::<T>()?)
 }
 
 /// Draws a tally in an area.
-type TallyPainter = fn(&mut Scene, &Tally, Rect, (&Present, &StageView<'_>));
+pub(crate) type TallyPainter = fn(&mut Scene, &Tally, Rect, (&Present, &StageView<'_>));
 
-thread_local! {
-    static TALLY: Cell<Option<TallyPainter>> =
-        const { Cell::new(if IS_SPLIT { None } else { Some(tally::draw) }) };
-    static VOTES: Cell<Option<Reader>> =
-        const { Cell::new(if IS_SPLIT { None } else { Some(read::<VoteTable>) }) };
-    static CHAIN: Cell<Option<Reader>> =
-        const { Cell::new(if IS_SPLIT { None } else { Some(read::<Chain>) }) };
-}
-
-/// Enables vote tables. The part of each system that has one calls this when it loads.
-pub fn install_votes() {
-    crate::run::node_panel::install_votes();
-    VOTES.set(Some(read::<VoteTable>));
-}
-
-/// Enables chains of certificates, likewise.
-pub fn install_chain() {
-    crate::run::node_panel::install_chain();
-    CHAIN.set(Some(read::<Chain>));
-}
-
-/// Enables the tally.
-pub(crate) fn install_tally() {
-    crate::run::tally::install();
-    TALLY.set(Some(tally::draw));
-}
+// For `hooks` alone: any other use would link the panel into the caller's part.
+pub(crate) const DRAW_TALLY: TallyPainter = tally::draw;
+pub(crate) const READ_VOTES: Reader = read::<VoteTable>;
+pub(crate) const READ_CHAIN: Reader = read::<Chain>;
 
 /// The panels of one instant.
 pub(super) struct Panels<'a> {
@@ -169,7 +146,9 @@ impl Panels<'_> {
         if let Some(own) = self.own {
             own.draw(scene, present, (layout, view));
         }
-        if let (Some(draw), Some(tally), Some(area)) = (TALLY.get(), self.tally, layout.tally) {
+        if let (Some(draw), Some(tally), Some(area)) =
+            (hooks::installed().draw_tally, self.tally, layout.tally)
+        {
             draw(scene, tally, area, (present, view));
         }
     }
@@ -189,6 +168,7 @@ pub(super) fn content(present: &Present, viewpoint: Option<NodeId>) -> Option<Pa
 /// The system's own panel, unless it shows what the viewpoint node cannot know.
 pub(super) fn own(present: &Present, viewpoint: Option<NodeId>) -> Option<&dyn Content> {
     let data = &*present.node_panel(viewpoint)?.data;
-    let mut readers = [VOTES.get(), CHAIN.get()].into_iter().flatten();
+    let hooks = hooks::installed();
+    let mut readers = [hooks.read_votes, hooks.read_chain].into_iter().flatten();
     readers.find_map(|read| read(data))
 }

@@ -1,14 +1,14 @@
 //! Loads what counts and draws the tally, for the systems that vote.
 
 use super::{Controller, State};
-use crate::scene::node_panel;
+use crate::hooks;
 
 /// Enables the tally on the stage.
 pub struct Tallies;
 
 impl Controller for Tallies {
     fn start(&self, state: &mut State) {
-        node_panel::install_tally();
+        hooks::install_tally();
         state.invalidate_comparisons();
     }
 }

@@ -5,6 +5,7 @@ use crate::browser::{app, loader, tasks};
 use crate::features::Feature;
 use js_sys::Uint8Array;
 use quorumscope_model::action::External;
+use quorumscope_model::hooks;
 use quorumscope_model::scene::atlas;
 use quorumscope_model::state::{Controller, State};
 use std::cell::Cell;
@@ -22,7 +23,7 @@ pub(super) struct Entry;
 
 impl Controller for Entry {
     fn start(&self, _: &mut State) {
-        atlas::install();
+        hooks::install_atlas();
     }
 }
 

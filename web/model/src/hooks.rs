@@ -1,0 +1,135 @@
+//! The code that the stage calls, but that arrives after the first download.
+//!
+//! Code is linked into the part whose entry point reaches it. The stage is in the first part, so it
+//! calls its optional builders and painters through pointers, and only the part that brings one
+//! names it, by calling an `install_` function. A build that is not split starts with all of them.
+//!
+//! This is a registry and not an argument, because it records which code the process has loaded. A
+//! system installs its hooks as it registers, which may be before any state exists, and they hold
+//! for every session: the stage, comparisons, previews and exports. A copy in each would have to be
+//! renewed after every download. A hook is never removed or changed, so once its parts have arrived
+//! a scene depends only on its arguments.
+//!
+//! Like the engine's registry, the module is in no layer: it holds types of `run` and `scene`, and
+//! both read it.
+
+use crate::run::conflict::{Conflict, Finder};
+use crate::run::{node_panel as panel_data, tally};
+use crate::scene::{atlas, conflict, illustration, node_panel};
+use std::cell::Cell;
+
+/// The builders and painters; each is `None` until its part has loaded.
+#[derive(Clone, Copy)]
+pub(crate) struct Hooks {
+    pub(crate) find_conflict: Option<Finder>,
+    pub(crate) conflict_painter: Option<&'static dyn conflict::Painter>,
+    pub(crate) build_tally: Option<tally::Builder>,
+    pub(crate) draw_tally: Option<node_panel::TallyPainter>,
+    pub(crate) build_votes: Option<panel_data::Builder>,
+    pub(crate) read_votes: Option<node_panel::Reader>,
+    pub(crate) build_chain: Option<panel_data::Builder>,
+    pub(crate) read_chain: Option<node_panel::Reader>,
+    pub(crate) atlas_painter: Option<&'static dyn atlas::Painter>,
+    pub(crate) illustration_painter: Option<&'static dyn illustration::Painter>,
+}
+
+impl Hooks {
+    const NONE: Self = Self {
+        find_conflict: None,
+        conflict_painter: None,
+        build_tally: None,
+        draw_tally: None,
+        build_votes: None,
+        read_votes: None,
+        build_chain: None,
+        read_chain: None,
+        atlas_painter: None,
+        illustration_painter: None,
+    };
+
+    /// A constant, so that the branch that is not taken links nothing.
+    const AT_START: Self = if cfg!(all(feature = "split", target_arch = "wasm32")) {
+        Self::NONE
+    } else {
+        Self::NONE
+            .with_conflicts()
+            .with_tally()
+            .with_votes()
+            .with_chain()
+            .with_atlas()
+            .with_illustrations()
+    };
+
+    const fn with_conflicts(mut self) -> Self {
+        self.find_conflict = Some(Conflict::find);
+        self.conflict_painter = Some(&conflict::Conflicts);
+        self
+    }
+
+    const fn with_tally(mut self) -> Self {
+        self.build_tally = Some(tally::build);
+        self.draw_tally = Some(node_panel::DRAW_TALLY);
+        self
+    }
+
+    const fn with_votes(mut self) -> Self {
+        self.build_votes = Some(panel_data::votes);
+        self.read_votes = Some(node_panel::READ_VOTES);
+        self
+    }
+
+    const fn with_chain(mut self) -> Self {
+        self.build_chain = Some(panel_data::chain);
+        self.read_chain = Some(node_panel::READ_CHAIN);
+        self
+    }
+
+    const fn with_atlas(mut self) -> Self {
+        self.atlas_painter = Some(&atlas::Cartographer);
+        self
+    }
+
+    const fn with_illustrations(mut self) -> Self {
+        self.illustration_painter = Some(&illustration::Illustrator);
+        self
+    }
+}
+
+thread_local! {
+    static HOOKS: Cell<Hooks> = const { Cell::new(Hooks::AT_START) };
+}
+
+/// The hooks of the parts that have loaded.
+pub(crate) fn installed() -> Hooks {
+    HOOKS.get()
+}
+
+/// Lets the stage find and draw conflicts and partitions.
+pub(crate) fn install_conflicts() {
+    HOOKS.set(installed().with_conflicts());
+}
+
+/// Lets the stage count and draw votes.
+pub(crate) fn install_tally() {
+    HOOKS.set(installed().with_tally());
+}
+
+/// Enables vote tables, for a system that has one.
+pub fn install_votes() {
+    HOOKS.set(installed().with_votes());
+}
+
+/// Enables chains of certificates, for a system that has one.
+pub fn install_chain() {
+    HOOKS.set(installed().with_chain());
+}
+
+/// Lets the stage show regions.
+pub fn install_atlas() {
+    HOOKS.set(installed().with_atlas());
+}
+
+/// Enables illustrations, for a system that has one.
+pub fn install_illustrations() {
+    HOOKS.set(installed().with_illustrations());
+}
