@@ -2,6 +2,10 @@
 //!
 //! Depends only on the core, so every module may use it.
 
+mod part;
+
+pub use part::Part;
+
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::engine::trace::{EventId, MessageId};
@@ -70,13 +74,13 @@ pub enum Panel {
 }
 
 impl Panel {
-    /// The panels that are always available, with their names in `view=` and `hide=`.
-    pub const ALL: [(&'static str, Self); 5] = [
-        ("settings", Self::Settings),
-        ("faults", Self::Faults),
-        ("log", Self::Log),
-        ("inspect", Self::Inspect),
-        ("scenarios", Self::Presets),
+    /// The panels that are always available, with the parts that name them in `view=` and `hide=`.
+    pub const ALL: [(Part, Self); 5] = [
+        (Part::Settings, Self::Settings),
+        (Part::Faults, Self::Faults),
+        (Part::Log, Self::Log),
+        (Part::Inspect, Self::Inspect),
+        (Part::Scenarios, Self::Presets),
     ];
 
     /// Its title, in English.
@@ -140,14 +144,14 @@ impl BottomPanel {
     /// The scenario's default panel, or else the first that is not `hidden`. Exercises have no
     /// charts.
     #[must_use]
-    pub fn default_visible(scenario: &Scenario, hidden: &[&str], exercise: bool) -> Self {
+    pub fn default_visible(scenario: &Scenario, hidden: &[Part], exercise: bool) -> Self {
         let shown = |part| !hidden.contains(&part);
-        let charts = shown("charts") && !exercise;
+        let charts = shown(Part::Charts) && !exercise;
         match Self::of(scenario) {
             chart @ Self::Chart(_) if charts => chart,
-            _ if shown("spacetime") => Self::SpaceTime,
+            _ if shown(Part::SpaceTime) => Self::SpaceTime,
             _ if charts => Self::Chart(0),
-            _ if shown("table") => Self::Table,
+            _ if shown(Part::Table) => Self::Table,
             _ => Self::Hidden,
         }
     }
@@ -333,6 +337,8 @@ pub struct Notice {
     pub offer_default: bool,
     /// Whether to offer a reload, because a part of the page did not arrive.
     pub offer_reload: bool,
+    /// Whether it reports that a lesson did not arrive, so that the next attempt closes it.
+    pub is_lesson_failure: bool,
     /// The text of a scenario file that has an error, to offer the editor for it.
     pub rejected: Option<Rc<str>>,
 }

@@ -30,7 +30,7 @@ use crate::run::time_scale::TimeScale;
 use crate::run::timeline::Timeline;
 use crate::scene::layout::Layout;
 use crate::text::capital;
-use crate::ui::{BottomPanel, Level, Notice, Panel, Target};
+use crate::ui::{BottomPanel, Level, Notice, Panel, Part, Target};
 use crate::visibility::Fact;
 use quorumscope_core::analysis::adversary::SearchOutcome;
 use quorumscope_core::analysis::chart::{Chart, Plot};
@@ -289,7 +289,7 @@ impl View {
     /// The system's charts; none in an exercise, where they would reveal the faults.
     #[must_use]
     pub fn charts(&self) -> &'static [&'static Chart] {
-        if self.ui.allows(Fact::Faults) && !self.ui.mode.hidden.contains(&"charts") {
+        if self.ui.allows(Fact::Faults) && !self.ui.mode.hidden.contains(&Part::Charts) {
             charts_of(self.present.spec.name)
         } else {
             &[]

@@ -61,9 +61,10 @@ pub(crate) fn outline_or_retry(id: &'static str) -> Option<Curriculum> {
 /// Opens the wanted page once its download has succeeded, or else reports the failure.
 pub(crate) fn retry_after(download: impl Future<Output = bool> + 'static) {
     tasks::spawn(async move {
-        match download.await {
-            true => app::send(Change::Study(CourseAction::Retry)),
-            false => app::send(UiAction::Notify(Some(Notice::error(failure())))),
+        if download.await {
+            app::send(Change::Study(CourseAction::Retry));
+        } else {
+            report_failure();
         }
     });
 }
@@ -106,9 +107,17 @@ pub(crate) async fn fetch_lessons(
     complete(curriculum, wanted)
 }
 
+/// Shows the notice of a failed download.
+pub(crate) fn report_failure() {
+    app::send(UiAction::Notify(Some(Notice {
+        is_lesson_failure: true,
+        ..Notice::error(failure())
+    })));
+}
+
 /// Closes the notice if it reports a failed download.
 pub(crate) fn dismiss_failure(notice: &mut Option<Notice>) {
-    notice.take_if(|it| it.text == failure());
+    notice.take_if(|it| it.is_lesson_failure);
 }
 
 /// What to say when a download has failed.

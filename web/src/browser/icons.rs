@@ -1,6 +1,7 @@
 //! Inline SVG icons, so that no icon font is needed.
 
 use quorumscope_core::engine::model::spec::Spec;
+use quorumscope_model::run::marks::TickKind;
 use quorumscope_model::scene::shapes::{letter_offset, letter_size, shape, style, svg_points};
 use yew::prelude::*;
 
@@ -71,16 +72,16 @@ pub fn message_icon(spec: &Spec, kind: u8, letter: char) -> Html {
 /// The SVG path of a timeline marker: a stroke for a response, a flag for a view change, a diamond
 /// for a script action, a cross for a violation.
 #[must_use]
-pub fn tick_shape(class: &str) -> &'static str {
-    match class {
-        "view" => "M0 29V3h7l-2 3 2 3H0",
-        "skip" => "M-5 24l4-12M1 24l4-12",
-        "lifted" => "M0 26v-8l4.5-5L0 8l-4.5 5L0 18",
-        "order" => "M0 30V11l4.5-5L0 1l-4.5 5L0 11",
-        "note" => "M0 22l3 4h3v7H-6v-7h3z",
-        "cause" => "M0 30V13a7 7 0 1 1 .01 0M0 5.5v1",
-        "bad" => "M0 11v19M-4.5 2l9 9M4.5 2l-9 9",
-        "bad crowded" => "M0 14v8",
-        _ => "M0 10v16",
+pub const fn tick_shape(kind: TickKind) -> &'static str {
+    match kind {
+        TickKind::Round => "M0 29V3h7l-2 3 2 3H0",
+        TickKind::Skip => "M-5 24l4-12M1 24l4-12",
+        TickKind::ActionEnded => "M0 26v-8l4.5-5L0 8l-4.5 5L0 18",
+        TickKind::ActionBegan => "M0 30V11l4.5-5L0 1l-4.5 5L0 11",
+        TickKind::Note => "M0 22l3 4h3v7H-6v-7h3z",
+        TickKind::Cause => "M0 30V13a7 7 0 1 1 .01 0M0 5.5v1",
+        TickKind::Violation => "M0 11v19M-4.5 2l9 9M4.5 2l-9 9",
+        TickKind::CrowdedViolation => "M0 14v8",
+        TickKind::Response => "M0 10v16",
     }
 }

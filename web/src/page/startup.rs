@@ -123,7 +123,7 @@ pub(super) fn apply_layout_classes(options: &Options) {
     };
     let add = |class: &str| drop(classes.add_1(class));
     for part in &options.hidden {
-        add(&format!("no-{part}"));
+        add(&format!("no-{}", part.name()));
     }
     for (on, class) in [
         (options.embed && options.shows_bottom_panel(), "with-deck"),

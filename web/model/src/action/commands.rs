@@ -4,7 +4,7 @@ use super::{Action, Change, History, Navigation, Pacing, Pointer, UiAction};
 use crate::run::playback::Pace;
 use crate::study::{CourseAction, Section};
 use crate::ui::{
-    BottomPanel, Dialog, EditorStart, LANGUAGES, LoopMark, PageRegion, Panel, StepDirection,
+    BottomPanel, Dialog, EditorStart, LANGUAGES, LoopMark, PageRegion, Panel, Part, StepDirection,
     StepUnit, SweepRequest, Theme,
 };
 use crate::view::View;
@@ -315,7 +315,7 @@ pub fn playback(view: &View) -> Vec<Command> {
     available(vec![
         Command::new(text!("Pace by events"), Pacing::TogglePace)
             .checked(view.clock.pace == Pace::Events)
-            .enabled(!view.ui.mode.hidden.contains(&"speed")),
+            .enabled(!view.ui.mode.hidden.contains(&Part::Speed)),
         mark(text!("Loop from here"), from.is_some(), LoopMark::In),
         mark(text!("Loop to here"), to.is_some(), LoopMark::Out),
         Command::new(text!("Back to the start"), Navigation::Restart),

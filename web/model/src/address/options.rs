@@ -7,7 +7,7 @@
 use super::link_view::LinkView;
 use crate::edit::number::parse_lenient;
 use crate::run::playback::SPEEDS;
-use crate::ui::{LANGUAGES, MAX_CASE, RestPoint};
+use crate::ui::{LANGUAGES, MAX_CASE, Part, RestPoint};
 use quorumscope_core::engine::base::time::{Time, format_float};
 use quorumscope_core::export::link::is_parameter;
 use quorumscope_core::t;
@@ -15,32 +15,16 @@ use quorumscope_core::t;
 /// The maximum duration of a run.
 const MAX_SECONDS: f64 = 1e6;
 
-/// The valid values of `hide`.
-pub const PARTS: [&str; 18] = [
-    "header",
-    "phases",
-    "stage",
-    "caption",
-    "controls",
-    "speed",
-    "home",
-    "side",
-    "settings",
-    "faults",
-    "log",
-    "inspect",
-    "scenarios",
-    "bottom",
-    "spacetime",
-    "table",
-    "charts",
-    "path",
-];
-
 /// The tabs of the bottom panel and of the side panel.
-const TAB_GROUPS: [&[&str]; 2] = [
-    &["spacetime", "table", "charts", "path"],
-    &["settings", "faults", "log", "inspect", "scenarios"],
+const TAB_GROUPS: [&[Part]; 2] = [
+    &[Part::SpaceTime, Part::Table, Part::Charts, Part::Path],
+    &[
+        Part::Settings,
+        Part::Faults,
+        Part::Log,
+        Part::Inspect,
+        Part::Scenarios,
+    ],
 ];
 
 /// The name of the panel *Side by side* in `view` and in links.
@@ -75,9 +59,9 @@ const FORMER_NAMES: [(&str, &str); 8] = [
 ];
 
 /// The panels hidden on a read-only page.
-const EDITORS: [&str; 3] = ["settings", "faults", "scenarios"];
+const EDITORS: [Part; 3] = [Part::Settings, Part::Faults, Part::Scenarios];
 /// The links hidden in an exercise, because they would reveal its answer.
-const EXITS: [&str; 1] = ["home"];
+const EXITS: [Part; 1] = [Part::Home];
 
 /// The view options of the page.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -101,7 +85,7 @@ pub struct Options {
     /// Projector mode: large text and high contrast.
     pub projector: bool,
     /// Parts that are not shown.
-    pub hidden: Vec<&'static str>,
+    pub hidden: Vec<Part>,
     /// The initially open views.
     pub views: Vec<&'static str>,
     /// The run is read-only.
@@ -128,16 +112,17 @@ impl Options {
     /// Whether the side panel is shown: in a frame, only for a lesson or if `view` names one of its tabs.
     #[must_use]
     pub fn shows_side(&self) -> bool {
-        self.shows("side", TAB_GROUPS[1], !self.is_bare_frame())
-            || self.shows("side", &[COMPARISON], false)
+        self.shows(Part::Side, TAB_GROUPS[1], !self.is_bare_frame())
+            || self.views.contains(&COMPARISON) && !self.hidden.contains(&Part::Side)
     }
 
     /// Whether the bottom panel is shown: in a frame, only for a lesson, if `view` names one of its
     /// tabs, or if nothing else is left.
     #[must_use]
     pub fn shows_bottom_panel(&self) -> bool {
-        let alone = self.hidden.contains(&"stage") && !self.shows_side() && !self.shows_sliders();
-        self.shows("bottom", TAB_GROUPS[0], !self.is_bare_frame() || alone)
+        let alone =
+            self.hidden.contains(&Part::Stage) && !self.shows_side() && !self.shows_sliders();
+        self.shows(Part::Bottom, TAB_GROUPS[0], !self.is_bare_frame() || alone)
     }
 
     /// Whether a frame has the main settings below its playback controls.
@@ -158,8 +143,10 @@ impl Options {
         self.lesson.get_or_insert_default();
     }
 
-    fn shows(&self, region: &str, tabs: &[&str], by_default: bool) -> bool {
-        let shown = |tab| !self.hidden.contains(tab) && (by_default || self.views.contains(tab));
+    fn shows(&self, region: Part, tabs: &[Part], by_default: bool) -> bool {
+        let shown = |tab: &Part| {
+            !self.hidden.contains(tab) && (by_default || self.views.contains(&tab.name()))
+        };
         !self.hidden.contains(&region) && tabs.iter().any(shown)
     }
 }
@@ -194,22 +181,26 @@ pub fn options(pairs: &[(String, String)]) -> Options {
             .push(t!("view=overview has no effect in a lesson.").into());
     }
     // A host that hides the charts wants no other analysis either, unless it asks for it.
-    if options.hidden.contains(&"charts") && !options.views.contains(&"path") {
-        options.hidden.push("path");
+    if options.hidden.contains(&Part::Charts) && !options.views.contains(&"path") {
+        options.hidden.push(Part::Path);
     }
     let unnamed = displaced_tabs(&options.views);
     options.hidden.extend(unnamed);
     if options.embed && !options.views.is_empty() && !options.views.contains(&"stage") {
-        options.hidden.push("stage");
+        options.hidden.push(Part::Stage);
     }
     options
 }
 
 /// The tabs to hide because `views` names others of their group.
-fn displaced_tabs(views: &[&'static str]) -> Vec<&'static str> {
-    let named = |region: &&&[&'static str]| region.iter().any(|part| views.contains(part));
-    let parts = TAB_GROUPS.iter().filter(named).copied().flatten().copied();
-    parts.filter(|part| !views.contains(part)).collect()
+fn displaced_tabs(views: &[&'static str]) -> Vec<Part> {
+    let is_named = |part: &Part| views.contains(&part.name());
+    let groups = TAB_GROUPS.into_iter().filter(|it| it.iter().any(is_named));
+    groups
+        .flatten()
+        .copied()
+        .filter(|it| !is_named(it))
+        .collect()
 }
 
 /// Parses one parameter; the error describes the expected value.
@@ -240,9 +231,9 @@ fn read(options: &mut Options, name: &str, value: &str) -> Result<(), String> {
         "beside" => options.view.comparison = Some(value.trim().parse()?),
         "projector" => options.projector = parse_bool(value)?,
         "pace" => options.view.by_events = one_of(&["steady", "events"], value)? == "events",
-        "hide" => options.hidden.extend(names(&PARTS, value)?),
+        "hide" => options.hidden.extend(parts(value)?),
         "view" => options.views = names(&VIEWS, value)?,
-        "controls" if !parse_bool(value)? => options.hidden.push("controls"),
+        "controls" if !parse_bool(value)? => options.hidden.push(Part::Controls),
         "editable" => options.locked = !parse_bool(value)?,
         "reveal" => options.hides_faults = !parse_bool(value)?,
         "keyboard" => options.no_shortcuts = !parse_bool(value)?,
@@ -326,6 +317,12 @@ fn names(known: &[&'static str], value: &str) -> Result<Vec<&'static str>, Strin
     given.map(|it| one_of(known, present_name(it))).collect()
 }
 
+/// Parses a comma-separated list of parts.
+fn parts(value: &str) -> Result<impl Iterator<Item = Part>, String> {
+    let given = names(&Part::ALL.map(Part::name), value)?.into_iter();
+    Ok(given.filter_map(|name| Part::ALL.into_iter().find(|it| it.name() == name)))
+}
+
 /// Replaces a former name of a part of the page with the present one.
 fn present_name(name: &str) -> &str {
     let mut renamed = FORMER_NAMES.iter();
@@ -385,15 +382,15 @@ mod tests {
     fn parts_are_hidden_and_a_run_is_locked() {
         let options = parse("?hide=Log, phases&controls=0&editable=0&view=table,stage");
         let hidden = [
-            "log",
-            "phases",
-            "controls",
-            "settings",
-            "faults",
-            "scenarios",
-            "spacetime",
-            "charts",
-            "path",
+            Part::Log,
+            Part::Phases,
+            Part::Controls,
+            Part::Settings,
+            Part::Faults,
+            Part::Scenarios,
+            Part::SpaceTime,
+            Part::Charts,
+            Part::Path,
         ];
         assert_eq!(options.hidden, hidden);
         assert!(options.locked);
@@ -404,7 +401,7 @@ mod tests {
     #[test]
     fn former_names_mean_the_same_as_present_ones() {
         for (former, present) in FORMER_NAMES {
-            for (parameter, known) in [("hide", &PARTS[..]), ("view", &VIEWS)] {
+            for (parameter, known) in [("hide", &Part::ALL.map(Part::name)[..]), ("view", &VIEWS)] {
                 if parameter == "view" && !known.contains(&present) {
                     continue;
                 }
@@ -421,7 +418,7 @@ mod tests {
     #[test]
     fn loader_knows_every_panel_by_both_names() {
         let loader = include_str!("../../../boot/preload.js");
-        for name in TAB_GROUPS.concat() {
+        for name in TAB_GROUPS.concat().into_iter().map(Part::name) {
             assert!(loader.contains(&format!("['{name}', '")), "{name}");
             for (former, _) in FORMER_NAMES.iter().filter(|it| it.1 == name) {
                 assert!(loader.contains(&format!("['{former}', '{name}']")));
@@ -432,19 +429,19 @@ mod tests {
     #[test]
     fn view_hides_other_tabs_of_its_group() {
         let hidden = |query: &str| parse(query).hidden;
-        assert_eq!(hidden("?view=stage"), [""; 0]);
+        assert_eq!(hidden("?view=stage"), []);
         assert_eq!(
             hidden("?view=stage,log"),
-            ["settings", "faults", "inspect", "scenarios"]
+            [Part::Settings, Part::Faults, Part::Inspect, Part::Scenarios]
         );
-        assert_eq!(hidden("?view=spacetime,table"), ["charts", "path"]);
+        assert_eq!(hidden("?view=spacetime,table"), [Part::Charts, Part::Path]);
     }
 
     #[test]
     fn embed_shows_only_requested_regions() {
         let regions = |query: &str| {
             let options = parse(query);
-            let stage = !options.hidden.contains(&"stage");
+            let stage = !options.hidden.contains(&Part::Stage);
             [stage, options.shows_bottom_panel(), options.shows_side()]
         };
         assert_eq!(regions("?n=4"), [true; 3]);
@@ -460,7 +457,10 @@ mod tests {
     fn exercise_is_read_only_without_home_link() {
         let options = parse("?reveal=0&editable=1");
         assert!(options.hides_faults && options.locked);
-        assert_eq!(options.hidden, ["home", "settings", "faults", "scenarios"]);
+        assert_eq!(
+            options.hidden,
+            [Part::Home, Part::Settings, Part::Faults, Part::Scenarios]
+        );
         assert!(!parse("?reveal").hides_faults);
     }
 

@@ -234,6 +234,7 @@ mod tests {
     use crate::address;
     use crate::address::options::options;
     use crate::run::trail::Trail;
+    use crate::ui::Part;
     use quorumscope_core::engine::base::time::Time;
     use quorumscope_core::engine::scenario::Scenario;
     use quorumscope_core::export::link::query_of;
@@ -280,7 +281,7 @@ mod tests {
         let link = link(BASE, &run(), &LinkView::default(), Some(&frame)).unwrap();
         let options = options(&query_of(&link));
         assert!(options.embed && options.hides_faults && options.autoplay == Some(true));
-        assert!(options.hidden.contains(&"controls") && options.errors.is_empty());
+        assert!(options.hidden.contains(&Part::Controls) && options.errors.is_empty());
     }
 
     #[test]

@@ -3,7 +3,7 @@
 use super::calls::{Call, CallError, response};
 use super::*;
 use crate::embed::notifications::Topic;
-use crate::ui::{StepDirection, StepUnit};
+use crate::ui::{Part, StepDirection, StepUnit};
 use quorumscope_core::engine::base::time::Time;
 use serde_json::{Value, json};
 
@@ -261,7 +261,7 @@ fn docs_list_every_method_parameter_event_and_part() {
     let parameters = calls::METHODS.iter().flat_map(|(_, names, _)| *names);
     let events = Topic::ALL.iter().map(|(name, _)| *name);
     let names = methods.chain(parameters.copied()).chain(events);
-    let names = names.chain(crate::address::options::PARTS);
+    let names = names.chain(Part::ALL.map(Part::name));
     for name in names.chain(player::METHODS).chain(player::EVENTS) {
         assert!(page.contains(&format!("`{name}`")), "{name}");
     }

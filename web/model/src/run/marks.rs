@@ -23,8 +23,49 @@ const VIOLATION_SLOTS: usize = 50;
 /// Within this fraction of the timeline after a cross, a violation has only a stroke.
 const MIN_CROSS_GAP: f64 = 0.08;
 
-/// A timeline marker: its time and class.
-pub type Tick = (Time, &'static str);
+/// A timeline marker: its time and kind.
+pub type Tick = (Time, TickKind);
+
+/// What a timeline marker stands for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum TickKind {
+    /// A client accepted a response.
+    Response,
+    /// A node entered a new round.
+    Round,
+    /// A script action began.
+    ActionBegan,
+    /// A script action ended.
+    ActionEnded,
+    /// A fault that caused the outcome began.
+    Cause,
+    /// A property was violated.
+    Violation,
+    /// A violation too close to the previous one for a cross of its own.
+    CrowdedViolation,
+    /// The author has a note.
+    Note,
+    /// The axis is compressed.
+    Skip,
+}
+
+impl TickKind {
+    /// Its classes in the style sheet.
+    #[must_use]
+    pub const fn class(self) -> &'static str {
+        match self {
+            Self::Response => "answer",
+            Self::Round => "view",
+            Self::ActionBegan => "order",
+            Self::ActionEnded => "lifted",
+            Self::Cause => "cause",
+            Self::Violation => "bad",
+            Self::CrowdedViolation => "bad crowded",
+            Self::Note => "note",
+            Self::Skip => "skip",
+        }
+    }
+}
 
 /// When a property was violated, and at which node, if at one.
 pub type ViolationMark = (Time, Option<NodeId>);
@@ -33,20 +74,26 @@ pub type ViolationMark = (Time, Option<NodeId>);
 const MIN_DELAY: Span = Span::from_ms(1);
 /// Above this count the stored ticks are downsampled, to bound memory.
 const MAX_KEPT: usize = 16 * MAX_TICKS;
-/// The classes of timeline markers, with their descriptions.
-pub const TICKS: [(&str, &str); 8] = [
-    ("answer", text!("a client accepted a response")),
+/// The kinds of timeline markers, with their descriptions.
+pub const TICKS: [(TickKind, &str); 8] = [
+    (TickKind::Response, text!("a client accepted a response")),
     (
-        "view",
+        TickKind::Round,
         text!("a node entered a new round (such as a view or term)"),
     ),
-    ("order", text!("a fault or other action began")),
-    ("lifted", text!("a fault or other action ended")),
-    ("cause", text!("a fault that caused the outcome")),
-    ("bad", text!("a property was violated")),
-    ("note", text!("a note by the scenario's author")),
     (
-        "skip",
+        TickKind::ActionBegan,
+        text!("a fault or other action began"),
+    ),
+    (
+        TickKind::ActionEnded,
+        text!("a fault or other action ended"),
+    ),
+    (TickKind::Cause, text!("a fault that caused the outcome")),
+    (TickKind::Violation, text!("a property was violated")),
+    (TickKind::Note, text!("a note by the scenario's author")),
+    (
+        TickKind::Skip,
         text!("a long time without anything new, compressed"),
     ),
 ];
@@ -196,7 +243,9 @@ impl Marks {
                     self.logged.push((event.at, Some(event.node)));
                 }
                 match tick(event) {
-                    Some(tick @ (_, "order" | "lifted")) => self.actions.add(tick),
+                    Some(tick @ (_, TickKind::ActionBegan | TickKind::ActionEnded)) => {
+                        self.actions.add(tick)
+                    }
                     Some(tick) => self.ticks.add(tick),
                     None => {}
                 }
@@ -231,7 +280,14 @@ impl Marks {
             if has_room {
                 next_cross = timeline.fraction(at) + MIN_CROSS_GAP;
             }
-            ticks.push((at, if has_room { "bad" } else { "bad crowded" }));
+            ticks.push((
+                at,
+                if has_room {
+                    TickKind::Violation
+                } else {
+                    TickKind::CrowdedViolation
+                },
+            ));
         }
         ticks
     }
@@ -296,14 +352,14 @@ fn frequency(kind: &EventKind) -> Option<Frequency> {
 
 /// The marker for a response, a new round, or the start or end of a script action.
 fn tick(event: &Event) -> Option<Tick> {
-    let class = match &event.what {
-        EventKind::Claimed(Claim::Answered { .. }) => "answer",
-        EventKind::Claimed(Claim::Entered { round, .. }) if *round > 0 => "view",
-        EventKind::Ordered(_) if event.at > Time::ZERO => "order",
-        EventKind::Lifted(_) => "lifted",
+    let kind = match &event.what {
+        EventKind::Claimed(Claim::Answered { .. }) => TickKind::Response,
+        EventKind::Claimed(Claim::Entered { round, .. }) if *round > 0 => TickKind::Round,
+        EventKind::Ordered(_) if event.at > Time::ZERO => TickKind::ActionBegan,
+        EventKind::Lifted(_) => TickKind::ActionEnded,
         _ => return None,
     };
-    Some((event.at, class))
+    Some((event.at, kind))
 }
 
 #[cfg(test)]
@@ -339,7 +395,7 @@ mod tests {
         });
         assert!(shown.contains(&crashes.expect("the crash")));
         assert!(shown.len() <= 16);
-        let known = |(_, class): &Tick| TICKS.iter().any(|(tick, _)| tick == class);
+        let known = |(_, kind): &Tick| TICKS.iter().any(|(tick, _)| tick == kind);
         let ticks = marks.ticks(&Timeline::default());
         assert!(ticks.len() > 3 && ticks.iter().all(known));
         let every: Vec<EventId> = marks.within(0, u64::MAX, usize::MAX).collect();

@@ -16,7 +16,7 @@ use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::model::protocol::{Label, NodeId};
 use quorumscope_core::engine::model::stage::{Hue, Text};
 use quorumscope_core::engine::world::World;
-use quorumscope_core::{systems, t};
+use quorumscope_core::{systems, t, text};
 use std::rc::Rc;
 
 /// The votes for one value.
@@ -339,20 +339,22 @@ fn values(
 }
 
 fn title(present: &Present, voting: &Voting, holder: Option<NodeId>) -> Text {
+    const VOTES: &str = text!("Votes");
     let name = voting.votes[0];
-    let (kind, is_noun) = match voting.subject {
-        Subject::Kind(title, _) | Subject::Named(title, _) => (t(title), true),
+    let (key, is_noun) = match voting.subject {
+        Subject::Kind(title, _) | Subject::Named(title, _) => (title, true),
         // Not a system: a kind of message.
-        _ if name == "vote" => (t!("Votes"), true),
+        _ if name == "vote" => (VOTES, true),
         _ => {
             let kind = present.kinds.iter().find(|it| it.name == name);
             // Not a system: a kind of message.
-            (kind.map_or(name, |it| t(it.title)), name.ends_with("vote"))
+            (kind.map_or(name, |it| it.title), name.ends_with("vote"))
         }
     };
+    let kind = t(key);
     let node = holder.map(|it| present.membership.short(it));
     match (node.as_deref(), is_noun) {
-        (None, true) if kind == t!("Votes") => Text::from(t!("Votes cast")).or(kind),
+        (None, true) if key == VOTES => Text::from(t!("Votes cast")).or(kind),
         (None, true) if matches!(voting.subject, Subject::Value) => {
             Text::from(t!("{kind}s cast", kind)).or(kind)
         }

@@ -151,10 +151,11 @@ fn ui(options: &Options, scenario: &Scenario, reduced_motion: bool, theme: Theme
 /// The panel that the address names, or else the overview.
 fn first_panel(options: &Options) -> Panel {
     let named = Panel::ALL
-        .iter()
-        .chain(&[(COMPARISON, Panel::Comparison)])
+        .into_iter()
+        .map(|(part, panel)| (part.name(), panel))
+        .chain([(COMPARISON, Panel::Comparison)])
         .find(|(name, _)| options.views.contains(name));
-    named.map_or(Panel::Overview, |(_, panel)| *panel)
+    named.map_or(Panel::Overview, |(_, panel)| panel)
 }
 
 /// The bottom panel that the URL selects, or else the system's default.

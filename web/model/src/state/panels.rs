@@ -3,7 +3,7 @@
 
 use super::{Effect, State};
 use crate::address::link_view::{BOTTOM_PANELS, SIDE_PANELS};
-use crate::ui::{BottomPanel, Panel};
+use crate::ui::{BottomPanel, Panel, Part};
 use crate::view::ReasonMode;
 
 const SIDE_KEY: &str = "quorumscope-panel";
@@ -96,13 +96,13 @@ impl State {
     /// Opens a view below the stage, unless the address hides it.
     pub(crate) fn show_bottom_panel(&mut self, panel: BottomPanel) {
         let part = match panel {
-            BottomPanel::Chart(_) => "charts",
-            BottomPanel::Table => "table",
-            BottomPanel::Path => "path",
-            BottomPanel::SpaceTime | BottomPanel::Both => "spacetime",
-            BottomPanel::Hidden => "",
+            BottomPanel::Chart(_) => Some(Part::Charts),
+            BottomPanel::Table => Some(Part::Table),
+            BottomPanel::Path => Some(Part::Path),
+            BottomPanel::SpaceTime | BottomPanel::Both => Some(Part::SpaceTime),
+            BottomPanel::Hidden => None,
         };
-        if !self.ui.mode.hidden.contains(&part) {
+        if part.is_none_or(|it| !self.ui.mode.hidden.contains(&it)) {
             (self.ui.bottom.panel, self.ui.bottom.cursor) = (panel, None);
         }
     }

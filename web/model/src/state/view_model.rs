@@ -3,7 +3,7 @@
 use super::track::Track;
 use super::{Signal, State};
 use crate::run::focus::Focus;
-use crate::run::marks::Tick;
+use crate::run::marks::{Tick, TickKind};
 use crate::run::playback::Playback;
 use crate::run::time_scale::TimeScale;
 use crate::run::timeline::Timeline;
@@ -92,13 +92,13 @@ impl State {
             .notes
             .all
             .iter()
-            .map(|note| (note.at, "note"));
+            .map(|note| (note.at, TickKind::Note));
         // Which markers touch depends on the axis that they are drawn on.
         let axis = shown_timeline(timeline, self.ui.visibility(), self.track.present.now);
         let ticks = self.track.marks.ticks(&axis).into_iter().chain(notes);
         let causes = explanation.map_or(&[][..], |it| it.outcome.causes()).iter();
         let mut causes = Vec::from_iter(
-            causes.filter_map(|it| Some((it.action(&self.track.scenario)?.at, "cause"))),
+            causes.filter_map(|it| Some((it.action(&self.track.scenario)?.at, TickKind::Cause))),
         );
         causes.dedup();
         ticks.chain(causes).collect()

@@ -1,7 +1,7 @@
 //! The panels that can be shown below the stage.
 
 use super::View;
-use crate::ui::BottomPanel;
+use crate::ui::{BottomPanel, Part};
 use crate::visibility::Fact;
 use quorumscope_core::analysis::chart::Chart;
 use quorumscope_core::text;
@@ -19,8 +19,8 @@ impl View {
         let (ui, spec) = (&self.ui, self.present.spec);
         let (chosen, shown) = (ui.bottom.panel, |part| !ui.mode.hidden.contains(&part));
         let available = [
-            shown("spacetime"),
-            spec.words.slot.is_some() && shown("table"),
+            shown(Part::SpaceTime),
+            spec.words.slot.is_some() && shown(Part::Table),
         ];
         let (panels, titles) = offered(chosen, ui.viewport.wide, available, self.charts());
         let mut all: Vec<_> = panels.into_iter().zip(titles).collect();
@@ -32,7 +32,7 @@ impl View {
             }
         }
         let has_paths =
-            self.scenario.cast.clients() > 0 && shown("path") && ui.allows(Fact::Faults);
+            self.scenario.cast.clients() > 0 && shown(Part::Path) && ui.allows(Fact::Faults);
         if has_paths || chosen == BottomPanel::Path {
             all.insert(
                 all.len() - 1,
@@ -41,7 +41,7 @@ impl View {
         }
         // Omit "No diagram" in an embed, whose parts the host chooses, and if the stage is hidden
         // too.
-        if chosen != BottomPanel::Hidden && (ui.mode.embed || !shown("stage")) {
+        if chosen != BottomPanel::Hidden && (ui.mode.embed || !shown(Part::Stage)) {
             all.pop();
         }
         // The system's charts may still be loading.

@@ -12,7 +12,8 @@ use crate::scene::signs::Sign;
 use crate::scene::spacetime::Window;
 use crate::study::{Shared, Study};
 use crate::ui::{
-    BottomPanel, Dialog, Level, LoopMark, Panel, Picture, StepUnit, SweepRequest, Target, Theme,
+    BottomPanel, Dialog, Level, LoopMark, Panel, Part, Picture, StepUnit, SweepRequest, Target,
+    Theme,
 };
 use crate::visibility::{Fact, Visibility};
 use quorumscope_core::analysis::chart::Pick;
@@ -74,19 +75,19 @@ impl Ui {
     /// Whether the page offers a side panel.
     pub fn offers(&self, panel: Panel) -> bool {
         let (mode, in_course) = (&self.mode, self.place.study.is_some());
-        let hides = |name| mode.hidden.contains(&name);
+        let hides = |part| mode.hidden.contains(&part);
         let is_hidden = Panel::ALL
             .iter()
-            .any(|(name, it)| *it == panel && hides(name));
+            .any(|(part, it)| *it == panel && hides(*part));
         let fits = match panel {
-            Panel::Overview => !mode.embed && !hides("settings") && !in_course,
+            Panel::Overview => !mode.embed && !hides(Part::Settings) && !in_course,
             Panel::Lesson => in_course,
             // Preset descriptions would reveal answers, and the course has its own runs.
             Panel::Presets | Panel::Comparison => !in_course,
             Panel::Audit => !in_course && self.allows(Fact::Script),
             _ => true,
         };
-        fits && !is_hidden && !mode.hides_side && !hides("side")
+        fits && !is_hidden && !mode.hides_side && !hides(Part::Side)
     }
 
     /// The side panel to show: the chosen one, or else the first that is offered.
@@ -232,8 +233,8 @@ pub struct Mode {
     pub hides_bottom: bool,
     /// Whether the page is embedded with the main settings below the playback controls.
     pub has_sliders: bool,
-    /// The hidden parts, by their names in the parameter `hide`.
-    pub hidden: Rc<[&'static str]>,
+    /// The parts that the address hides.
+    pub hidden: Rc<[Part]>,
     /// Whether the run is read-only.
     pub locked: bool,
     /// Whether the script is concealed, as in an exercise.

@@ -5,7 +5,7 @@ use quorumscope_core::t;
 use quorumscope_model::action::UiAction;
 use quorumscope_model::geometry::Stroke;
 use quorumscope_model::scene::cut;
-use quorumscope_model::ui::{Panel, Target};
+use quorumscope_model::ui::{Panel, Part, Target};
 use quorumscope_model::view::View;
 use yew::prelude::*;
 
@@ -79,8 +79,10 @@ pub(crate) fn chip(context: &PageContext) -> Html {
     let busy = view.ui.tools.partitioning || view.ui.tools.stroke.is_some();
     // An open inspector needs no button, unless a narrow layout puts it far below.
     let is_visible = view.ui.side.panel == Panel::Inspect && !view.ui.viewport.narrow;
-    let can_inspect =
-        selected && !is_visible && !view.ui.mode.embed && !view.ui.mode.hidden.contains(&"inspect");
+    let can_inspect = selected
+        && !is_visible
+        && !view.ui.mode.embed
+        && !view.ui.mode.hidden.contains(&Part::Inspect);
     let label = match shown {
         Some(Target::Event(_)) => t!("Why?"),
         _ => t!("Inspect"),

@@ -8,7 +8,7 @@ use quorumscope_core::t;
 use quorumscope_model::action::{Action, Change, UiAction};
 use quorumscope_model::edit::experiments::fitting;
 use quorumscope_model::edit::setup::with_traitors;
-use quorumscope_model::ui::PageRegion;
+use quorumscope_model::ui::{PageRegion, Part};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
@@ -17,7 +17,7 @@ use yew::prelude::*;
 /// Whether the run cannot be changed, so that no next run is suggested.
 fn is_read_only(context: &PageContext) -> bool {
     let ui = &context.view.ui;
-    ui.mode.locked || ui.mode.hidden.contains(&"settings")
+    ui.mode.locked || ui.mode.hidden.contains(&Part::Settings)
 }
 
 /// Whether there is a suggestion to show; a read-only page has one only for a preset.

@@ -7,7 +7,7 @@ use crate::widgets::audit::mark;
 use quorumscope_core::engine::audit::is_offered;
 use quorumscope_core::{t, text};
 use quorumscope_model::evidence::Standing;
-use quorumscope_model::run::marks::TICKS;
+use quorumscope_model::run::marks::{TICKS, TickKind};
 use quorumscope_model::scene::legend::{self, Entry, SIZE};
 use yew::prelude::*;
 
@@ -66,7 +66,7 @@ pub(super) fn marks(context: &PageContext) -> Html {
                 time.") }</p>
             { legend_list(&legend::markers(present.spec)) }
             <h3>{ t!("On the timeline") }</h3>
-            <dl class="marks">{ for TICKS.iter().map(|(class, text)| html! { <div><dt>{ tick(class) }</dt><dd>{ t(text) }</dd></div> }) }</dl>
+            <dl class="marks">{ for TICKS.iter().map(|(kind, text)| html! { <div><dt>{ tick(*kind) }</dt><dd>{ t(text) }</dd></div> }) }</dl>
             <div hidden={!votes}>
                 <h3>{ t!("In the replica logs") }</h3>
                 <dl class="marks">{ for VOTES.iter().map(|(class, text)| html! { <div><dt><i class={classes!("mark", *class)}>{ "2" }</i></dt><dd>{ t(text) }</dd></div> }) }</dl>
@@ -84,9 +84,9 @@ fn legend_list(entries: &[Entry]) -> Html {
     html! { <dl class="marks">{ for entries.iter().map(one) }</dl> }
 }
 
-fn tick(class: &'static str) -> Html {
+fn tick(kind: TickKind) -> Html {
     html! {
-        <svg class="scrub" viewBox="-10 0 20 34" width="20" height="34" aria-hidden="true"><path class={classes!("tick", class)} d={tick_shape(class)} /></svg>
+        <svg class="scrub" viewBox="-10 0 20 34" width="20" height="34" aria-hidden="true"><path class={classes!("tick", kind.class())} d={tick_shape(kind)} /></svg>
     }
 }
 
@@ -96,7 +96,7 @@ mod tests {
 
     #[test]
     fn each_tick_has_a_shape_of_its_own() {
-        let mut shapes = TICKS.map(|(class, _)| tick_shape(class)).to_vec();
+        let mut shapes = TICKS.map(|(kind, _)| tick_shape(kind)).to_vec();
         shapes.sort_unstable();
         shapes.dedup();
         assert_eq!(shapes.len(), TICKS.len());

@@ -68,7 +68,7 @@ async fn open_link(address: Rc<str>) {
     } else {
         let list = prebuilt::outline_for(&lesson);
         if !chapters::fetch_outline(list).await {
-            return app::send(notice(true, chapters::failure()));
+            return chapters::report_failure();
         }
         send(CourseAction::Find(list.into(), usize::MAX));
         CourseAction::Find(lesson.into(), step)

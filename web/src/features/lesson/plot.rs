@@ -7,7 +7,7 @@ use quorumscope_core::course::lesson::Step;
 use quorumscope_core::t;
 use quorumscope_model::action::{Action, UiAction};
 use quorumscope_model::study::Phase;
-use quorumscope_model::ui::{Dialog, SweepRequest};
+use quorumscope_model::ui::{Dialog, Part, SweepRequest};
 use quorumscope_model::view::Ui;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -24,7 +24,7 @@ pub(super) enum Place {
 impl Place {
     /// The place for which the layout has room.
     pub(super) fn of(ui: &Ui) -> Self {
-        match ui.viewport.narrow || ui.mode.embed || ui.mode.hidden.contains(&"stage") {
+        match ui.viewport.narrow || ui.mode.embed || ui.mode.hidden.contains(&Part::Stage) {
             true => Self::Reply,
             false => Self::MainArea,
         }

@@ -18,7 +18,7 @@ use quorumscope_model::edit::variation::Variation;
 use quorumscope_model::narration::verdict::Tone;
 use quorumscope_model::state::Controller;
 use quorumscope_model::state::outcome::Explaining;
-use quorumscope_model::ui::PageRegion;
+use quorumscope_model::ui::{PageRegion, Part};
 use quorumscope_model::view::Explanation;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -50,7 +50,7 @@ fn panel(context: &PageContext, Explanation { outcome, next }: &Explanation) -> 
     let can_change = !mode.locked
         && !mode.has_sliders
         && view.ui.place.study.is_none()
-        && !mode.hidden.contains(&"settings");
+        && !mode.hidden.contains(&Part::Settings);
     let next = next.as_ref().filter(|_| can_change);
     let is_violated = outcome.kind() == OutcomeKind::Violated;
     let offers_audit = is_violated && can_change && commands::audit(view).enabled;

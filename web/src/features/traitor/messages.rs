@@ -8,6 +8,7 @@ use quorumscope_model::geometry::Rect;
 use quorumscope_model::run::intercepted::first;
 use quorumscope_model::scene::node_button::on_links;
 use quorumscope_model::text::hundredths;
+use quorumscope_model::ui::Part;
 use quorumscope_model::view::View;
 use yew::prelude::*;
 
@@ -64,7 +65,8 @@ fn places(view: &View) -> Option<Vec<Rect>> {
     let to: Vec<_> = pending.iter().map(|held| held.transit.to).collect();
     let zoom = view.ui.viewport.scale / view.ui.viewport.text_scale;
     let size = (BUTTON.0 / zoom, BUTTON.1 / zoom);
-    on_links(from, &to, size, &view.layout()).filter(|_| !view.ui.mode.hidden.contains(&"stage"))
+    on_links(from, &to, size, &view.layout())
+        .filter(|_| !view.ui.mode.hidden.contains(&Part::Stage))
 }
 
 /// The buttons on the stage, for the pointer. The keyboard and screen readers have [`in_row`].

@@ -6,7 +6,7 @@ use crate::widgets::timeline::instant;
 use quorumscope_core::engine::scenario::OwnedNote;
 use quorumscope_core::t;
 use quorumscope_model::action::{Action, Navigation, UiAction};
-use quorumscope_model::ui::Panel;
+use quorumscope_model::ui::{Panel, Part};
 use quorumscope_model::view::View;
 use yew::prelude::*;
 
@@ -21,11 +21,11 @@ const SHORT_DESCRIPTION: usize = 180;
 /// Whether the side panel stands beside the stage.
 fn has_side(view: &View) -> bool {
     let ui = &view.ui;
-    let shown = |name: &str| !ui.mode.hidden.contains(&name);
+    let shown = |part| !ui.mode.hidden.contains(&part);
     !ui.mode.embed
         && !ui.viewport.narrow
-        && shown("side")
-        && Panel::ALL.iter().any(|(name, _)| shown(name))
+        && shown(Part::Side)
+        && Panel::ALL.iter().any(|(part, _)| shown(*part))
 }
 
 /// The card at the top of the side panel; it folds to its title, to make room for the panel.

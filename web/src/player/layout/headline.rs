@@ -3,12 +3,13 @@
 
 use crate::widgets::PageContext;
 use quorumscope_core::engine::model::stage::{Figure, Tone};
+use quorumscope_model::ui::Part;
 use yew::prelude::*;
 
 /// One line above whatever is shown instead of the stage.
 pub(crate) fn headline(context: &PageContext) -> Html {
     let view = &context.view;
-    if !view.ui.mode.hidden.contains(&"stage") {
+    if !view.ui.mode.hidden.contains(&Part::Stage) {
         return html! { <div hidden=true></div> };
     }
     let headline = view.headline();

@@ -84,6 +84,7 @@ fn column_labels(scene: &mut Scene, shape: &Matrix, pitch: f32, frame: Frame) {
     let stride = ((widths.fold(0.0, f32::max) + 6.0) / pitch).ceil().max(1.0) as usize;
     for (index, column) in shape.columns.iter().enumerate() {
         let x = frame.left + pitch * (index as f32 + 0.5);
+        // A `Head` has only its translated note, and a new field would break programs that build one.
         let ink = match t(&column.note) {
             "" => Ink::Muted,
             note if note == t!("lost") => Ink::Bad,

@@ -7,7 +7,7 @@ use crate::narration::narrator::story::Story;
 use crate::narration::narrator::{Line, Narrator, Tone};
 use crate::run::playback::Wait;
 use crate::state::{Controller, Signal, State};
-use crate::ui::Level;
+use crate::ui::{Level, Part};
 use crate::visibility::Fact;
 use quorumscope_core::engine::base::time::{Span, Time};
 use quorumscope_core::engine::trace::Event;
@@ -122,7 +122,7 @@ impl State {
         let is_paced = self.player.speed_chosen
             || self.track.has_goal
             || self.narration.notes.cursor.shown().is_some()
-            || self.ui.mode.hidden.contains(&"caption")
+            || self.ui.mode.hidden.contains(&Part::Caption)
             || self
                 .ui
                 .place

@@ -4,6 +4,7 @@ use crate::narration::narrator::caption::stale_span;
 use crate::run::delay::sampled_mean;
 use crate::run::notes::{self, NoteCursor};
 use crate::state::State;
+use crate::ui::Part;
 use quorumscope_core::engine::base::time::{Span, Time};
 use quorumscope_core::engine::scenario::OwnedNote;
 use std::rc::Rc;
@@ -22,7 +23,7 @@ impl State {
     pub(crate) fn load_notes(&mut self) {
         let scenario = &self.track.visible_scenario;
         let mut all = notes::of(scenario);
-        if self.ui.mode.hidden.contains(&"caption") {
+        if self.ui.mode.hidden.contains(&Part::Caption) {
             all.clear();
         }
         self.narration.notes = Notes {

@@ -2,6 +2,7 @@
 
 use super::*;
 use crate::action::Navigation;
+use crate::run::marks::TickKind;
 use crate::scene::{Ink, Mark};
 use crate::state::diagram;
 use crate::ui::BottomPanel;
@@ -63,9 +64,9 @@ fn a_run_has_one_length_and_marks_every_violation() {
         for at in times {
             let is_near =
                 |tick: &Time| (timeline.fraction(*tick) - timeline.fraction(at)).abs() <= 0.02;
-            let is_marked = ticks
-                .iter()
-                .any(|(tick, class)| class.starts_with("bad") && is_near(tick));
+            let is_marked = ticks.iter().any(|(tick, kind)| {
+                matches!(kind, TickKind::Violation | TickKind::CrowdedViolation) && is_near(tick)
+            });
             assert!(at <= timeline.end() && is_marked, "{name} at {at}");
         }
         if let Some(&at) = unlogged.last() {

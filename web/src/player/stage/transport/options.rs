@@ -7,7 +7,7 @@ use quorumscope_core::t;
 use quorumscope_model::action::commands::{self, STEP_UNITS};
 use quorumscope_model::action::{Action, Pacing, UiAction};
 use quorumscope_model::run::playback::{Pace, RATES, SPEEDS, format_speed, from_slider, to_slider};
-use quorumscope_model::ui::StepUnit;
+use quorumscope_model::ui::{Part, StepUnit};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
@@ -22,7 +22,7 @@ pub(super) fn options(context: &PageContext) -> Html {
         Pace::Events => format!("{}/s", format_speed(clock.rate)),
     };
     let mode = &context.view.ui.mode;
-    let (label, face) = match mode.has_sliders || mode.hidden.contains(&"speed") {
+    let (label, face) = match mode.has_sliders || mode.hidden.contains(&Part::Speed) {
         true => (t!("Playback options").into(), icon("more")),
         false => (
             t!("{speed}: speed and playback options", speed),

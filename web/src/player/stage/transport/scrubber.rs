@@ -6,7 +6,7 @@ use crate::widgets::timeline::{THUMB, x};
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::t;
 use quorumscope_model::action::{Action, Navigation, Pointer};
-use quorumscope_model::run::marks::Tick;
+use quorumscope_model::run::marks::{Tick, TickKind};
 use quorumscope_model::run::timeline::Timeline;
 use quorumscope_model::visibility::Fact;
 use std::rc::Rc;
@@ -85,29 +85,32 @@ fn Ticks(TicksProps { ticks, timeline }: &TicksProps) -> Html {
     } else {
         "10v16"
     };
-    let flags = ticks.iter().filter(|(_, class)| *class == "view").count();
+    let flags = ticks
+        .iter()
+        .filter(|(_, kind)| *kind == TickKind::Round)
+        .count();
     let (mut next_flag, mut compressed) = (0.0, String::new());
     let position = |at| (timeline.fraction(at) * RESOLUTION).round() as u32;
     let mut all = Vec::new();
     for it in timeline.breaks() {
         compressed += &format!("M{} 18H{}", position(it.from), position(it.to));
-        all.push((Time(it.from.0.midpoint(it.to.0)), "skip"));
+        all.push((Time(it.from.0.midpoint(it.to.0)), TickKind::Skip));
     }
     all.extend(ticks.iter());
-    for (at, class) in all {
+    for (at, kind) in all {
         let part = timeline.fraction(at);
-        if class == "answer" {
+        if kind == TickKind::Response {
             responses += &format!("M{} {stroke}", position(at));
         } else {
-            match class {
-                "view" if part < next_flag => continue,
-                "view" if flags > MAX_FLAGS => next_flag = part + 1.0 / MAX_FLAGS as f64,
-                "view" => next_flag = part + MIN_GAP,
+            match kind {
+                TickKind::Round if part < next_flag => continue,
+                TickKind::Round if flags > MAX_FLAGS => next_flag = part + 1.0 / MAX_FLAGS as f64,
+                TickKind::Round => next_flag = part + MIN_GAP,
                 _ => {}
             }
             let style = format!("transform:translateX({})", x(part));
             others.push(
-                html! { <path class={classes!("tick", class)} {style} d={tick_shape(class)} /> },
+                html! { <path class={classes!("tick", kind.class())} {style} d={tick_shape(kind)} /> },
             );
         }
     }
