@@ -1,5 +1,21 @@
 //! The current phase, as a function of the run and the instant. The bar, the diagram and the caption
 //! all read it.
+//!
+//! A cluster has no phase of its own. Its nodes are in different ones, requests overlap, and a
+//! traitor sends what it likes. The page still names one, and it must match the messages that the
+//! user sees. So the phase is read from the traffic and not from the nodes, and a system declares
+//! only which kinds of message each phase has.
+//!
+//! 1. `waves` groups messages into waves: those of one step of one slot and round. At most one wave
+//!    leads at a time.
+//! 2. Each time of leading is recorded as a `Stretch`. The list grows as the run is simulated, and
+//!    the stretch of an instant is found by binary search. Seeking therefore gives the same phase as
+//!    playing.
+//! 3. `Phases::states` takes the stretches around the instant that pass the phases in order, which
+//!    are one request or round, and marks each phase as done, current or ahead.
+//!
+//! The index covers what was simulated ahead, so a phase may know when it will start. The view
+//! removes that while the future is hidden.
 
 #[cfg(test)]
 mod tests;

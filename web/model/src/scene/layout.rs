@@ -1,4 +1,22 @@
 //! Positions nodes on the stage: as cards if they fit, otherwise as dots.
+//!
+//! A layout is computed from the size of the stage and the `Present`, and remembers no earlier
+//! frame. So the painter, the pointer, the elements above the canvas and an exported picture can
+//! each ask for it, and agree.
+//!
+//! The room is given out in this order:
+//!
+//! 1. The headline and the system's own panel take theirs.
+//! 2. A system with an illustration places its nodes itself, and nothing below applies.
+//! 3. `cards` tries the system's arrangement, as a ring or in tiers. Cards come first because they
+//!    show a node's state without a click.
+//! 4. If no candidate fits, `dots` places small nodes by their roles. Dots give up room for the
+//!    tally, and cards do not. That room depends on whether the system votes and not on whether a
+//!    tally exists yet, so no node moves when it appears.
+//! 5. The panel and the atlas may then adjust the result, as by moving dots to their regions.
+//!
+//! Illustrations, panels and the atlas are reached through `hooks`, so that their code stays out of
+//! the first download.
 
 mod cards;
 pub(super) mod dots;

@@ -1,4 +1,14 @@
 //! Groups messages into waves, and follows the wave that the bulk of the correct nodes is in.
+//!
+//! Following the newest message would make the phase flicker, because fast nodes begin a step while
+//! slow ones finish the last. So a wave takes the lead only if it comes later in the protocol
+//! (`Wave::follows`) and carries enough of the traffic (`Wave::overtakes`). While an ordinary wave
+//! is in flight, a leader change needs most of the correct servers, so that one early timeout does
+//! not move the bar. If the leading wave ends without a successor, the oldest that is still mostly
+//! in flight takes over. No wave leads twice.
+//!
+//! The lead passes only after all events of an instant, which the user sees at once. Repeated
+//! messages and those between traitors join no wave, since they are no progress.
 
 use super::{Phases, Stretch};
 use quorumscope_core::analysis::overview::{Occurs, Overview, Phase};
