@@ -15,7 +15,6 @@ pub(crate) mod qr;
 pub(crate) mod rules;
 pub(crate) mod second_run;
 pub(crate) mod stepper;
-mod stops;
 pub(crate) mod tabs;
 pub(crate) mod tell;
 pub(crate) mod timeline;
@@ -30,6 +29,7 @@ use gloo_timers::callback::Timeout;
 use quorumscope_core::t;
 use quorumscope_model::action::{Action, UiAction};
 use quorumscope_model::edit::number::parse_lenient;
+use quorumscope_model::edit::stops::{self, Scale};
 use quorumscope_model::ui::{PageRegion, Panel};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -118,14 +118,23 @@ const DEBOUNCE_MS: u32 = 700;
 /// The debounce timer, and whether it is still pending.
 type Debounce = (Timeout, Rc<Cell<bool>>);
 
-/// A field's uncommitted text and its debounce timer.
+/// A field's uncommitted text, its debounce timer and its slider's scale.
 #[derive(Clone)]
 struct Typing {
     draft: UseStateHandle<Option<String>>,
     pause: Rc<RefCell<Option<Debounce>>>,
+    scale: Rc<RefCell<Scale>>,
 }
 
 impl Typing {
+    /// The values up to `reach` through which the field moves, if it is logarithmic.
+    fn stops(&self, props: &NumberProps, reach: f64) -> Vec<f64> {
+        if !props.logarithmic {
+            return Vec::new();
+        }
+        self.scale.borrow_mut().stops(props.min, reach, props.value)
+    }
+
     /// Stores typed text and restarts the timer.
     fn typed(&self, text: String, props: &NumberProps) {
         let pause = read(&text, props).ok().map(|number| {
@@ -181,6 +190,7 @@ fn use_typing(props: &NumberProps) -> Typing {
     let typing = Typing {
         draft: use_state(|| None),
         pause: use_mut_ref(|| None),
+        scale: use_mut_ref(Scale::default),
     };
     use_effect_with(props.value.to_bits(), {
         let (typing, props) = (typing.clone(), props.clone());
@@ -263,10 +273,7 @@ fn plot_button(props: &NumberProps) -> Html {
 
 /// The slider of a number field.
 fn slider(props: &NumberProps, typing: &Typing) -> Html {
-    let stops = match props.logarithmic {
-        true => stops::stops(props.min, props.reach),
-        false => Vec::new(),
-    };
+    let stops = typing.stops(props, props.reach);
     let (min, max, step, value) = match stops.len().checked_sub(1) {
         Some(last) => {
             let position = stops::position(&stops, props.value);

@@ -19,5 +19,6 @@ pub mod program_drafts;
 pub mod rules;
 pub mod setup;
 pub mod sliders;
+pub mod stops;
 pub(crate) mod typed_link;
 pub mod variation;

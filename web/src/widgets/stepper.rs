@@ -2,7 +2,8 @@
 //! glossary.
 
 use super::{
-    ChoiceProps, NumberProps, error_line, options, slider, stops, text_input, use_typing, wrapping,
+    ChoiceProps, NumberProps, Typing, error_line, options, slider, stops, text_input, use_typing,
+    wrapping,
 };
 use crate::browser::icons::icon;
 use quorumscope_core::t;
@@ -15,7 +16,7 @@ use yew::prelude::*;
 pub(crate) fn Stepper(props: &NumberProps) -> Html {
     let typing = use_typing(props);
     let button = |sign, label: String, up| {
-        let next = neighbour(props, up);
+        let next = neighbour(props, &typing, up);
         let onclick = next.map(|next| {
             typing.on(props, move |typing, props, _: MouseEvent| {
                 typing.discard();
@@ -24,7 +25,9 @@ pub(crate) fn Stepper(props: &NumberProps) -> Html {
         });
         html! { <button type="button" class="button icon bare" aria-label={label} aria-disabled={next.is_none().to_string()} {onclick} onblur={props.leave.reform(drop)}>{ icon(sign) }</button> }
     };
-    let mark = props.threshold.map(|it| between(props, f64::from(it)));
+    let mark = props
+        .threshold
+        .map(|it| between(props, &typing, f64::from(it)));
     html! {
         <div class="field stepper">
             <span class="named">
@@ -47,19 +50,19 @@ pub(crate) fn Stepper(props: &NumberProps) -> Html {
 }
 
 /// The place between a value and the next one, as a fraction of the slider's length.
-fn between(props: &NumberProps, value: f64) -> f64 {
+fn between(props: &NumberProps, typing: &Typing, value: f64) -> f64 {
     if !props.logarithmic {
         return (value + 0.5 - props.min) / (props.reach - props.min);
     }
-    let stops = stops::stops(props.min, props.reach);
+    let stops = typing.stops(props, props.reach);
     (stops::position(&stops, value) as f64 + 0.5) / (stops.len() as f64 - 1.0)
 }
 
 /// The next value above or below, if there is one.
-fn neighbour(props: &NumberProps, up: bool) -> Option<f64> {
+fn neighbour(props: &NumberProps, typing: &Typing, up: bool) -> Option<f64> {
     // NaN stands for no limit.
     let value = props.value.min(props.max + 1.0).max(props.min - 1.0);
-    let mut stops = stops::stops(props.min, props.max).into_iter();
+    let mut stops = typing.stops(props, props.max).into_iter();
     let next = match (props.logarithmic, up) {
         (true, true) => stops.find(|stop| *stop > value)?,
         (true, false) => stops.rfind(|stop| *stop < value)?,

@@ -2,7 +2,6 @@
 
 use super::byzantine::switches;
 use super::{edit, lists, ms, plot};
-use crate::widgets::stops::stops;
 use crate::widgets::{Choice, ChoiceProps, NumberField, NumberProps, PageContext};
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::model::knob::{
@@ -15,6 +14,7 @@ use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::t;
 use quorumscope_model::action::UiAction;
 use quorumscope_model::edit::setup::{Field, reconciled};
+use quorumscope_model::edit::stops::stops;
 use quorumscope_model::text::capital;
 use std::rc::Rc;
 use web_sys::HtmlTextAreaElement;

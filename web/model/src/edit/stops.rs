@@ -6,7 +6,7 @@ const DECADE: [u8; 16] = [
 ];
 
 /// Round whole numbers from `min` to `reach`, about evenly spaced on a logarithmic scale.
-pub(super) fn stops(min: f64, reach: f64) -> Vec<f64> {
+pub fn stops(min: f64, reach: f64) -> Vec<f64> {
     let mut all = Vec::from_iter((min <= 0.0).then_some(0.0));
     let mut unit = 1.0;
     while unit <= reach {
@@ -21,8 +21,30 @@ pub(super) fn stops(min: f64, reach: f64) -> Vec<f64> {
     all
 }
 
+/// The stops of one slider: the round values, and the last other value that it had. Without that one,
+/// a run that opens with 26 ms or 64 nodes could not be reached again.
+#[derive(Default)]
+pub struct Scale {
+    extra: Option<f64>,
+}
+
+impl Scale {
+    /// The stops from `min` to `reach`, for a slider that now has this value.
+    pub fn stops(&mut self, min: f64, reach: f64, value: f64) -> Vec<f64> {
+        let mut all = stops(min, reach);
+        let is_missing = |it: &f64| (min..=reach).contains(it) && !all.contains(it);
+        if is_missing(&value) {
+            self.extra = Some(value);
+        }
+        if let Some(extra) = self.extra.filter(is_missing) {
+            all.insert(all.partition_point(|it| *it < extra), extra);
+        }
+        all
+    }
+}
+
 /// The index of the last stop that is not above a value; NaN is above all.
-pub(super) fn position(stops: &[f64], value: f64) -> usize {
+pub fn position(stops: &[f64], value: f64) -> usize {
     stops
         .iter()
         .rposition(|stop| *stop <= value || value.is_nan())
