@@ -2,12 +2,11 @@
 
 use crate::base::time::Time;
 use crate::outcome::explainer::Explainer;
-use crate::outcome::measure::work::{is_unfinished, requests};
-use crate::outcome::trials::{Trials, longer};
+use crate::outcome::measure::work::is_unfinished;
+use crate::outcome::time_limit::{COARSE, Search};
+use crate::outcome::trials::Trials;
 use crate::world::World;
 
-/// The factors by which the time limit is extended, in turn.
-const EXTENSIONS: [u64; 4] = [4, 16, 64, 256];
 /// A longer replay with more events than this is not extended again.
 const MAX_EXTENDED_EVENTS: u64 = 40_000;
 
@@ -27,6 +26,14 @@ pub(crate) enum Sequel {
 }
 
 impl Sequel {
+    /// The limit with which the run finishes, if one was found.
+    pub(crate) const fn finishing_limit(self) -> Option<Time> {
+        match self {
+            Self::Finishes(limit) => Some(limit),
+            _ => None,
+        }
+    }
+
     /// Whether more time is known not to have helped.
     pub(crate) const fn is_stuck(self) -> bool {
         matches!(self, Self::Idle | Self::Stalls(_))
@@ -39,27 +46,14 @@ pub(crate) async fn sequel(world: &dyn World, explainer: &Explainer, trials: &Tr
     if world.now() < scenario.until {
         return Sequel::Idle;
     }
-    let (mut sequel, mut before) = (Sequel::Unknown, scenario.until);
     // The clients of a program give up, so no later response could count.
-    for factor in EXTENSIONS
-        .into_iter()
-        .filter(|_| !scenario.spec.is_programmable())
-    {
-        let Some(trial) = trials.run(&longer(scenario, factor)).await else {
-            break;
-        };
-        let limit = trial.scenario().until;
-        if !is_unfinished(&*trial, explainer) {
-            return Sequel::Finishes(limit);
-        }
-        sequel = match requests(&*trial).last_response > Some(before) && trial.now() == limit {
-            true => Sequel::Advances(limit),
-            false => Sequel::Stalls(limit),
-        };
-        if trial.events() > MAX_EXTENDED_EVENTS || trial.now() < limit {
-            break;
-        }
-        before = limit;
+    if scenario.spec.is_programmable() {
+        return Sequel::Unknown;
     }
-    sequel
+    let search = Search {
+        factors: COARSE,
+        max_events: MAX_EXTENDED_EVENTS,
+        is_finished: &|it| !is_unfinished(it, explainer),
+    };
+    search.run(scenario, trials).await
 }
