@@ -6,7 +6,7 @@ use crate::address::options::options;
 use crate::address::{has_course_fragment, has_own_lessons};
 use crate::edit::forms::Draft;
 use crate::edit::setup::{Field, reconciled};
-use crate::edit::sliders::{Move, Sliders};
+use crate::edit::sliders::{Edited, Move, Sliders};
 use crate::edit::variation::Variation;
 use crate::embed::HostMessage;
 use crate::run::playback::Pace;
@@ -18,6 +18,7 @@ use crate::ui::{
 use quorumscope_core::analysis::experiment::Experiment;
 use quorumscope_core::course::library::TOUR;
 use quorumscope_core::course::prebuilt;
+use quorumscope_core::engine::base::problem::Problem;
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::scenario::Scenario;
@@ -31,11 +32,11 @@ use std::rc::Rc;
 pub struct Edit {
     /// The field's id. Consecutive edits of one field start from the same scenario, and are one undo step.
     pub field: Option<Rc<str>>,
-    /// Computes the new scenario, and whether a main setting has changed it.
+    /// Computes the new scenario. As a closure, its code loads with the feature that has the field.
     pub(crate) change: Rc<EditFn>,
 }
 
-type EditFn = dyn Fn(&Scenario, &mut Sliders) -> (Scenario, bool);
+type EditFn = dyn Fn(&Scenario, &Sliders<'_>) -> Result<Edited, Problem>;
 
 impl Edit {
     /// An edit that is an undo step of its own.
@@ -43,7 +44,7 @@ impl Edit {
     pub fn standalone(change: impl Fn(&Scenario) -> Scenario + 'static) -> Self {
         Self {
             field: None,
-            change: Rc::new(move |scenario, _| (change(scenario), false)),
+            change: Rc::new(move |scenario, _| Ok(Edited::plain(scenario, change(scenario)))),
         }
     }
 
@@ -59,7 +60,7 @@ impl Edit {
     pub fn moving(id: &str, change: Move) -> Self {
         Self {
             field: Some(id.into()),
-            change: Rc::new(move |run, sliders| (sliders.moved(run, &change), change.is_main(run))),
+            change: Rc::new(move |run, sliders| sliders.moved(run, &change)),
         }
     }
 
@@ -71,10 +72,10 @@ impl Edit {
             change: Rc::new(move |scenario, sliders| {
                 let changed = reconciled(change(scenario), &id);
                 let field = Field::named(scenario.spec, &id);
-                match field.is_some_and(|it| Field::primary(scenario).contains(&it)) {
-                    true => (sliders.moved(scenario, &Move::Other(changed.into())), true),
-                    false => (changed, false),
+                if field.is_some_and(|it| Field::primary(scenario).contains(&it)) {
+                    return sliders.moved(scenario, &Move::Other(changed.into()));
                 }
+                Ok(Edited::plain(scenario, changed))
             }),
         }
     }

@@ -33,6 +33,7 @@ mod panels;
 mod pictures;
 mod pointer;
 pub mod selection;
+mod settings;
 mod speed;
 pub mod startup;
 pub mod still;

@@ -4,10 +4,13 @@
 use super::experiments::fitting;
 use super::rules;
 use super::setup::{Field, byzantine_nodes, check};
+use super::sliders::with_limit;
 use quorumscope_core::analysis::experiment::{Experiment, Plan, RECOVERIES};
 use quorumscope_core::analysis::outcome::timeouts::{fitting_factor, scaled};
 use quorumscope_core::analysis::outcome::trials::{Trials, longer};
-use quorumscope_core::analysis::outcome::{Outcome, OutcomeKind, is_unfinished, kind_within};
+use quorumscope_core::analysis::outcome::{
+    Outcome, OutcomeKind, is_unfinished, kind_within, time_limit,
+};
 use quorumscope_core::engine::base::time::{Span, Time};
 use quorumscope_core::engine::scenario::{Scenario, action_from_value};
 use quorumscope_core::systems::{self, attack, declared};
@@ -95,7 +98,7 @@ pub async fn next_step(scenario: &Scenario, outcome: &Outcome) -> Option<NextSte
         }
         OutcomeKind::Violated => &[restore_rule, raise_timeouts],
         OutcomeKind::TimeoutTooShort => &[raise_timeouts],
-        OutcomeKind::OutOfTime => &[restore_rule, run_longer],
+        OutcomeKind::OutOfTime => &[restore_rule],
         OutcomeKind::NoQuorum | OutcomeKind::Stuck | OutcomeKind::RequestsFailed => {
             &[restore_rule, recover, more_servers]
         }
@@ -109,6 +112,9 @@ pub async fn next_step(scenario: &Scenario, outcome: &Outcome) -> Option<NextSte
         if step.keeps_promise(scenario, &trials).await {
             return Some(step);
         }
+    }
+    if outcome.kind() == OutcomeKind::OutOfTime {
+        return run_longer(scenario).await;
     }
     let went_well = outcome.kind() > OutcomeKind::Recovered;
     for experiment in fitting(scenario).into_iter().filter(|_| went_well) {
@@ -179,15 +185,11 @@ fn raise_timeouts(scenario: &Scenario) -> Vec<NextStep> {
     steps
 }
 
-fn run_longer(scenario: &Scenario) -> Vec<NextStep> {
-    let step = |factor| {
-        NextStep::new(
-            t!("Run longer"),
-            &longer(scenario, factor),
-            Promise::Finishes,
-        )
-    };
-    [4, 16, 64, 256].map(step).into()
+async fn run_longer(scenario: &Scenario) -> Option<NextStep> {
+    let later = with_limit(scenario, time_limit::finishing(scenario).await?);
+    check(&later).ok()?;
+    // The search has made the trial run.
+    Some(NextStep::new(t!("Run longer"), &later, Promise::Finishes))
 }
 
 /// The same attack on the smallest cluster that is within the system's bound on traitors.

@@ -1,9 +1,11 @@
-//! Finds the link that a person would type for a run, such as `?n=7&f=2&attack=silent&latency=200`.
+//! The link that a person would type for a run, such as `?n=7&f=2&attack=silent&latency=200`.
 //!
-//! A candidate counts only if reading it gives the same scenario.
+//! Given its origin and its traitors, a link follows from the run. A `Setup` knows both; for any other
+//! run they are guessed. Either way, a link counts only if reading it gives the same scenario.
 
-use crate::edit::setup::{byzantine_nodes, loss, with_loss, with_traitors};
+use crate::edit::setup::{byzantine_nodes, current_behaviour, loss, with_loss, with_traitors};
 use quorumscope_core::analysis::opening::Opening;
+use quorumscope_core::engine::model::spec::Spec;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::export::link::{differences, read_query};
 use quorumscope_core::systems::{self, presets};
@@ -16,57 +18,160 @@ pub(crate) fn get<'a>(words: &'a Words, name: &str) -> Option<&'a str> {
     words.iter().rfind(|it| it.0 == name).map(|it| &*it.1)
 }
 
-/// The parameters for a run: on top of `preset`, or else of its system's defaults or opening preset,
-/// whichever needs fewer. `None` for a run with a script or with texts of its own.
-pub(crate) fn words(run: &Scenario, preset: Option<&str>) -> Option<Words> {
-    let system = run.spec.name;
-    let of_preset = |name: Option<&str>| Some(vec![word("preset", &presets::find(name?)?.name)]);
-    let plain = Vec::from_iter((run.spec != systems::first()).then(|| word("protocol", &system)));
-    let others = [Some(plain), of_preset(Opening::of(system).preset)];
-    let others = others
-        .iter()
-        .flatten()
-        .filter_map(|head| completed(head, run));
-    let named = of_preset(preset).and_then(|head| completed(&head, run));
-    named.or_else(|| others.min_by_key(Vec::len))
+/// The run to which a link applies its parameters.
+#[derive(Clone, Copy)]
+pub(super) enum Origin {
+    Defaults,
+    Preset(&'static str),
 }
 
-/// Adds to `head` what distinguishes a run from it.
-fn completed(head: &Words, run: &Scenario) -> Option<Words> {
-    let (base, _) = read_query(head);
-    let (traitors, peaceful) = (byzantine_nodes(run), with_traitors(run, 0, ""));
-    if base.spec != run.spec || with_loss(&peaceful, 0).script.len() > base.script.len() {
-        return None;
+impl Origin {
+    pub(super) fn preset(name: &str) -> Option<Self> {
+        presets::find(name).map(|it| Self::Preset(it.name))
     }
-    let behaviour = traitors
-        .first()
-        .copied()
-        .or_else(|| byzantine_nodes(&base).pop());
-    let candidate = |kind: Option<&str>, target: &Scenario| {
-        let faults = match kind {
-            Some(kind) => vec![word("f", &traitors.len()), word(kind, &behaviour?.1)],
-            None => Vec::new(),
+
+    fn words(self, spec: &Spec) -> Words {
+        match self {
+            Self::Preset(name) => vec![word("preset", &name)],
+            Self::Defaults if spec == systems::first() => Vec::new(),
+            Self::Defaults => vec![word("protocol", &spec.name)],
+        }
+    }
+}
+
+/// Which nodes become traitors.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Placement {
+    /// `attack=`: those that the behaviour needs, together with its occasion.
+    Attack,
+    /// `behaviour=`: the first ones, and nothing else changes.
+    FirstNodes,
+}
+
+/// The traitors of a link. They have a behaviour even if there are none.
+#[derive(Clone, PartialEq, Eq)]
+pub(crate) struct Traitors {
+    pub(crate) count: usize,
+    pub(super) behaviour: String,
+    pub(super) placement: Placement,
+}
+
+impl Traitors {
+    /// A run's traitors, taken as an attack.
+    pub(super) fn of(run: &Scenario) -> Self {
+        Self {
+            count: byzantine_nodes(run).len(),
+            behaviour: current_behaviour(run).into(),
+            placement: Placement::Attack,
+        }
+    }
+
+    /// The traitors that a query has given to its run, if it names any.
+    pub(crate) fn from_query(query: &Words, run: &Scenario) -> Option<Self> {
+        let mut traitors = Self::of(run);
+        let attack = get(query, "attack");
+        let named = attack.or(get(query, "behaviour"));
+        if traitors.count == 0 {
+            traitors.behaviour = run.spec.behaviour(named?)?.name.into();
+        }
+        if attack.is_none() {
+            traitors.placement = Placement::FirstNodes;
+        }
+        (named.is_some() || get(query, "f").is_some()).then_some(traitors)
+    }
+
+    /// The parameters for `count` traitors of this kind.
+    pub(crate) fn words(&self, count: usize) -> Words {
+        let name = match self.placement {
+            Placement::Attack => "attack",
+            Placement::FirstNodes => "behaviour",
         };
+        vec![word("f", &count), word(name, &self.behaviour)]
+    }
+}
+
+/// A link that is known to open its run.
+pub(crate) struct TypedLink {
+    pub(super) origin: Origin,
+    /// The origin's run.
+    pub(super) base: Scenario,
+    pub(super) traitors: Option<Traitors>,
+    /// The parameters other than the origin, the size, the traitors and the loss.
+    pub(super) settings: Words,
+    words: Words,
+}
+
+impl TypedLink {
+    /// The link to a run with this origin and these traitors. `None` if parameters cannot express the
+    /// rest, such as a script or a text.
+    pub(super) fn new(run: &Scenario, origin: Origin, traitors: Option<Traitors>) -> Option<Self> {
+        let mut words = origin.words(run.spec);
+        let (base, _) = read_query(&words);
+        let peaceful = with_traitors(run, 0, "");
+        if base.spec != run.spec || with_loss(&peaceful, 0).script.len() > base.script.len() {
+            return None;
+        }
+        // What an attack sets up needs no parameter.
+        let is_attack = traitors
+            .as_ref()
+            .is_some_and(|it| it.placement == Placement::Attack);
+        let target = if is_attack { &peaceful } else { run };
         // The size comes first, because other settings follow it.
-        let mut sized = head.clone();
-        sized.extend(
+        words.extend(
             differences(&base, target)
                 .into_iter()
-                .filter(|it| it.0 == "n"),
+                .find(|it| it.0 == "n"),
         );
-        let rest = differences(&read_query(&sized).0, target);
-        let mut words = [sized, faults, rest].concat();
+        let settings = differences(&read_query(&words).0, target);
+        if let Some(traitors) = &traitors {
+            words.extend(traitors.words(byzantine_nodes(run).len()));
+        }
+        words.extend_from_slice(&settings);
         if loss(run) != loss(&base) {
             words.push(word("loss", &millionths(u64::from(loss(run)) * 100_000)));
         }
         let is_plain = |it: u8| it.is_ascii_alphanumeric() || b".,-_".contains(&it);
         let (read, notices) = read_query(&words);
         let is_same = notices.is_empty() && read.canonical() == run.canonical();
-        (is_same && words.iter().all(|it| it.1.bytes().all(is_plain))).then_some(words)
-    };
-    candidate(None, run)
-        .or_else(|| candidate(Some("attack"), &peaceful))
-        .or_else(|| candidate(Some("behaviour"), run))
+        (is_same && words.iter().all(|it| it.1.bytes().all(is_plain))).then_some(Self {
+            origin,
+            base,
+            traitors,
+            settings,
+            words,
+        })
+    }
+
+    /// A link to a run: on top of `preset`, or else of its system's defaults or opening preset,
+    /// whichever needs fewer parameters.
+    pub(crate) fn guess(run: &Scenario, preset: Option<&str>) -> Option<Self> {
+        let over = |origin| Self::guess_traitors(run, origin);
+        preset.and_then(Origin::preset).and_then(over).or_else(|| {
+            let opening = Opening::of(run.spec.name).preset.and_then(Origin::preset);
+            let origins = [Origin::Defaults].into_iter().chain(opening);
+            origins.filter_map(over).min_by_key(|it| it.words.len())
+        })
+    }
+
+    fn guess_traitors(run: &Scenario, origin: Origin) -> Option<Self> {
+        if let Some(link) = Self::new(run, origin, None) {
+            return Some(link);
+        }
+        let mut traitors = Traitors::of(run);
+        if traitors.count == 0 {
+            // The link must take away the traitors of its preset.
+            let (base, _) = read_query(&origin.words(run.spec));
+            traitors.behaviour = byzantine_nodes(&base).pop()?.1.into();
+        }
+        Self::new(run, origin, Some(traitors.clone())).or_else(|| {
+            traitors.placement = Placement::FirstNodes;
+            Self::new(run, origin, Some(traitors))
+        })
+    }
+
+    pub(crate) fn query(&self) -> String {
+        query(&self.words)
+    }
 }
 
 /// One parameter.
@@ -77,11 +182,11 @@ pub(crate) fn word(name: &str, value: &dyn ToString) -> (String, String) {
 /// The query with these parameters.
 pub(crate) fn query(words: &Words) -> String {
     let pairs = Vec::from_iter(words.iter().map(|(name, value)| format!("{name}={value}")));
-    match pairs.is_empty() {
+    if pairs.is_empty() {
         // An address without a parameter opens another run.
-        true => format!("?protocol={}", systems::first().name),
-        false => format!("?{}", pairs.join("&")),
+        return format!("?protocol={}", systems::first().name);
     }
+    format!("?{}", pairs.join("&"))
 }
 
 /// A number of millionths as a decimal.

@@ -3,7 +3,7 @@
 //! A controller's code stays in its feature's download only while `update` reaches it solely
 //! through this trait. A direct call moves the code into the player.
 
-use super::State;
+use super::{State, settings};
 use crate::action::{Action, External};
 use quorumscope_core::course::progress::Progress;
 use quorumscope_core::engine::scenario::Scenario;
@@ -101,6 +101,7 @@ impl State {
 
     /// Passes an action to its controller, or queues it. Ends any drag and closes the menu.
     pub(super) fn delegate(&mut self, action: Action) {
+        settings::finish_search(self);
         (self.ui.tools.dragged, self.edits.field) = (None, None);
         let mut all = 0..self.loading.controllers.len();
         let is_applied =

@@ -1,7 +1,7 @@
 //! Dispatches each action to its handler.
 
 use super::follow::Cue;
-use super::{Effect, LOOK_AHEAD_MS, SLICE_MS, Signal, State};
+use super::{Effect, LOOK_AHEAD_MS, SLICE_MS, Signal, State, settings};
 use crate::action::{Action, External, History, Navigation, Pointer, UiAction};
 use crate::edit::forms::Draft;
 use crate::geometry::at;
@@ -200,6 +200,7 @@ impl State {
     }
 
     fn move_in_history(&mut self, step: History) {
+        settings::finish_search(self);
         self.player.stepped = false;
         self.edits.field = None;
         let previous = Rc::clone(&self.track.scenario);

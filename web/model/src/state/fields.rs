@@ -5,9 +5,9 @@ use super::editing::no_effect::NoEffectReason;
 use super::history::Written;
 use super::narration::announcer::Announcer;
 use super::narration::notes::Notes;
+use super::settings::Settings;
 use crate::action::Action;
 use crate::address::RequestedRun;
-use crate::edit::sliders::Sliders;
 use crate::narration::narrator::Line;
 use crate::narration::narrator::caption::Violation;
 use crate::view::critical_path::PathPanel;
@@ -43,7 +43,7 @@ pub struct EditState {
     /// The field that is being edited, and the instant at which that began.
     pub(crate) field: Option<(Rc<str>, Time)>,
     /// What the main settings remember.
-    pub(crate) sliders: Sliders,
+    pub(crate) settings: Settings,
     /// Why the last script action was refused.
     pub action_error: Option<Problem>,
     /// When the user injected a fault, if that was the last change.

@@ -2,7 +2,9 @@
 
 use super::comparison::Comparison;
 use super::fields::SharedClock;
-use super::{Effect, FLASH_MS, LOOK_AHEAD_MS, RENDER_INTERVAL_MS, SLICE_MS, Signal, State};
+use super::{
+    Effect, FLASH_MS, LOOK_AHEAD_MS, RENDER_INTERVAL_MS, SLICE_MS, Signal, State, settings,
+};
 use crate::run::frame_step::{PlaybackLimits, Stop, advance_frame};
 use crate::scene::stage_view::StageView;
 use crate::study::Study;
@@ -48,20 +50,22 @@ impl State {
         let stopped = advance_frame(session, playback, &limits, elapsed, &mut || !stop.passed());
         self.player.awaits_input |= stopped == Some(Stop::AwaitingChoice);
         self.sync_notes();
-        if stopped.is_some() {
+        let awaits_limit = stopped == Some(Stop::Ended) && settings::is_searching(self);
+        if stopped.is_some() && !awaits_limit {
             self.playback.set_playing(false);
         }
         if rest.is_some() && matches!(stopped, Some(Stop::Halted | Stop::Ended)) {
             self.reach_rest();
         }
         self.look_ahead();
+        let has_ended_search = settings::continue_search(self);
         self.signal(Signal::Advanced);
         self.sync_with_run();
         self.signal(Signal::Painting);
         self.emit(Effect::Paint);
         self.announce(wall);
         let due = wall - self.rendered_at >= RENDER_INTERVAL_MS || wall < self.rendered_at;
-        let render = due && self.is_stale();
+        let render = has_ended_search || due && self.is_stale();
         if render {
             self.rendered_at = wall;
         }
@@ -177,6 +181,7 @@ impl State {
         };
         let session = &self.track.session;
         lags || self.track.is_explaining()
+            || settings::is_searching(self)
             || session.busy()
             || session.is_precomputing()
             || self.lesson.evaluation.is_some()
@@ -188,6 +193,7 @@ impl State {
         let busy = self.playback.is_advancing() || session.busy() || session.is_precomputing();
         let busy = busy || self.lesson.evaluation.is_some() || self.comparison_lags();
         busy || self.track.is_explaining()
+            || settings::is_searching(self)
             || self.narration.announcer.is_pending()
             || self.is_stale()
     }

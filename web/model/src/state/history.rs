@@ -3,10 +3,9 @@
 
 use super::dialog_links::sweep_link;
 use super::workspace::Owner;
-use super::{Effect, State};
+use super::{Effect, State, settings};
 use crate::address::share::{lesson_link, link};
 use crate::address::{self, link_view::LinkView};
-use crate::edit::typed_link;
 use crate::study::Section;
 use crate::view::ReasonMode;
 use quorumscope_core::engine::base::json;
@@ -175,11 +174,11 @@ impl State {
         {
             return unchanged;
         }
-        let Some(words) = typed_link::words(run, self.edits.sliders.preset.as_deref()) else {
+        let Some(query) = settings::query(self) else {
             return with(link, is_as_opened);
         };
         self.address.was_typed = true;
-        with(&(typed_link::query(&words) + &moment), false)
+        with(&(query + &moment), false)
     }
 
     fn to_write(&self) -> Written {

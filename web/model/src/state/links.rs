@@ -4,10 +4,9 @@
 use super::history::Bookmarks;
 use super::speed::Baseline;
 use super::workspace::Owner;
-use super::{Controller, Effect, Signal, State};
+use super::{Controller, Effect, Signal, State, settings};
 use crate::action::{Action, Change, External, Navigation};
 use crate::address::{self, RequestedRun, options::options};
-use crate::edit::typed_link;
 use crate::run::trail::Trail;
 use crate::state::comparison::paired_variation;
 use crate::study::{CourseAction, Section};
@@ -108,7 +107,7 @@ impl State {
         let revealed = !self.ui.mode.is_exercise() && !self.ui.hides_future();
         self.track.preset = revealed.then(|| preset_of(&self.track.scenario)).flatten();
         if let Some(preset) = self.track.preset {
-            self.edits.sliders.preset = Some(preset.name.into());
+            settings::note_preset(self, preset.name);
         }
         self.apply_opening_speed();
         self.track.needs_forecast = true;
@@ -138,10 +137,7 @@ impl State {
             .or_else(|| paired_variation(self.track.preset));
         self.restore_view(requested);
         self.restore_dialog(requested);
-        let (query, sliders) = (query_of(&self.address.url), &mut self.edits.sliders);
-        let named = typed_link::get(&query, "preset").or(self.track.preset.map(|it| it.name));
-        sliders.preset = named.map(String::from);
-        sliders.attack = typed_link::get(&query, "attack").map(String::from);
+        settings::read_address(self);
         let mut sentences = warnings(&self.environment.address(), requested.scenario.spec);
         if !sentences.is_empty() {
             sentences.splice(..0, self.notice.as_ref().map(|it| it.text.clone()));

@@ -1,7 +1,7 @@
 //! Computes the run's outcome and its deciding event, and announces the result.
 
 use super::track::{Explained, Found};
-use super::{Controller, Signal, State};
+use super::{Controller, Signal, State, settings};
 use crate::edit::next_step::next_step;
 use crate::view::{Explanation, ReasonMode};
 use quorumscope_core::analysis::outcome;
@@ -22,7 +22,7 @@ impl Controller for Explaining {
     fn on(&self, state: &mut State, signal: Signal<'_>) {
         match signal {
             Signal::RunChanged => state.track.explanation = None,
-            Signal::Advanced if !state.paints_first => {
+            Signal::Advanced if !state.paints_first && !settings::is_searching(state) => {
                 state.continue_explaining();
                 state.confirm_rest();
                 state.jump_to_rest();
@@ -135,7 +135,12 @@ impl State {
     fn explain_outcome(&mut self) -> Option<Rc<Explanation>> {
         let (track, ui) = (&self.track, &self.ui);
         let is_visible = ui.selection.viewpoint.is_none() && !ui.mode.hides_faults;
-        if !is_visible || ui.hides_future() || self.has_comparison() || track.session.busy() {
+        if !is_visible
+            || ui.hides_future()
+            || self.has_comparison()
+            || track.session.busy()
+            || settings::is_searching(self)
+        {
             return None;
         }
         let (reader, present) = (track.session.reader(), &track.present);

@@ -4,7 +4,6 @@ use super::{
     Field, byzantine_nodes, check, current_behaviour, loss, opening_run, with_count, with_loss,
     with_traitors,
 };
-use quorumscope_core::analysis::outcome::time_limit;
 use quorumscope_core::engine::model::knob::{self, Parameter};
 use quorumscope_core::engine::model::spec::Spec;
 use quorumscope_core::engine::scenario::Scenario;
@@ -41,7 +40,6 @@ pub(crate) fn transferred(from: &Scenario, to: &'static Spec) -> (Scenario, Vec<
         left.push(t!("Faults"));
     }
     next.seed = own.seed;
-    next.until = time_limit::sufficient(&next, &opening_run(to));
     (next, left)
 }
 

@@ -1,11 +1,11 @@
 //! Applies edits of form fields: typing in one field is one undo step, and keeps the current instant.
 
 use crate::action::{Action, Edit};
-use crate::edit::setup::{ScriptLoss, byzantine_nodes, check, script_losses};
+use crate::edit::setup::{ScriptLoss, byzantine_nodes, script_losses};
 use crate::narration::narrator::Narrator;
 use crate::state::SMALL_CLUSTER;
-use crate::state::State;
 use crate::state::follow::Cue;
+use crate::state::{State, settings};
 use crate::ui::{Notice, Target};
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::network::latency::Latency;
@@ -24,6 +24,9 @@ impl State {
             .field
             .take()
             .filter(|(field, _)| Some(field) == edit.field.as_ref());
+        if ongoing.is_none() {
+            settings::finish_search(self);
+        }
         let before = ongoing
             .as_ref()
             .and_then(|_| self.track.session.previous_scenario());
@@ -31,18 +34,16 @@ impl State {
         let before = before.unwrap_or_else(|| self.track.session.scenario());
         let now = self.track.session.now();
         let started_at = ongoing.map_or(now, |(_, started_at)| started_at);
-        let sliders = &mut self.edits.sliders;
-        sliders.follow(&self.track.scenario);
-        sliders.keeps_limit = self.ui.place.study.is_some();
-        let (changed, is_main) = (edit.change)(&before, sliders);
-        let changed = changed.with_timeouts_following(&before);
-        if let Err(problem) = check(&changed) {
-            // A setting may need a part of the system that has not been loaded yet.
-            return match problem.absent {
-                Some(absent) => self.load_then(absent, Action::Edit(edit.clone())),
-                None => self.show_problem(&problem),
-            };
-        }
+        let (changed, is_main) = match settings::edit(self, edit, &before) {
+            Ok(edited) => edited,
+            Err(problem) => {
+                // A setting may need a part of the system that has not been loaded yet.
+                return match problem.absent {
+                    Some(absent) => self.load_then(absent, Action::Edit(edit.clone())),
+                    None => self.show_problem(&problem),
+                };
+            }
+        };
         let editing = edit.field.clone().map(|field| (field, started_at));
         if changed == *self.track.scenario {
             self.edits.field = editing.filter(|_| amends);

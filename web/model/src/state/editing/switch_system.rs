@@ -3,10 +3,9 @@
 use crate::action::Change;
 use crate::edit::setup::transfer::transferred;
 use crate::edit::setup::{byzantine_nodes, opening_run};
-use crate::edit::sliders::Sliders;
 use crate::run::playback::Pace;
-use crate::state::State;
 use crate::state::follow::Cue;
+use crate::state::{State, settings};
 use crate::ui::{Notice, Panel};
 use crate::view::state::{BottomState, Selection};
 use quorumscope_core::analysis::comparable::family;
@@ -40,11 +39,13 @@ impl State {
             true => transferred(from, spec),
             false => (opening_run(spec), Vec::new()),
         };
-        self.edits.sliders = Sliders::default();
-        self.edits.sliders.preset = preset.map(String::from);
         self.leave_system();
+        settings::reset(self, preset);
         self.ui.side.scenario_chosen = false;
         self.open_scenario(&scenario);
+        if is_own && is_related {
+            settings::begin_search(self, &scenario);
+        }
         if !left.is_empty() {
             self.notice = Some(Notice::info(t!(
                 "Not carried over to this system: {names}. Undo restores the earlier run.",

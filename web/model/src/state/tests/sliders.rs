@@ -1,10 +1,13 @@
 //! The main settings: their links, and their whole range in every system.
 
 use super::*;
-use crate::action::{Edit, UiAction};
+use crate::action::{Edit, History, Navigation, UiAction};
 use crate::edit::setup::{Field, byzantine_nodes, check, latency, loss, opening_run, reconciled};
-use crate::edit::sliders::{Move, Sliders};
-use crate::edit::typed_link;
+use crate::edit::sliders::{Move, Setup, Sliders};
+use crate::edit::stops;
+use crate::edit::typed_link::TypedLink;
+use crate::state::settings;
+use quorumscope_core::analysis::outcome::slices::finish;
 use quorumscope_core::analysis::outcome::{self, OutcomeKind};
 use quorumscope_core::engine::base::time::Span;
 use quorumscope_core::engine::model::knob::{self, ParameterType};
@@ -12,8 +15,19 @@ use quorumscope_core::export::{link, source};
 use quorumscope_core::systems;
 
 fn slide(page: &mut Page, change: Move) {
-    page.act(Action::Edit(Edit::moving("nodes", change)));
+    drag(page, change);
     page.act(UiAction::LeaveField);
+    await_limit(page);
+}
+
+fn drag(page: &mut Page, change: Move) {
+    page.act(Action::Edit(Edit::moving("nodes", change)));
+}
+
+fn await_limit(page: &mut Page) {
+    while settings::is_searching(&page.state) {
+        page.frame();
+    }
 }
 
 fn ms(latency: u64) -> Move {
@@ -119,6 +133,131 @@ fn only_a_limit_that_nobody_chose_follows_the_sliders() {
     assert!(query(&page).contains("until=9000"));
 }
 
+#[test]
+fn every_main_setting_of_every_system_moves_back() {
+    let mut wrong = Vec::new();
+    for opening in systems::known().into_iter().map(opening_run) {
+        let link = address::link(&opening, None).unwrap();
+        for field in Field::primary(&opening) {
+            for leaves_field in [false, true] {
+                let mut page = Page::open_in(&Browser::slow(), &link);
+                let step = if leaves_field { slide } else { drag };
+                for change in positions(&opening, field).into_iter().take(3) {
+                    step(&mut page, change);
+                }
+                let back = way_back(&page.state.view.scenario, &opening, field);
+                slide(&mut page, back);
+                let view = &page.state.view;
+                if view.scenario.canonical() != opening.canonical()
+                    || view.can_undo && !leaves_field
+                {
+                    wrong.push(format!("{field:?}, {leaves_field}: {}", query(&page)));
+                }
+            }
+        }
+    }
+    assert!(wrong.is_empty(), "{wrong:#?}");
+}
+
+/// The move to the position that a slider had in the `opening` run. A logarithmic slider gives only
+/// the values of its stops.
+fn way_back(run: &Scenario, opening: &Scenario, field: Field) -> Move {
+    let stop_at = |value: f64| {
+        let mut scale = stops::Scale::default();
+        let position = stops::position(&scale.stops(1.0, 2000.0, value), value);
+        scale.stops(1.0, 2000.0, 1.0)[position]
+    };
+    let other = |args: &knob::Args| {
+        let value = args.0.get(field.name(run.spec)).cloned();
+        Move::Other(with_value(run, field, value).into())
+    };
+    match field {
+        Field::Count(role) => Move::Size(stop_at(opening.cast.count(role).into()) as u16),
+        Field::Byzantine => Move::Traitors(byzantine_nodes(opening).len()),
+        Field::Latency => {
+            let mean = stop_at(latency::mean(&opening.latency).ms());
+            Move::Latency(Span((mean * 1000.0).round() as u64))
+        }
+        Field::Loss => Move::Loss(loss(opening)),
+        Field::Workload(_) => other(&opening.workload),
+        _ => other(&opening.settings),
+    }
+}
+
+#[test]
+fn a_setting_that_a_small_cluster_rules_out_returns_with_the_size() {
+    let mut page = Page::open("?protocol=store&n=5&r=5");
+    let run = Rc::clone(&page.state.view.scenario);
+    slide(&mut page, Move::Size(4));
+    assert!(query(&page).ends_with("store&n=4"), "{}", query(&page));
+    slide(&mut page, Move::Size(5));
+    assert_eq!(page.state.view.scenario, run);
+}
+
+#[test]
+fn a_reload_without_traitors_keeps_their_behaviour() {
+    for link in ["?f=1&attack=silent", "?f=1&behaviour=two-faced"] {
+        let mut page = Page::open(link);
+        let run = Rc::clone(&page.state.view.scenario);
+        slide(&mut page, Move::Traitors(0));
+        let in_another_tab = Page::open(query(&page));
+        page.act(UiAction::OpenPanel(crate::ui::Panel::Faults));
+        assert!(query(&page).contains("#s="));
+        for mut page in [in_another_tab, page.reload()] {
+            slide(&mut page, Move::Traitors(1));
+            assert_eq!(page.state.view.scenario.canonical(), run.canonical());
+        }
+    }
+}
+
+#[test]
+fn the_limit_is_found_in_frames_without_an_undo_step_or_a_restart() {
+    let mut page = Page::open_in(&Browser::slow(), "?timeout=60000");
+    let run = Rc::clone(&page.state.view.scenario);
+    drag(&mut page, ms(1000));
+    assert_eq!(page.state.view.scenario.until, run.until);
+    assert!(page.state.is_updating() && page.state.needs_frame());
+    page.act(Navigation::Seek(Time(500_000)));
+    await_limit(&mut page);
+    assert_eq!(page.state.view.scenario.until, Time(40_000_000));
+    assert!(page.state.view.clock.playing && page.now() >= Time(500_000));
+    page.act(History::Undo);
+    assert!(page.state.view.scenario == run && !page.state.view.can_undo);
+}
+
+#[test]
+fn the_limit_does_not_depend_on_the_timing() {
+    let journey = |browser: Rc<Browser>, frames: usize| {
+        let mut page = Page::open_in(&browser, "?timeout=60000");
+        for latency in [2000, 10, 1000] {
+            drag(&mut page, ms(latency));
+            (0..frames).for_each(|_| page.frame());
+        }
+        page.settle();
+        let at_rest = query(&page).to_owned();
+        drag(&mut page, ms(2000));
+        (0..frames).for_each(|_| page.frame());
+        page.act(crash(1));
+        await_limit(&mut page);
+        (at_rest, page.state.view.scenario.until)
+    };
+    let expected = journey(Rc::default(), 1);
+    for frames in [0, 1, 30] {
+        assert_eq!(journey(Browser::slow(), frames), expected);
+    }
+}
+
+/// The run with another value of a setting of its system or workload.
+fn with_value(run: &Scenario, field: Field, value: Option<knob::Value>) -> Scenario {
+    let (spec, name) = (run.spec, field.name(run.spec));
+    let mut next = run.clone();
+    match field {
+        Field::Workload(_) => next.workload = knob::with(spec.workload, &run.workload, name, value),
+        _ => next.settings = spec.with(&run.settings, name, value),
+    }
+    reconciled(next, name)
+}
+
 /// The positions of a main setting: all of a short range, and samples of a long one with its ends.
 fn positions(run: &Scenario, field: Field) -> Vec<Move> {
     let (spec, name) = (run.spec, field.name(run.spec));
@@ -153,16 +292,7 @@ fn positions(run: &Scenario, field: Field) -> Vec<Move> {
             .into(),
         _ => Vec::new(),
     };
-    let set = |value| {
-        let mut next = run.clone();
-        match field {
-            Field::Workload(_) => {
-                next.workload = knob::with(spec.workload, &run.workload, name, Some(value));
-            }
-            _ => next.settings = spec.with(&run.settings, name, Some(value)),
-        }
-        reconciled(next, name)
-    };
+    let set = |value| with_value(run, field, Some(value));
     // A field refuses a value that the other settings rule out.
     let valid = values.into_iter().map(set).filter(|it| check(it).is_ok());
     valid.map(|it| Move::Other(it.into())).collect()
@@ -177,11 +307,11 @@ const STALLS: [&str; 3] = [
 ];
 
 /// What is wrong with a position: its link, or its outcome.
-fn objection(run: &Scenario) -> Option<String> {
-    let Some(words) = typed_link::words(run, None) else {
+fn objection(setup: &Setup, run: &Scenario) -> Option<String> {
+    let guess = || Some(TypedLink::guess(run, None)?.query());
+    let Some(query) = setup.to_query().or_else(guess) else {
         return Some(format!("no link for {}", run.canonical()));
     };
-    let query = typed_link::query(&words);
     let file = query[1..].replace('&', "\n").replace('=', ": ");
     if link::open(&query).unwrap().0 != *run || source::scenario(&file).as_ref() != Ok(run) {
         return Some(format!("{query} is another run as a file"));
@@ -214,18 +344,32 @@ fn objection(run: &Scenario) -> Option<String> {
     is_wrong.then(|| format!("{query} {kind:?}: {}", says()))
 }
 
+/// The setup and the run after a move, with their final time limit.
+fn moved(setup: Option<&Setup>, run: &Scenario, change: &Move) -> (Setup, Scenario) {
+    let sliders = Sliders {
+        setup,
+        ..Sliders::default()
+    };
+    let edited = sliders.moved(run, change).unwrap();
+    let (mut setup, mut run) = (edited.setup.unwrap(), edited.scenario);
+    run.until = edited.search.map_or(run.until, finish);
+    setup.limit.until = run.until;
+    (setup, run)
+}
+
 #[test]
 #[ignore = "slow tier"]
 fn every_position_has_a_link_and_a_result_of_the_protocol() {
     let mut objections = Vec::new();
     for opening in systems::known().into_iter().map(opening_run) {
         for field in Field::primary(&opening) {
-            let (mut sliders, mut dragged) = (Sliders::default(), opening.clone());
+            let mut kept = None;
             for change in positions(&opening, field) {
-                dragged = sliders.moved(&dragged, &change);
-                let at_once = Sliders::default().moved(&opening, &change);
+                let (setup, dragged) = moved(kept.as_ref(), &opening, &change);
+                let (_, at_once) = moved(None, &opening, &change);
                 assert_eq!(dragged.canonical(), at_once.canonical());
-                objections.extend(objection(&dragged));
+                objections.extend(objection(&setup, &dragged));
+                kept = Some(setup);
             }
         }
     }

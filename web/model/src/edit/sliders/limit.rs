@@ -1,0 +1,75 @@
+//! The time limit of a setup. One that nobody chose follows the sliders, so that it does not decide
+//! the result.
+
+use crate::edit::setup::{check, opening_run};
+use quorumscope_core::analysis::outcome::slices::Sliced;
+use quorumscope_core::analysis::outcome::time_limit::doubled;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::scenario::Scenario;
+use std::rc::Rc;
+
+/// A time limit, and what tells whether somebody chose it.
+#[derive(Clone)]
+pub(crate) struct Limit {
+    /// The limit in force. During a search, it is still that of the previous run.
+    pub(crate) until: Time,
+    /// The limit that the run has if nobody chooses one.
+    usual: Time,
+    /// The run before any slider moved.
+    first: Rc<Scenario>,
+}
+
+impl Limit {
+    pub(super) fn of(run: &Scenario, usual: Time) -> Self {
+        Self {
+            until: run.until,
+            usual,
+            first: Rc::new(run.clone()),
+        }
+    }
+
+    /// Sets the limit for the run after a move, or returns the search for it.
+    pub(super) fn follow(
+        &mut self,
+        run: &Scenario,
+        before: &Scenario,
+    ) -> Option<Sliced<'static, Time>> {
+        // Moving back restores a run exactly, even one that its limit cut short.
+        for earlier in [before, &self.first] {
+            if with_limit(run, earlier.until).canonical() == earlier.canonical() {
+                self.until = earlier.until;
+                return None;
+            }
+        }
+        let (limit, run) = (self.clone(), with_limit(run, self.usual));
+        Some(Box::pin(async move {
+            if check(&run).is_err() || limit.is_chosen().await {
+                return limit.first.until;
+            }
+            sufficient(run).await
+        }))
+    }
+
+    /// A link does not say who wrote its `until`. It counts as the page's if the page would find it.
+    async fn is_chosen(&self) -> bool {
+        if self.first.until <= self.usual {
+            return self.first.until < self.usual;
+        }
+        let plain = with_limit(&self.first, self.usual);
+        check(&plain).is_err() || sufficient(plain).await != self.first.until
+    }
+}
+
+/// The least doubling of a run's limit within which it finishes; its own limit if none is found.
+pub(crate) async fn sufficient(run: Scenario) -> Time {
+    let found = doubled(&run, &opening_run(run.spec)).await;
+    found.unwrap_or(run.until)
+}
+
+/// The same run with another time limit.
+pub(crate) fn with_limit(run: &Scenario, until: Time) -> Scenario {
+    Scenario {
+        until,
+        ..run.clone()
+    }
+}
