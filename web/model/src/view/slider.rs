@@ -4,6 +4,7 @@
 //! point that corresponds to it.
 
 use crate::edit::setup::{Field, byzantine_nodes, loss};
+use crate::edit::sliders::with_limit;
 use crate::narration::comparison::{latencies, mean};
 use crate::run::session::point::Point;
 use crate::text::capital;
@@ -11,7 +12,7 @@ use crate::view::View;
 use quorumscope_core::analysis::outcome::slices::Sliced;
 use quorumscope_core::analysis::outcome::violation;
 use quorumscope_core::engine::base::time::{Span, Time};
-use quorumscope_core::engine::model::stage::duration;
+use quorumscope_core::engine::model::stage::{self, duration};
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::engine::world::World;
 use quorumscope_core::t;
@@ -39,10 +40,16 @@ impl Baseline {
         }
     }
 
+    /// Whether this is still the same run. A move gets its time limit a few frames later.
+    fn is_current(&self, run: &Scenario) -> bool {
+        *run == *self.current
+            || !self.has_rested && with_limit(run, self.current.until) == *self.current
+    }
+
     /// Takes note of a view, and returns the comparison that is due in it.
     pub fn follow(&mut self, view: &View) -> Option<Moved> {
         let (run, is_open) = (&view.scenario, view.ui.place.study.is_none());
-        if !Rc::ptr_eq(run, &self.current) && *run != self.current {
+        if !Rc::ptr_eq(run, &self.current) && !self.is_current(run) {
             // Another preset is a new run, unless a slider can lead to it.
             let is_related = view.preset.is_none()
                 || differ_in_one_setting(&self.current, run)
@@ -120,54 +127,112 @@ impl Moved {
             let (point, newer) = self.replay().await?;
             let newer = figures(&*newer, point, self.field);
             let older = figures(&*point.replay(&self.runs[0]).await?, point, self.field);
-            let mut pairs = newer.iter().filter_map(|(what, now)| {
-                let (_, before) = older.iter().find(|it| it.0 == *what)?;
-                Some((what, now, before))
-            });
-            let first = pairs.clone().find(|it| it.1 != "–")?;
-            let (what, now, before) = pairs.find(|it| it.1 != it.2).unwrap_or(first);
-            Some(match now == before {
-                true => t!("{what}: {now}, as before", what, now),
-                false => t!("{what}: {now}, was {before}", what, now, before),
+            let mut pairs = newer
+                .iter()
+                .filter_map(|now| Some((now, older.iter().find(|it| it.kind == now.kind)?)));
+            let first = pairs.clone().find(|(now, _)| now.value.is_some())?;
+            let (now, before) = pairs
+                .find(|(now, before)| now.value != before.value)
+                .unwrap_or(first);
+            let what = now.kind.title(point);
+            let [now, before] = [now, before].map(|it| it.value.as_deref().unwrap_or(NO_VALUE));
+            Some(if now == before {
+                t!("{what}: {now}, as before", what, now)
+            } else {
+                t!("{what}: {now}, was {before}", what, now, before)
             })
         })
     }
 }
 
-/// A run's figures with their names. Those that `field` bears on come first.
-fn figures(world: &dyn World, point: Point, field: Field) -> Vec<(String, String)> {
-    let figure = |what: &str, value: String| vec![(what.to_owned(), value)];
-    let clock = |at: Time| duration(at.since(Time::ZERO));
-    let latencies = latencies(world.event_log(), world.now());
-    let latency = mean(&latencies).map(|it| duration(Span(it)));
-    let sent = world.stats().total_sent().to_string();
-    let (mut time, mut own) = (Vec::new(), Vec::new());
-    let mut messages = match point {
-        Point::FirstResponse if latency.is_none() => Vec::new(),
-        Point::FirstResponse => figure(t!("Messages until first response"), sent),
-        Point::Instant(at) => figure(&t!("Messages in {time}", time = clock(at)), sent),
-        Point::End => figure(t!("Messages"), sent),
-    };
-    if point == Point::FirstResponse {
-        let latency = latency.unwrap_or_else(|| t!("no response").into());
-        time = figure(t!("First response time"), latency);
-    } else {
-        time.extend(latency.map(|it| (t!("Mean response time").into(), it)));
-        let headline = world.visuals().headline().figures.into_iter();
-        own.extend(headline.map(|it| (capital(&it.label), it.value.full)));
-    }
-    // A system that shows a count of its own may leave out its background traffic.
-    if let Some(index) = own.iter().position(|it| it.0 == t!("Messages")) {
-        messages = vec![own[index].clone()];
-    }
-    // The earlier run never rested at this instant, so its figure needs the time.
-    if let Point::Instant(at) = point {
-        for (what, _) in own.iter_mut().chain(&mut time) {
-            *what = t!("{some} at {time}", some = *what, time = clock(at));
+/// What a headline shows for a figure that has no value yet.
+const NO_VALUE: &str = "–";
+
+/// What a figure measures. Two runs are compared in figures of the same kind.
+#[derive(Clone, Debug, PartialEq)]
+enum FigureKind {
+    Messages,
+    /// The system's own count of messages, which may leave out its background traffic.
+    OwnMessages,
+    FirstResponse,
+    MeanLatency,
+    Length,
+    /// Another figure of the system's headline, with its label.
+    Own(String),
+}
+
+impl FigureKind {
+    fn title(&self, point: Point) -> String {
+        match (self, point) {
+            (Self::Messages, Point::FirstResponse) => t!("Messages until first response").into(),
+            (Self::Messages, Point::Instant(at)) => t!("Messages in {time}", time = clock(at)),
+            (Self::Messages | Self::OwnMessages, _) => t!("Messages").into(),
+            // The earlier run never rested at this instant, so its figure needs the time.
+            (_, Point::Instant(at)) => t!(
+                "{some} at {time}",
+                some = self.title(Point::End),
+                time = clock(at)
+            ),
+            (Self::FirstResponse, _) => t!("First response time").into(),
+            (Self::MeanLatency, _) => t!("Mean latency").into(),
+            (Self::Length, _) => t!("Length of the run").into(),
+            (Self::Own(label), _) => capital(label),
         }
     }
+}
+
+#[derive(Clone, Debug, PartialEq)]
+struct Figure {
+    kind: FigureKind,
+    value: Option<String>,
+}
+
+impl Figure {
+    const fn new(kind: FigureKind, value: String) -> Self {
+        Self {
+            kind,
+            value: Some(value),
+        }
+    }
+
+    /// A headline has only texts, and its public type cannot gain a field. They are read here, once.
+    fn of_headline(figure: stage::Figure) -> Self {
+        let kind = if figure.label == t!("messages") {
+            FigureKind::OwnMessages
+        } else {
+            FigureKind::Own(figure.label)
+        };
+        let value = Some(figure.value.full).filter(|it| it != NO_VALUE);
+        Self { kind, value }
+    }
+}
+
+fn clock(at: Time) -> String {
+    duration(at.since(Time::ZERO))
+}
+
+/// A run's figures. Those that `field` bears on come first.
+fn figures(world: &dyn World, point: Point, field: Field) -> Vec<Figure> {
+    let latencies = latencies(world.event_log(), world.now());
+    let latency = mean(&latencies).map(|it| duration(Span(it)));
+    let (mut messages, mut time, mut own) = (Vec::new(), Vec::new(), Vec::new());
+    if point != Point::FirstResponse || latency.is_some() {
+        let sent = world.stats().total_sent().to_string();
+        messages.push(Figure::new(FigureKind::Messages, sent));
+    }
+    if point == Point::FirstResponse {
+        let latency = latency.unwrap_or_else(|| t!("no response").into());
+        time.push(Figure::new(FigureKind::FirstResponse, latency));
+    } else {
+        time.extend(latency.map(|it| Figure::new(FigureKind::MeanLatency, it)));
+        let headline = world.visuals().headline().figures.into_iter();
+        own.extend(headline.map(Figure::of_headline));
+    }
+    if let Some(count) = own.iter().find(|it| it.kind == FigureKind::OwnMessages) {
+        messages = vec![count.clone()];
+    }
     if point == Point::End && world.now() < world.scenario().until {
-        time.extend(figure(t!("Length of the run"), clock(world.now())));
+        time.push(Figure::new(FigureKind::Length, clock(world.now())));
     }
     match field {
         Field::Count(_) => [messages, time, own],

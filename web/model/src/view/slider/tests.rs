@@ -117,13 +117,21 @@ fn the_rest_compares_with_the_previous_rest_and_not_with_a_drag() {
 }
 
 #[test]
+fn a_move_that_extends_the_time_limit_has_its_figure() {
+    let mut frame = Frame::open("latency=40&timeout=60000");
+    frame.slide("mean-latency", Move::Latency(Span::from_ms(1000)));
+    assert!(frame.at_rest().unwrap().ends_with("was 200 ms"));
+    assert_eq!(frame.state.view.scenario.until, Time(40_000_000));
+}
+
+#[test]
 fn a_traitor_is_not_credited_with_the_requests_of_an_added_client() {
     for spec in systems::known() {
         let run = Rc::new(crate::edit::setup::opening_run(spec));
         if Field::primary(&run).contains(&Field::Byzantine) && !spec.workload.is_empty() {
             let world = finish(Point::End.replay(&run)).unwrap();
             let all = figures(&*world, Point::End, Field::Byzantine);
-            assert_eq!(all[0].0, "Mean response time", "{}", spec.name);
+            assert_eq!(all[0].kind, FigureKind::MeanLatency, "{}", spec.name);
         }
     }
 }
