@@ -4,7 +4,7 @@ mod links;
 pub mod tabs;
 pub mod work;
 
-use crate::ui::BottomPanel;
+use crate::ui::{BottomPanel, Level};
 use quorumscope_core::course::curriculum::{Bundle, Curriculum};
 use quorumscope_core::course::lesson::{Exhibit, Outcome, Step};
 use quorumscope_core::course::progress::{Progress, Record};
@@ -69,6 +69,8 @@ pub struct StepRuns {
     pub highlighted: Option<EventId>,
     /// The bottom panel to show until the learner answers, if the lesson specifies one.
     pub start_view: Option<BottomPanel>,
+    /// The least detail of the narration that the step needs, until the learner chooses a level.
+    pub min_level: Option<Level>,
     /// Where playback stops to show a result.
     pub stop_at: Option<Time>,
     /// Where playback stood when the result was last shown.

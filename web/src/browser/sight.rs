@@ -68,18 +68,27 @@ pub(crate) fn start(on_change: impl Fn() + 'static) -> Option<()> {
     OBSERVERS.with(|it| it.set(observers).ok())
 }
 
-/// Starts or stops observing a canvas.
-pub(super) fn watch(canvas: &Element, on: bool) {
-    OBSERVERS.with(|it| match it.get() {
-        Some(it) if on => {
+/// Observes a canvas.
+pub(super) fn watch(canvas: &Element) {
+    OBSERVERS.with(|it| {
+        if let Some(it) = it.get() {
             it.position.observe(canvas);
             it.size.observe(canvas);
         }
-        Some(it) => {
+    });
+}
+
+/// Stops observing a canvas that has left the document. One that is still there stays observed: Yew
+/// may have handed it to another surface, which would never learn that it is in view.
+pub(super) fn release(canvas: &Element) {
+    OBSERVERS.with(|it| {
+        if let Some(it) = it.get()
+            && !canvas.is_connected()
+        {
             it.position.unobserve(canvas);
             it.size.unobserve(canvas);
+            it.out_of_view.delete(canvas);
         }
-        None => {}
     });
 }
 

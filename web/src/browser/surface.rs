@@ -1,4 +1,7 @@
 //! A canvas whose scene is built and painted only if it is in view and has changed.
+//!
+//! A canvas shows its present input, or nothing. So a painter calls [`Surface::show`] whenever its
+//! canvas is displayed, and builds an empty scene if it has no input.
 
 use super::canvas::{SceneCanvas, pixel_ratio};
 use super::sight;
@@ -75,15 +78,13 @@ impl Surface {
     fn attach(&mut self) {
         let element = self.node.cast().or_else(|| self.element.clone());
         if element.as_ref() != self.canvas.as_ref().map(SceneCanvas::element) {
-            self.watch(false);
+            if let Some(previous) = &self.canvas {
+                sight::release(previous.element());
+            }
+            if let Some(element) = &element {
+                sight::watch(element);
+            }
             (self.canvas, self.shown) = (element.and_then(SceneCanvas::new), None);
-            self.watch(true);
-        }
-    }
-
-    fn watch(&self, on: bool) {
-        if let Some(canvas) = &self.canvas {
-            sight::watch(canvas.element(), on);
         }
     }
 }

@@ -12,3 +12,8 @@ pub(crate) fn picture(run: &ComparisonRun, canvas: NodeRef, description: String)
         </div>
     }
 }
+
+/// The pictures of both runs. Without keys, the first would inherit the canvas of a second that goes.
+pub(crate) fn after(first: Html, second: Option<Html>) -> Html {
+    html! { <><key="first">{ first }</><key="second">{ second }</></> }
+}

@@ -78,7 +78,9 @@ fn update_plots(state: &mut State) {
         }
         return plot_sweep(state, name, sweep);
     }
-    state.track.sweep = None;
+    if state.track.sweep.take().is_some() {
+        state.track.plot = None;
+    }
     let pick = state.ui.pick();
     let key = chart.map(|chart| (chart.name, state.track.present.progress(), pick));
     let cached = state.track.plot_key;

@@ -113,7 +113,7 @@ impl State {
             UiAction::ShowDialog(dialog) => self.show_dialog(dialog),
             UiAction::Define(term) => self.define(term),
             UiAction::Sweep(request) => self.ui.dialogs.sweep = request,
-            UiAction::SetLevel(level) => self.ui.preferences.level = level,
+            UiAction::SetLevel(level) => self.ui.set_level(level),
             UiAction::SetTheme(chosen) => self.set_theme(chosen),
             UiAction::Shortcuts(on) => {
                 self.ui.preferences.shortcuts = on;

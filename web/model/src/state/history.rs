@@ -193,6 +193,8 @@ impl State {
                 self.ui.comparison.is_some(),
             ),
             run: match place.study {
+                // The run beside a list is the visitor's, whose bookmark holds its view.
+                Some(_) if self.workspaces.owner == Owner::Visitor => (link, self.link_view()),
                 Some(_) => (link, LinkView::default()),
                 None => sweep_link(&self.ui).unwrap_or_else(|| (link, self.link_view())),
             },
@@ -202,21 +204,17 @@ impl State {
     /// Updates the link out and the bookmark of the visitor's run. Returns the address's link.
     fn update_links(&mut self, written: &Written) -> Rc<str> {
         let ((run, view), key) = (&written.run, Bookmarks::key(Section::Explore));
-        let is_own = self.workspaces.owner == Owner::Visitor;
-        let with = |view: &LinkView| view.fragment(run).unwrap_or_default();
+        if self.workspaces.owner == Owner::Visitor {
+            self.bookmarks
+                .set(key, &view.fragment(run).unwrap_or_default());
+        }
         if let Some(study) = &self.ui.place.study {
-            // The run beside a list is the visitor's, who may change it there.
-            if is_own {
-                self.bookmarks.set(key, &with(&self.link_view()));
-            }
             let page = Some(&study.link).filter(|it| it.starts_with('?'));
             let out = page.map(|it| lesson_link("", it, self.ui.preferences.language, false));
             self.address.place_link = out.unwrap_or_default().into();
             return page.cloned().unwrap_or_default();
         }
-        if is_own {
-            self.bookmarks.set(key, &with(view));
-        }
+
         let out = link("", run, &self.link_view().keeping([false; 3]), None).ok();
         let out = out.filter(|_| !self.ui.mode.is_exercise());
         self.address.place_link = out.unwrap_or_default().into();
@@ -229,7 +227,12 @@ impl State {
         let stays = self.player.paused_by_user || self.ui.bottom.reason == ReasonMode::Asked;
         let is_paused = stays && !self.playback.playing || self.is_resting();
         let now = self.track.session.destination();
-        LinkView::of(&self.ui, &self.track.scenario, &self.clock(), now)
-            .keeping([is_paused, true, true])
+        let mut view = LinkView::of(&self.ui, &self.track.scenario, &self.clock(), now);
+        // The start needs a moment only where a reload would play from there.
+        let is_still = self.ui.mode.embed || self.ui.preferences.reduced_motion;
+        if self.player.is_held && self.options.autoplay.unwrap_or(!is_still) {
+            view.moment = Some(now);
+        }
+        view.keeping([is_paused, true, true])
     }
 }

@@ -129,10 +129,7 @@ fn ui(options: &Options, scenario: &Scenario, reduced_motion: bool, theme: Theme
             scenario_chosen: false,
             returns_to_overview: false,
         },
-        bottom: BottomState::new(
-            first_bottom_panel(options, scenario),
-            Window::initial(scenario, sampled_mean(&scenario.latency)),
-        ),
+        bottom: first_bottom(options, scenario),
         timeline: Timeline {
             hovered: None,
             loop_range: options
@@ -156,6 +153,12 @@ fn first_panel(options: &Options) -> Panel {
         .chain([(COMPARISON, Panel::Comparison)])
         .find(|(name, _)| options.views.contains(name));
     named.map_or(Panel::Overview, |(_, panel)| panel)
+}
+
+/// The panel below the stage, as a new page has it.
+pub(super) fn first_bottom(options: &Options, scenario: &Scenario) -> BottomState {
+    let window = Window::initial(scenario, sampled_mean(&scenario.latency));
+    BottomState::new(first_bottom_panel(options, scenario), window)
 }
 
 /// The bottom panel that the URL selects, or else the system's default.

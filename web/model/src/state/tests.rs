@@ -1,6 +1,7 @@
 //! Drives the page without a browser: actions go in, and views and effects come out.
 
 mod aligned;
+mod arrivals;
 mod audit;
 mod captions;
 mod conclusions;

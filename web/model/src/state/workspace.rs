@@ -3,6 +3,7 @@
 
 use super::fields::{EditState, LessonState, PlayerState};
 use super::history::Bookmarks;
+use super::initial::first_bottom;
 use super::track::Track;
 use super::{Effect, Signal, State};
 use crate::action::{External, Navigation};
@@ -17,9 +18,11 @@ use crate::study::{CourseAction, Phase, Section, Study};
 use crate::ui::{PageRegion, Panel};
 use crate::view::state::{BottomState, Selection};
 use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::network::latency::Latency;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::export::link::missing_systems;
 use std::mem::{replace, take};
+use std::rc::Rc;
 
 /// How many pages of the course are remembered, and how many of the latest with their workspace.
 const MAX_VISITS: usize = 100;
@@ -35,6 +38,9 @@ pub(super) struct Workspace {
     comparison: Option<Variation>,
     selection: Selection,
     bottom: BottomState,
+    latencies: Vec<Latency>,
+    original: Option<Rc<Scenario>>,
+    scenario_chosen: bool,
     loop_range: (Option<Time>, Option<Time>),
 }
 
@@ -182,11 +188,13 @@ impl State {
         replace(&mut self.track, track)
     }
 
-    /// Takes the workspace off the stage, for the caller to put another one there.
+    /// Takes the workspace off the stage, for the caller to put another one there. Each of its
+    /// parts is left as on a new page, so that the next one inherits nothing.
     fn clear_stage(&mut self) -> Box<Workspace> {
         self.workspaces.owner = Owner::Nobody;
         let mut track = self.replace_track(Track::of(self.new_session(&Scenario::default())));
         track.session.shrink();
+        let bottom = first_bottom(&self.options, &self.track.scenario);
         let player = PlayerState {
             speed_chosen: self.player.speed_chosen,
             looping: self.player.looping,
@@ -200,7 +208,10 @@ impl State {
             lesson: take(&mut self.lesson),
             comparison: self.ui.comparison.take(),
             selection: take(&mut self.ui.selection),
-            bottom: self.ui.bottom.clone(),
+            bottom: replace(&mut self.ui.bottom, bottom),
+            latencies: take(&mut self.ui.side.latencies),
+            original: self.ui.side.original.take(),
+            scenario_chosen: take(&mut self.ui.side.scenario_chosen),
             loop_range: take(&mut self.ui.timeline.loop_range),
         })
     }
@@ -213,6 +224,9 @@ impl State {
         let ui = &mut self.ui;
         (ui.comparison, ui.selection) = (workspace.comparison, workspace.selection);
         (ui.bottom, ui.timeline.loop_range) = (workspace.bottom, workspace.loop_range);
+        ui.side.latencies = workspace.latencies;
+        ui.side.original = workspace.original;
+        ui.side.scenario_chosen = workspace.scenario_chosen;
         ui.viewport.fit(&self.track.scenario.cast);
         self.load_notes();
         self.signal(Signal::RunChanged);

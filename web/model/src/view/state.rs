@@ -97,6 +97,21 @@ impl Ui {
         all.find(|panel| self.offers(*panel))
     }
 
+    /// The narration's level of detail: the user's, unless the open step needs more.
+    #[must_use]
+    pub fn level(&self) -> Level {
+        let needed = self.place.study.as_ref().and_then(|it| it.runs.min_level);
+        needed.unwrap_or(Level::Summary).max(self.preferences.level)
+    }
+
+    /// Takes the user's choice of a level, which overrides that of the open step.
+    pub(crate) fn set_level(&mut self, level: Level) {
+        self.preferences.level = level;
+        if let Some(study) = &mut self.place.study {
+            study.runs.min_level = None;
+        }
+    }
+
     /// Expands or collapses the section with this name.
     pub fn expand(&mut self, name: &'static str, open: bool) {
         self.side.expanded.retain(|other| *other != name);

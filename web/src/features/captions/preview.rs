@@ -61,7 +61,7 @@ fn around(view: &View, at: Time) -> (String, String) {
         let line = events
             .back_from(at)
             .take(DEPTH)
-            .find_map(|event| events.narrate(event, view.ui.preferences.level));
+            .find_map(|event| events.narrate(event, view.ui.level()));
         (
             phase.unwrap_or_default(),
             line.map(|line| line.text).unwrap_or_default(),

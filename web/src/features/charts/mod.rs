@@ -220,13 +220,11 @@ fn charts(context: &PageContext) -> Html {
             run.plot.as_ref()?.says.clone(),
         ))
     });
-    html! {
-        <>
-            <div class={classes!("chart", context.view.plot.as_deref().is_some_and(is_world_map).then_some("world"))} hidden={!is_open}>
-                <div class="words">if is_open { { chart_text(context) } }</div>
-                <canvas ref={first} data-picture="chart" tabindex="0" onkeydown={on_key(context)} role="img" aria-label={description}></canvas>
-            </div>
-            { second }
-        </>
-    }
+    let first = html! {
+        <div class={classes!("chart", context.view.plot.as_deref().is_some_and(is_world_map).then_some("world"))} hidden={!is_open}>
+            <div class="words">if is_open { { chart_text(context) } }</div>
+            <canvas ref={first} data-picture="chart" tabindex="0" onkeydown={on_key(context)} role="img" aria-label={description}></canvas>
+        </div>
+    };
+    second_run::after(first, second)
 }

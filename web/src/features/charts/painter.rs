@@ -17,18 +17,28 @@ thread_local! {
 #[derive(Default)]
 struct ChartPainter {
     surface: Surface,
-    inputs: Option<ChartInputs>,
+    inputs: ChartInputs,
     /// How often the inputs have changed.
     version: u64,
 }
 
-/// What a chart was last painted from; it is repainted when any of this changes.
+/// What a chart is painted from; it is repainted when any of this changes.
+#[derive(Clone, Default)]
 struct ChartInputs {
-    plot: Rc<Plot>,
+    /// Without a plot, the canvas is empty.
+    plot: Option<Rc<Plot>>,
     /// The plot that it shares its axes with.
     other: Option<Rc<Plot>>,
     cursor: Option<(f64, f64)>,
     has_land: bool,
+}
+
+impl ChartInputs {
+    /// What tells these inputs from others, without comparing their data.
+    fn identity(&self) -> impl PartialEq {
+        let plots = [&self.plot, &self.other].map(|it| it.as_ref().map(Rc::as_ptr));
+        (plots, self.cursor, self.has_land)
+    }
 }
 
 /// The `ref`s of the two canvases.
@@ -37,24 +47,31 @@ pub(super) fn canvases() -> [NodeRef; 2] {
 }
 
 pub(super) fn paint(state: &mut State, theme: &Rc<Theme>) {
-    let main = state.track.plot.as_ref();
-    let other = state
-        .comparison
-        .as_ref()
-        .and_then(|run| Some(&run.plot.as_ref()?.1));
+    let main = ChartInputs {
+        plot: state.view.plot.clone(),
+        other: state
+            .view
+            .comparison
+            .as_ref()
+            .and_then(|it| it.plot.clone()),
+        cursor: state.ui.bottom.cursor,
+        has_land: atlas::has_land(),
+    };
+    let beside = ChartInputs {
+        plot: main.other.clone(),
+        other: main.plot.clone(),
+        cursor: None,
+        ..main
+    };
     CHARTS.with_borrow_mut(|[first, second]| {
-        if let Some(plot) = main
-            && let Some((scene, size)) = first.paint(plot, other, state.ui.bottom.cursor, theme)
-        {
-            let (plot, other) = (Rc::clone(plot), other.cloned());
+        if let Some((scene, size)) = first.paint(&main, theme) {
             state.pictures.chart = scene;
             state.pictures.chart_axes = Box::new(move |point| {
-                chart::Frame::compared(&plot, other.as_deref(), size).normalize(point)
+                chart::Frame::compared(main.plot.as_ref()?, main.other.as_deref(), size)
+                    .normalize(point)
             });
         }
-        if let Some(plot) = other {
-            second.paint(plot, main, None, theme);
-        }
+        second.paint(&beside, theme);
     });
 }
 
@@ -62,27 +79,17 @@ impl ChartPainter {
     /// Returns the scene and its size, if it was painted anew.
     fn paint(
         &mut self,
-        plot: &Rc<Plot>,
-        other: Option<&Rc<Plot>>,
-        cursor: Option<(f64, f64)>,
+        inputs: &ChartInputs,
         theme: &Rc<Theme>,
     ) -> Option<(Rc<Scene>, (f32, f32))> {
-        let is_same = self.inputs.as_ref().is_some_and(|last| {
-            Rc::ptr_eq(&last.plot, plot)
-                && last.other.as_ref().map(Rc::as_ptr) == other.map(Rc::as_ptr)
-                && (last.cursor, last.has_land) == (cursor, atlas::has_land())
-        });
-        self.version += u64::from(!is_same);
-        self.inputs = Some(ChartInputs {
-            plot: Rc::clone(plot),
-            other: other.cloned(),
-            cursor,
-            has_land: atlas::has_land(),
-        });
+        self.version += u64::from(self.inputs.identity() != inputs.identity());
+        self.inputs = inputs.clone();
         let mut size = (0.0, 0.0);
         let scene = self.surface.show(self.version, theme, &mut |room| {
             size = room;
-            chart::compared_chart(plot, other.map(Rc::as_ref), size, cursor)
+            let draw =
+                |plot| chart::compared_chart(plot, inputs.other.as_deref(), size, inputs.cursor);
+            inputs.plot.as_deref().map(draw).unwrap_or_default()
         })?;
         Some((scene, size))
     }

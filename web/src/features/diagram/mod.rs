@@ -35,11 +35,11 @@ impl Feature for Entry {
             if let Some(scene) = built {
                 state.pictures.diagram = scene;
             }
-            if let Some(run) = &mut state.comparison {
-                second.show(version, theme, &mut |size| {
-                    run.diagram(&state.ui, now, size)
-                });
-            }
+            second.show(version, theme, &mut |size| {
+                let run = state.comparison.as_mut();
+                run.map(|it| it.diagram(&state.ui, now, size))
+                    .unwrap_or_default()
+            });
         });
     }
 }
@@ -53,7 +53,7 @@ fn diagrams(context: &PageContext) -> Html {
     let [first, second] = CANVASES.with_borrow(|all| all.each_ref().map(|it| it.node.clone()));
     let other = first_label(context).and(context.view.comparison.as_ref());
     let second = other.map(|run| second_run::picture(run, second, t!("Space-time diagram").into()));
-    html! { <>{ diagram(context, &first) }{ second }</> }
+    second_run::after(diagram(context, &first), second)
 }
 
 /// The caption of the first run, while the diagrams of a lesson's two runs are shown.

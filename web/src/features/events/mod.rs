@@ -123,7 +123,7 @@ fn truncation_notice(since: Time) -> String {
 
 /// The buttons for the level of detail.
 fn levels(context: &PageContext) -> Html {
-    let level = context.view.ui.preferences.level;
+    let level = context.view.ui.level();
     let choose = |which: Level, title: &'static str, tooltip: &'static str| {
         html! {
             <button type="button" class="button" aria-pressed={(level == which).to_string()} title={tooltip} onclick={context.on(UiAction::SetLevel(which))}>{ title }</button>

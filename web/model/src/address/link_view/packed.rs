@@ -5,7 +5,6 @@ use crate::scene::spacetime::Window;
 use crate::ui::{BottomPanel, Level, Panel, RestPoint, Target};
 use crate::view::ReasonMode;
 use quorumscope_core::engine::base::problem::Problem;
-use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::engine::trace::MessageId;
@@ -59,7 +58,7 @@ impl LinkView {
         };
         view.extend(self.pack());
         extras.view = (!view.is_empty()).then(|| view.into());
-        extras.moment = self.moment.filter(|at| *at > Time::ZERO);
+        extras.moment = self.moment;
         fragment(&scenario, &extras)
     }
 

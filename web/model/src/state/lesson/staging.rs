@@ -72,12 +72,9 @@ impl State {
             );
             study.runs.start_view = panel;
             study.runs.given = Some(Shared::new(first.clone()));
+            // The summary level merges events of several nodes, so a single one could not be selected.
+            study.runs.min_level = matches!(step.task, Task::Point(_)).then_some(Level::Steps);
             self.open_run(step, first);
-            if matches!(step.task, Task::Point(_)) {
-                // The summary level merges events of several nodes, so a single one could not be
-                // selected.
-                self.ui.preferences.level = self.ui.preferences.level.max(Level::Steps);
-            }
             // A chart could give the answer away, and events are selected in the diagram.
             let no_chart =
                 predicts || self.ui.mode.hides_faults || matches!(step.task, Task::Point(_));

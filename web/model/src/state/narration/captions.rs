@@ -164,7 +164,7 @@ impl State {
         viewer: Viewer,
         violated: &[Violation],
     ) -> Option<Line> {
-        let (present, level) = (&self.track.present, self.ui.preferences.level);
+        let (present, level) = (&self.track.present, self.ui.level());
         let (events, shown) = (present.events as usize, |it: &Event| viewer.sees(it));
         let story = |level| Story::new(narrator, level, &shown);
         let step = |level| most_important(story(level).step(events));
