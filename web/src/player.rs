@@ -18,6 +18,7 @@ use input::window::Browser;
 use loading::Loading;
 use quorumscope_core::course::library::TOUR;
 use quorumscope_model::action::{Action, External};
+use quorumscope_model::playback::Command;
 use quorumscope_model::state::startup::Startup;
 use quorumscope_model::state::{State, update};
 use quorumscope_model::ui::PageRegion;
@@ -149,7 +150,7 @@ impl Component for App {
 
     fn update(&mut self, ctx: &Context<Self>, message: Message) -> bool {
         let shown = self.state.view.version;
-        self.state.playback.set_suspended(is_suspended());
+        self.state.playback.apply(Command::Suspend(is_suspended()));
         match message {
             Message::CanvasChanged if !self.is_rendering => self.browser.request_frame(),
             Message::SightChanged | Message::CanvasChanged => {}

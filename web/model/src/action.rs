@@ -9,7 +9,7 @@ use crate::edit::setup::{Field, reconciled};
 use crate::edit::sliders::{Edited, Move, Sliders};
 use crate::edit::variation::Variation;
 use crate::embed::HostMessage;
-use crate::run::playback::Pace;
+pub use crate::playback::Pacing;
 use crate::study::CourseAction;
 use crate::ui::{
     BottomPanel, Dialog, Level, LoopMark, Notice, PageRegion, Panel, Picture, PointerPhase,
@@ -129,21 +129,6 @@ pub enum Navigation {
     Restart,
     /// Frees the event log, so that a run that is out of memory can continue.
     DropEventLog,
-}
-
-/// A change of the playback speed.
-#[derive(Clone, Debug)]
-pub enum Pacing {
-    /// Simulated milliseconds per second.
-    Speed(f64),
-    /// Events per second.
-    Rate(f64),
-    /// One step faster or slower.
-    StepSpeed(StepDirection),
-    /// Paces by time or by events.
-    SetPace(Pace),
-    /// Toggles between pacing by time and by events.
-    TogglePace,
 }
 
 /// A move through the undo history.

@@ -9,7 +9,7 @@
 //! 3. The `View` is plain values, rebuilt at most ten times a second during playback.
 //! 4. In each frame, `Playback` converts wall time to simulated time, and the session advances
 //!    within a time limit. An author's note counts as an event for playback
-//!    (`PlaybackLimits::note`), and `NoteCursor` chooses the one to show.
+//!    (`Limits::note`), and `NoteCursor` chooses the one to show.
 //! 5. A `Scene` is a pure function of the `Present`. The canvas, the screen-reader text and image
 //!    exports share the same cards (`Board`).
 //!
@@ -23,6 +23,8 @@ pub mod ui;
 
 pub mod place;
 pub mod run;
+
+pub mod playback;
 
 pub mod visibility;
 

@@ -53,13 +53,12 @@ pub use need::Need;
 
 use crate::action::{Action, External};
 use crate::gesture::Pointers;
-use crate::run::playback::Playback;
+use crate::playback::Playback;
 use crate::ui::Notice;
 use crate::view::{Ui, View};
 use comparison::Comparison;
 use fields::{
-    AddressState, Derived, EditState, LessonState, LoadState, NarrationState, PlayerState,
-    SharedClock,
+    AddressState, Derived, EditState, LessonState, LoadState, NarrationState, SharedClock,
 };
 use pictures::Pictures;
 use std::cell::Cell;
@@ -91,8 +90,7 @@ pub struct State {
     shared_clock: SharedClock,
     /// The clock of all runs.
     pub playback: Playback,
-    /// The playback settings, and the reason for a pause.
-    pub player: PlayerState,
+
     /// The last change of the run.
     pub edits: EditState,
     /// What is selected and shown.

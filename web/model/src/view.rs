@@ -19,12 +19,12 @@ pub use state::Ui;
 
 use crate::narration::narrator::caption::Violation;
 use crate::narration::narrator::{Line, Narrator};
+use crate::playback::Pace;
 use crate::run::focus::Focus;
 use crate::run::knowledge::LastReceived;
 use crate::run::marks::Tick;
 use crate::run::message_details::MessageDetails;
 use crate::run::phases::PhaseState;
-use crate::run::playback::Pace;
 use crate::run::present::{Present, RunReader};
 use crate::run::time_scale::TimeScale;
 use crate::run::timeline::Timeline;

@@ -11,9 +11,9 @@ use crate::player;
 use gloo_render::{AnimationFrame, request_animation_frame};
 use quorumscope_core::engine::base::time::Span;
 use quorumscope_core::t;
+use quorumscope_model::playback::Command;
 use quorumscope_model::run::board::ActiveNodes;
 use quorumscope_model::run::focus::Focus;
-use quorumscope_model::run::frame_step::{Stop, advance_frame};
 use quorumscope_model::run::present::Present;
 use quorumscope_model::scene::stage_view::StageView;
 use quorumscope_model::state::startup::Startup;
@@ -166,15 +166,13 @@ impl EarlyRun {
             playback,
             reduced_motion,
             limits,
-            awaits_input: awaits,
             ..
         } = &mut self.startup;
-        playback.set_suspended(is_suspended());
-        let (elapsed, stop) = (playback.frame(wall), deadline(SLICE_MS));
-        let stopped = advance_frame(session, playback, limits, elapsed, &mut || !stop.passed());
-        *awaits |= stopped == Some(Stop::AwaitingChoice);
-        if stopped.is_some() {
-            playback.set_playing(false);
+        playback.apply(Command::Suspend(is_suspended()));
+        let (elapsed, stop) = (playback.begin_frame(wall), deadline(SLICE_MS));
+        if let Some(reason) = playback.play_frame(session, limits, elapsed, &mut || !stop.passed())
+        {
+            playback.apply(Command::Pause(reason));
         }
         let flash = FLASH_MS * playback.micros_per_ms();
         if self.present.0 != session.version() || self.present.1.is_outdated(session.now()) {

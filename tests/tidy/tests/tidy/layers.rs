@@ -44,6 +44,7 @@ const ENGINE: &[&[&str]] = &[
 const MODEL: &[&[&str]] = &[
     &["geometry", "gesture", "study", "text", "ui"],
     &["place", "run"],
+    &["playback"],
     &["visibility"],
     &["scene", "edit"],
     &["narration", "evidence"],

@@ -1,7 +1,7 @@
 //! The commands of the page, by menu. Search finds all of them.
 
 use super::{Action, Change, History, Navigation, Pacing, Pointer, UiAction};
-use crate::run::playback::Pace;
+use crate::playback::Pace;
 use crate::study::{CourseAction, Section};
 use crate::ui::{
     BottomPanel, Dialog, EditorStart, LANGUAGES, LoopMark, PageRegion, Panel, Part, StepDirection,

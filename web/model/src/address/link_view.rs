@@ -9,7 +9,7 @@ mod packed;
 use super::options::{COMPARISON, options};
 use crate::edit::typed_link::millionths;
 use crate::edit::variation::Variation;
-use crate::run::playback::{Pace, Playback};
+use crate::playback::{Command, Pace, Pacing, Playback};
 use crate::scene::spacetime::Window;
 use crate::ui::{BottomPanel, Level, Panel, RestPoint, Target};
 use crate::view::{Clock, ReasonMode, Ui};
@@ -185,11 +185,18 @@ impl LinkView {
 
     /// Sets the chosen speed and pace.
     pub(crate) fn set_pacing(&self, playback: &mut Playback) {
-        playback.set_speed(self.speed.unwrap_or(playback.speed()));
-        playback.set_rate(self.rate.unwrap_or(playback.rate()));
-        if self.by_events {
-            playback.pace = Pace::Events;
+        if let Some(speed) = self.speed {
+            playback.apply(Command::Choose(Pacing::Speed(speed)));
         }
+        let pace = if self.by_events {
+            Pace::Events
+        } else {
+            playback.pace()
+        };
+        playback.apply(Command::RestorePace(
+            pace,
+            self.rate.unwrap_or(playback.rate()),
+        ));
     }
 }
 

@@ -6,7 +6,7 @@
 
 use super::link_view::LinkView;
 use crate::edit::number::parse_lenient;
-use crate::run::playback::SPEEDS;
+use crate::playback::SPEEDS;
 use crate::ui::{LANGUAGES, MAX_CASE, Part, RestPoint};
 use quorumscope_core::engine::base::time::{Time, format_float};
 use quorumscope_core::export::link::is_parameter;

@@ -105,8 +105,7 @@ impl NoteCursor {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::run::frame_step::{PlaybackLimits, advance_frame};
-    use crate::run::playback::Playback;
+    use crate::playback::{Command, Limits, Playback};
     use crate::run::session::Session;
     use quorumscope_core::engine::scenario::Note;
 
@@ -119,18 +118,20 @@ mod tests {
         let (notes, mut session) = (of(&scenario), Session::open(&scenario));
         session.set_min_end(notes.last().map_or(Time::ZERO, |note| note.at));
         let (mut playback, mut cursor) = (Playback::default(), NoteCursor::default());
-        playback.set_speed(20_000.0);
-        playback.set_playing(true);
+        playback.apply(Command::OverrideSpeed(20_000.0));
+        playback.apply(Command::Play);
         let mut shown = Vec::new();
         while !cursor.update(&notes, session.now(), LINGER, true) && shown.len() < 1_000 {
             shown.push(cursor.shown());
             cursor.read_for(FRAME_MS);
-            let rounds = PlaybackLimits {
+            let rounds = Limits {
                 note: next(&notes, session.now()),
                 reading_ms: cursor.reading_ms(),
-                ..PlaybackLimits::default()
+                ..Limits::default()
             };
-            if advance_frame(&mut session, &mut playback, &rounds, FRAME_MS, &mut || true).is_some()
+            if playback
+                .play_frame(&mut session, &rounds, FRAME_MS, &mut || true)
+                .is_some()
             {
                 break;
             }

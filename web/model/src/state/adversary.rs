@@ -20,7 +20,7 @@ const SEARCH_SLICE_MS: f64 = 30.0;
 fn search_adversary(state: &mut State) {
     let stop = state.deadline(SEARCH_SLICE_MS);
     let track = &mut state.track;
-    if state.playback.playing || state.ui.mode.locked || track.present.awaited.is_empty() {
+    if state.playback.is_playing() || state.ui.mode.locked || track.present.awaited.is_empty() {
         track.search = None;
         return;
     }

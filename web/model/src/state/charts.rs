@@ -85,7 +85,7 @@ fn update_plots(state: &mut State) {
     let key = chart.map(|chart| (chart.name, state.track.present.progress(), pick));
     let cached = state.track.plot_key;
     // During playback, a slow chart is recomputed less often.
-    let throttled = state.playback.playing
+    let throttled = state.playback.is_playing()
         && state.track.plot_skips > 0
         && cached.map(|cached| (cached.0, cached.2)) == key.map(|key| (key.0, key.2));
     if key == cached || throttled {

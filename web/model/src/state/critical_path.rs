@@ -106,7 +106,7 @@ fn panel(state: &State, world: &dyn World) -> PathPanel {
     let all = responses(state, world);
     let wanted = match &kept.shown {
         Some((path, since))
-            if state.playback.playing && state.environment.now_ms() - since < READING_MS =>
+            if state.playback.is_playing() && state.environment.now_ms() - since < READING_MS =>
         {
             Some((path.to, (path.op.client, path.op.number)))
         }

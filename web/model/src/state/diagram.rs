@@ -57,7 +57,7 @@ fn fit_window(state: &mut State) {
         .study
         .as_ref()
         .and_then(Study::rests_at)
-        .filter(|_| !state.playback.playing);
+        .filter(|_| !state.playback.is_playing());
     let around = |stop| {
         ui.bottom
             .window
@@ -81,7 +81,7 @@ fn fit_window(state: &mut State) {
     ui.bottom.window = ui.bottom.window.fitted(
         &[first, second],
         Time(scale.position(track.session.now().0 as f64) as u64),
-        !state.playback.playing,
+        !state.playback.is_playing(),
     );
 }
 
@@ -94,7 +94,7 @@ fn include_named_events(state: &mut State) {
         .as_ref()
         .filter(|it| it.rests_at().is_some_and(|at| now <= at));
     let outcome = study.and_then(|it| it.explained_outcome());
-    if let Some(outcome) = outcome.filter(|_| !state.playback.playing) {
+    if let Some(outcome) = outcome.filter(|_| !state.playback.is_playing()) {
         let scale = &state.track.marks.scale;
         let positions = outcome
             .named_times

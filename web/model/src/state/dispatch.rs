@@ -5,6 +5,7 @@ use super::{Effect, LOOK_AHEAD_MS, SLICE_MS, Signal, State, settings};
 use crate::action::{Action, External, History, Navigation, Pointer, UiAction};
 use crate::edit::forms::Draft;
 use crate::geometry::at;
+use crate::playback::{Command, Pause};
 use crate::run::delay::sampled_mean;
 use crate::scene::spacetime::Window;
 use crate::study::Shared;
@@ -17,7 +18,7 @@ impl State {
     pub fn dispatch(&mut self, action: Action) -> bool {
         match action {
             Action::Navigation(navigation) => self.navigate(&navigation),
-            Action::Pacing(pacing) => self.set_pacing(&pacing),
+            Action::Pacing(pacing) => self.playback.apply(Command::Choose(pacing)),
             Action::Edit(edit) => {
                 self.edit(&edit);
                 self.set_menu(None);
@@ -50,7 +51,7 @@ impl State {
             Pointer::ContextMenu(picture, x, y) => self.open_context_menu(picture, x, y),
             Pointer::Hover(hovered) => {
                 self.ui.timeline.hovered = hovered;
-                return !self.playback.playing;
+                return !self.playback.is_playing();
             }
         }
         true
@@ -172,9 +173,9 @@ impl State {
                     | Dialog::Counterexample { .. }
             )
         );
-        if computes && self.playback.playing {
+        if computes && self.playback.is_playing() {
             self.navigate(&Navigation::Toggle);
-            self.player.is_held = false;
+            self.playback.apply(Command::Pause(Pause::Moment));
         }
     }
 
@@ -201,7 +202,7 @@ impl State {
 
     fn move_in_history(&mut self, step: History) {
         settings::finish_search(self);
-        self.player.stepped = false;
+        self.playback.apply(Command::Moved { is_step: false });
         self.edits.field = None;
         let previous = Rc::clone(&self.track.scenario);
         let before = self.track.session.last_change();
@@ -254,7 +255,6 @@ impl State {
         (self.edits.injected_at, self.ui.selection.sign) = (None, None);
         self.ui.bottom.reason = ReasonMode::Automatic;
         self.load_notes();
-        self.playback.reset_progress();
         self.ui.viewport.fit(&self.track.scenario.cast);
         self.follow(Cue::Unasked);
         self.signal(Signal::RunChanged);

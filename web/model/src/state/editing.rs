@@ -11,6 +11,7 @@ use super::{Controller, Signal, State};
 use crate::action::{Action, Change, Navigation};
 use crate::edit::setup::{add_message_signature, check, parse_actions};
 use crate::edit::variation::Variation;
+use crate::playback::{Command, Pause};
 use crate::scene::cut;
 use crate::ui::Notice;
 use quorumscope_core::engine::base::problem::Problem;
@@ -85,7 +86,9 @@ impl State {
     /// Opens a scenario that the user has chosen.
     fn open_chosen(&mut self, scenario: &Scenario) {
         // A speed that was chosen for one system means nothing in another.
-        self.player.speed_chosen &= scenario.spec == self.track.scenario.spec;
+        if scenario.spec != self.track.scenario.spec {
+            self.playback.apply(Command::ForgetSpeed);
+        }
         self.ui.side.scenario_chosen = true;
         self.open_scenario(scenario);
     }
@@ -94,8 +97,7 @@ impl State {
     fn open_at(&mut self, scenario: &Scenario, moment: Time) {
         self.explore();
         self.open_scenario(scenario);
-        self.playback.set_playing(false);
-        self.navigate(&Navigation::Seek(moment));
+        self.navigate(&Navigation::PauseAt(moment));
     }
 
     /// Applies the editor's scenario as one undo step. If only annotations changed, the playback
@@ -163,8 +165,8 @@ impl State {
     fn inject_byzantine_choice(&mut self, entries: &[Value]) {
         self.inject(entries);
         let answered = self.track.session.present(Span::ZERO).awaited.is_empty();
-        if answered && std::mem::take(&mut self.player.awaits_input) {
-            self.playback.set_playing(true);
+        if answered {
+            self.playback.apply(Command::Resume(Pause::Choice));
         }
     }
 

@@ -40,7 +40,7 @@ impl State {
 
     /// The deadline that all background work of a frame shares. The first call starts its time.
     pub(super) fn background_deadline(&self) -> Deadline {
-        let ms = match (self.paints_first, self.playback.playing) {
+        let ms = match (self.paints_first, self.playback.is_playing()) {
             (true, _) => BEFORE_PAINT_MS,
             (false, true) => SLICE_MS,
             (false, false) => 2.0 * SLICE_MS,

@@ -18,25 +18,6 @@ use quorumscope_core::engine::scenario::Scenario;
 use std::any::Any;
 use std::rc::Rc;
 
-/// Playback state beyond the clock: its settings, and the reason for a pause.
-#[derive(Default)]
-pub struct PlayerState {
-    /// The user or the address has set the speed.
-    pub(crate) speed_chosen: bool,
-    /// The run restarts at its end.
-    pub looping: bool,
-    /// Paused until the user says what a Byzantine node sends.
-    pub(crate) awaits_input: bool,
-    /// Paused at an instant that the user chose, which is therefore written to the URL.
-    pub(crate) paused_by_user: bool,
-    /// The user or the address has paused before the end, so a main setting does not replay.
-    pub(crate) is_held: bool,
-    /// Paused until the context menu closes.
-    pub(crate) paused_for_menu: bool,
-    /// The current instant was reached by a step, so the caption describes that step.
-    pub(crate) stepped: bool,
-}
-
 /// The last change of the run.
 #[derive(Default)]
 pub struct EditState {

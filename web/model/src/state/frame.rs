@@ -5,9 +5,9 @@ use super::fields::SharedClock;
 use super::{
     Effect, FLASH_MS, LOOK_AHEAD_MS, RENDER_INTERVAL_MS, SLICE_MS, Signal, State, settings,
 };
-use crate::run::frame_step::{PlaybackLimits, Stop, advance_frame};
+use crate::playback::{Command, Limits, Pause};
 use crate::scene::stage_view::StageView;
-use crate::study::Study;
+
 use quorumscope_core::engine::base::time::Span;
 
 /// For how long the facts of a violation stay on the stage, in milliseconds of playback.
@@ -23,39 +23,20 @@ impl State {
             true => LOOK_AHEAD_MS,
             false => SLICE_MS,
         };
-        let (elapsed, stop) = (self.playback.frame(wall), self.deadline(slice));
+        let (elapsed, stop) = (self.playback.begin_frame(wall), self.deadline(slice));
         self.sync_notes();
         self.narration.notes.cursor.read_for(elapsed);
-        let rest = self.rest_ahead();
-        self.approach_rest(rest, elapsed);
-        let limits = PlaybackLimits {
-            range: self.ui.timeline.loop_range,
-            looping: self.player.looping,
-            read_only: self.ui.mode.locked,
-            steady_from: self.track.steady_since(),
-            halt: self
-                .ui
-                .place
-                .study
-                .as_ref()
-                .and_then(Study::stop_at)
-                .or(rest),
-            note: self.next_note(),
-            reading_ms: self.narration.notes.cursor.reading_ms(),
-            others_due: self.shared_clock.due,
-            others_have_traffic: self.shared_clock.has_traffic
-                || (self.ui.place.study.as_ref()).is_some_and(|it| it.runs.screen.second.is_some()),
-        };
-        let (session, playback) = (&mut self.track.session, &mut self.playback);
-        let stopped = advance_frame(session, playback, &limits, elapsed, &mut || !stop.passed());
-        self.player.awaits_input |= stopped == Some(Stop::AwaitingChoice);
+        let (limits, session) = (self.limits(), &mut self.track.session);
+        let pause = self
+            .playback
+            .play_frame(session, &limits, elapsed, &mut || !stop.passed());
         self.sync_notes();
-        let awaits_limit = stopped == Some(Stop::Ended) && settings::is_searching(self);
-        if stopped.is_some() && !awaits_limit {
-            self.playback.set_playing(false);
-        }
-        if rest.is_some() && matches!(stopped, Some(Stop::Halted | Stop::Ended)) {
-            self.reach_rest();
+        // The end of the run is provisional while its time limit is being searched for.
+        let awaits_limit = pause == Some(Pause::Automatic) && settings::is_searching(self);
+        if let Some(reason) = pause
+            && !awaits_limit
+        {
+            self.playback.apply(Command::Pause(reason));
         }
         self.look_ahead();
         let has_ended_search = settings::continue_search(self);
@@ -76,6 +57,22 @@ impl State {
         render
     }
 
+    /// What the rest of the page asks of playback in this frame.
+    fn limits(&self) -> Limits {
+        let lesson = self.lesson_limits().unwrap_or_default();
+        Limits {
+            range: self.ui.timeline.loop_range,
+            read_only: self.ui.mode.locked,
+            steady_from: self.track.steady_since(),
+            halt: lesson.halt,
+            rest: self.rest_ahead(),
+            note: self.next_note(),
+            reading_ms: self.narration.notes.cursor.reading_ms(),
+            others_due: self.shared_clock.due,
+            others_have_traffic: self.shared_clock.has_traffic || lesson.has_unseen_traffic,
+        }
+    }
+
     /// Continues to simulate ahead. It is the first background work, since the timeline needs it.
     fn look_ahead(&mut self) {
         if self.track.session.is_precomputing() && !self.track.session.busy() && !self.paints_first
@@ -92,7 +89,8 @@ impl State {
     pub fn stage_view(&self) -> StageView<'_> {
         let (track, ui) = (&self.track, &self.ui);
         // A violation stays where the text is about it: in a lesson, and at the end.
-        let is_told = !self.playback.playing && (ui.place.study.is_some() || self.view.is_over());
+        let is_told =
+            !self.playback.is_playing() && (ui.place.study.is_some() || self.view.is_over());
         StageView {
             fact_micros: if is_told {
                 f64::INFINITY
@@ -136,7 +134,7 @@ impl State {
             || self.track.path.is_measuring
             || self.track.explanations().any(|it| !it.is_seen)
             || self.view.present.now != self.track.session.now()
-            || self.view.clock.playing != self.playback.playing
+            || self.view.clock.playing != self.playback.is_playing()
             || self.view.clock.busy != self.track.session.busy()
             || self.view.announcement != *self.narration.announcer.text()
             || self.view.ui != self.ui
@@ -168,7 +166,7 @@ impl State {
     /// Whether the DOM lags behind the state, or a run is being computed.
     pub fn is_updating(&self) -> bool {
         // During playback, the time in the DOM always lags, and so does the fitted range of the diagram.
-        let lags = match self.playback.playing && self.view.clock.playing {
+        let lags = match self.playback.is_playing() && self.view.clock.playing {
             true => {
                 let mut shown = self.view.ui.clone();
                 let (window, now) = (&mut shown.bottom.window, self.ui.bottom.window);
@@ -180,7 +178,8 @@ impl State {
             false => self.is_stale() || self.comparison_lags(),
         };
         let session = &self.track.session;
-        lags || self.track.is_explaining()
+        lags || self.may_jump()
+            || self.track.is_explaining()
             || settings::is_searching(self)
             || session.busy()
             || session.is_precomputing()
@@ -192,7 +191,8 @@ impl State {
         let session = &self.track.session;
         let busy = self.playback.is_advancing() || session.busy() || session.is_precomputing();
         let busy = busy || self.lesson.evaluation.is_some() || self.comparison_lags();
-        busy || self.track.is_explaining()
+        busy || self.may_jump()
+            || self.track.is_explaining()
             || settings::is_searching(self)
             || self.narration.announcer.is_pending()
             || self.is_stale()

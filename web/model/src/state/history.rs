@@ -224,13 +224,14 @@ impl State {
     /// The view that the address restores. During playback it has no moment, so a reload starts from
     /// the beginning.
     fn link_view(&self) -> LinkView {
-        let stays = self.player.paused_by_user || self.ui.bottom.reason == ReasonMode::Asked;
-        let is_paused = stays && !self.playback.playing || self.is_resting();
+        let stays =
+            self.playback.is_at_chosen_moment() || self.ui.bottom.reason == ReasonMode::Asked;
+        let is_paused = stays && !self.playback.is_playing() || self.is_resting();
         let now = self.track.session.destination();
         let mut view = LinkView::of(&self.ui, &self.track.scenario, &self.clock(), now);
         // The start needs a moment only where a reload would play from there.
         let is_still = self.ui.mode.embed || self.ui.preferences.reduced_motion;
-        if self.player.is_held && self.options.autoplay.unwrap_or(!is_still) {
+        if self.playback.is_held() && self.options.autoplay.unwrap_or(!is_still) {
             view.moment = Some(now);
         }
         view.keeping([is_paused, true, true])

@@ -1,6 +1,6 @@
 //! The state when the page opens.
 
-use super::fields::{AddressState, LoadState, PlayerState};
+use super::fields::{AddressState, LoadState};
 use super::startup::Startup;
 use super::track::Track;
 use super::workspace::Owner;
@@ -28,9 +28,6 @@ impl State {
             startup.options,
         );
         track.baseline.speed = startup.requested.speed.unwrap_or(track.baseline.speed);
-        // A frame's sliders replay even so: one that shows no effect seems broken.
-        let asks_for_pause =
-            options.autoplay == Some(false) || startup.requested.view.moment.is_some();
         let ui = ui(
             &options,
             &track.scenario,
@@ -39,14 +36,6 @@ impl State {
         );
         let mut state = Self {
             view: Rc::new(view_model::initial(&track, &playback, &ui)),
-            player: PlayerState {
-                speed_chosen: startup.requested.view.speed.is_some(),
-                looping: startup.limits.looping,
-                awaits_input: startup.awaits_input,
-                paused_by_user: !playback.playing,
-                is_held: asks_for_pause && !playback.playing && !ui.mode.has_sliders,
-                ..PlayerState::default()
-            },
             loading: LoadState {
                 opening: Some(startup.requested),
                 parser_failed: startup.parser_failed,

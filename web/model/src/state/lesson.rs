@@ -9,6 +9,7 @@ use super::{Signal, State};
 use crate::study::Study;
 use quorumscope_core::course::lesson::Step;
 use quorumscope_core::course::progress::Progress;
+use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::export::source::SourceError;
 use std::rc::Rc;
@@ -23,7 +24,28 @@ pub(crate) trait Runner {
     fn evaluate(&self, state: &mut State, step: &Rc<Step>);
 }
 
+/// What the open lesson asks of playback. Playback's code reads this, and never the lesson.
+#[derive(Clone, Copy, Default)]
+pub(super) struct LessonLimits {
+    /// Where playback pauses, because the run has shown the answer.
+    pub(super) halt: Option<Time>,
+    /// The end of the step's second run, until which the clock goes on.
+    pub(super) end: Time,
+    /// Whether a second run is drawn whose messages the clock cannot see, so that it must skip no time.
+    pub(super) has_unseen_traffic: bool,
+}
+
 impl State {
+    /// The limits of the open lesson, which sets the pace itself; `None` outside the course.
+    pub(super) fn lesson_limits(&self) -> Option<LessonLimits> {
+        let runs = &self.ui.place.study.as_ref()?.runs;
+        Some(LessonLimits {
+            halt: runs.stop_at,
+            end: runs.end,
+            has_unseen_traffic: runs.screen.second.is_some(),
+        })
+    }
+
     /// Changes the state of the open course.
     pub fn update_study(&mut self, change: impl FnOnce(&mut Study)) {
         if let Some(study) = &mut self.ui.place.study {

@@ -121,7 +121,6 @@ impl State {
     pub(super) fn restore_view(&mut self, requested: &RequestedRun) {
         let view = &requested.view;
         view.set_pacing(&mut self.playback);
-        self.player.speed_chosen |= view.speed.is_some();
         if let Some((rest, _)) = view.rest.zip(view.moment) {
             self.resume_rest(rest);
         }

@@ -24,8 +24,7 @@ impl Controller for Explaining {
             Signal::RunChanged => state.track.explanation = None,
             Signal::Advanced if !state.paints_first && !settings::is_searching(state) => {
                 state.continue_explaining();
-                state.confirm_rest();
-                state.jump_to_rest();
+                state.settle_rest();
             }
             Signal::Refreshing => {
                 state.seek_deciding_event();
@@ -124,7 +123,7 @@ impl State {
         let Some(explanation) = &self.derived.explanation else {
             return self.narration.announcer.forget_result();
         };
-        if !self.playback.playing && !self.track.may_jump() && self.ui.place.study.is_none() {
+        if !self.playback.is_playing() && !self.may_jump() && self.ui.place.study.is_none() {
             let (bound, outcome) = (self.spoken_bound(), &explanation.outcome);
             let text = format!("{bound} {}. {}", t(outcome.title()), outcome.says());
             self.narration.announcer.queue_result(text);
@@ -219,12 +218,12 @@ impl State {
     /// Begins the search for the deciding event, if a rest is expected.
     fn seek_deciding_event(&mut self) {
         if self.needs_deciding_event()
-            && let Some(rest) = &mut self.track.rest
+            && let Some(rest) = self.playback.rest()
         {
-            rest.search.get_or_insert_with(|| Explained {
+            self.track.deciding.get_or_insert_with(|| Explained {
                 work: Some(Box::pin(find_deciding_event(
                     Rc::clone(&self.track.scenario),
-                    rest.action,
+                    rest.action(),
                 ))),
                 ..Explained::default()
             });
@@ -234,12 +233,14 @@ impl State {
     /// The explanation of the deciding event, while playback rests on it.
     fn explain_rest(&self) -> Option<Rc<Explanation>> {
         let is_shown = self.is_resting() && self.view.can_explain();
-        let rest = self.track.rest.as_ref().filter(|_| is_shown)?;
-        rest.search.as_ref()?.result.clone()
+        if !is_shown {
+            return None;
+        }
+        self.track.deciding.as_ref()?.result.clone()
     }
 
     fn explanations(&mut self) -> impl Iterator<Item = &mut Explained> {
-        let search = self.track.rest.as_mut().and_then(|it| it.search.as_mut());
+        let search = &mut self.track.deciding;
         self.track.explanation.iter_mut().chain(search)
     }
 

@@ -6,6 +6,7 @@ use crate::action::{Action, Change, Edit, Navigation};
 use crate::edit::setup::regions::moved;
 use crate::geometry::{Point, Stroke, at};
 use crate::gesture::Gesture;
+use crate::playback::{Command, Pause};
 use crate::scene::cut;
 use crate::scene::spacetime::Window;
 use crate::ui::{Panel, Picture, PointerPhase, Target};
@@ -138,16 +139,10 @@ impl State {
             return;
         }
         self.ui.tools.menu = position;
-        match position {
-            Some(_) => {
-                self.player.paused_for_menu |= self.playback.playing;
-                self.playback.set_playing(false);
-            }
-            None if std::mem::take(&mut self.player.paused_for_menu) => {
-                self.playback.set_playing(true);
-            }
-            None => {}
-        }
+        self.playback.apply(match position {
+            Some(_) => Command::Pause(Pause::Menu),
+            None => Command::Resume(Pause::Menu),
+        });
     }
 
     /// Opens the context menu at `node`, or else at the selected node, or else in a corner of the

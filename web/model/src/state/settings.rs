@@ -211,13 +211,8 @@ fn set_limit(state: &mut State, until: Time) -> bool {
     session.seek(now.min(until));
     state.continue_seek();
     // Playback goes on towards the rest that the move asked for, which may now lie elsewhere.
-    let mut rest = state.track.rest.take();
-    if let Some(rest) = &mut rest {
-        rest.search = None;
-    }
     let deadline = state.background_deadline();
     state.track.on_run_changed(&mut || !deadline.passed());
-    state.track.rest = rest;
     state.signal(Signal::RunChanged);
     true
 }

@@ -4,6 +4,7 @@
 use super::State;
 use super::startup::{default_speed, exact_speed};
 use crate::edit::setup::opening_run;
+use crate::playback::Command;
 use crate::run::delay::sampled_mean;
 use crate::scene::spacetime::{Extent, Window};
 use quorumscope_core::analysis::opening::Opening;
@@ -111,16 +112,14 @@ impl State {
                 *window = fitted;
             }
         }
-        if !self.player.speed_chosen {
-            let speed = baseline.adjusted_speed(scenario);
-            self.playback.set_speed(speed.unwrap_or(baseline.speed));
-        }
+        let speed = baseline.adjusted_speed(scenario).unwrap_or(baseline.speed);
+        self.playback.apply(Command::FitSpeed(speed));
     }
 
     /// Whether the page has changed the speed because of the latency.
     pub(crate) fn is_speed_adjusted(&self) -> bool {
         let baseline = self.track.baseline;
-        !self.player.speed_chosen
+        !self.playback.is_speed_chosen()
             && !baseline.fits(&self.track.scenario)
             && (self.playback.speed() / baseline.speed - 1.0).abs() > MIN_CHANGE
     }

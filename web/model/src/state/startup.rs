@@ -3,10 +3,9 @@
 use super::Environment;
 use crate::address::RequestedRun;
 use crate::address::options::{Options, from_seconds};
+use crate::playback::{Command, Limits, Pause, Playback};
 use crate::run::delay::sampled_mean;
-use crate::run::frame_step::PlaybackLimits;
 use crate::run::memory;
-use crate::run::playback::Playback;
 use crate::run::session::Session;
 use crate::ui::Notice;
 use quorumscope_core::engine::base::problem::Problem;
@@ -24,10 +23,8 @@ pub struct Startup {
     pub requested: RequestedRun,
     /// What it says about the page.
     pub options: Options,
-    /// The looping state of playback.
-    pub limits: PlaybackLimits,
-    /// Playback is paused because a Byzantine node awaits the user's choice.
-    pub awaits_input: bool,
+    /// What limits playback until the player has loaded.
+    pub limits: Limits,
     /// The address parser failed to load.
     pub parser_failed: bool,
     /// The notice about invalid parts of the address.
@@ -61,24 +58,32 @@ impl Startup {
         let paused = options.embed || reduced_motion || waits;
         let mut playback = Playback::default();
         let usual = || default_speed(&requested.scenario);
-        playback.set_speed(requested.speed.unwrap_or_else(usual));
+        playback.apply(Command::FitSpeed(requested.speed.unwrap_or_else(usual)));
+        playback.apply(Command::Loop(options.looping));
         requested.view.set_pacing(&mut playback);
-        playback.set_playing(options.autoplay.unwrap_or(!paused));
+        let asks_for_pause = options.autoplay == Some(false) || moment.is_some();
+        playback.apply(if options.autoplay.unwrap_or(!paused) {
+            Command::Play
+        } else if asks_for_pause && !options.shows_sliders() {
+            Command::Pause(Pause::User)
+        } else {
+            // A frame's sliders replay even after such a pause: one that shows no effect seems broken.
+            Command::Pause(Pause::Moment)
+        });
         // Only the player can show the author's notes, so playback waits at the first note until
         // that has loaded.
         let note = requested
             .scenario
             .note_times()
             .find(|at| Some(*at) >= moment);
-        let limits = PlaybackLimits {
+        let limits = Limits {
             note,
             range: (
                 options.loop_range.map(|range| from_seconds(range.0)),
                 options.loop_range.map(|range| from_seconds(range.1)),
             ),
-            looping: options.looping,
             read_only: options.locked,
-            ..PlaybackLimits::default()
+            ..Limits::default()
         };
         let budget = memory::budget().on_device(environment.device_memory());
         let mut session = Session::with_budget(budget, &requested.scenario);
@@ -94,7 +99,6 @@ impl Startup {
             requested,
             options,
             limits,
-            awaits_input: false,
             parser_failed: false,
             notice,
             reduced_motion,

@@ -14,7 +14,7 @@ use crate::run::marks::{Marks, reported_violations};
 use crate::run::message_details::MessageDetails;
 use crate::run::present::Present;
 use crate::run::session::Session;
-use crate::state::follow::Rest;
+
 use crate::state::speed::Baseline;
 use crate::ui::Target;
 use crate::view::Explanation;
@@ -101,8 +101,8 @@ pub struct Track {
     pub(crate) explanation: Option<Explained>,
     /// The outcome of each of the runs that stand side by side, with its scenario.
     pub(crate) compared: Vec<(Rc<Scenario>, Explained)>,
-    /// The rest that the last change has asked for.
-    pub(crate) rest: Option<Rest>,
+    /// The search for the deciding event, once it has begun.
+    pub(crate) deciding: Option<Explained>,
     /// How many violations were announced.
     pub(crate) announced_violations: usize,
     /// The comparison and the baseline that the run had after each change.
@@ -143,7 +143,7 @@ impl Track {
             captioner: Captioner::default(),
             explanation: None,
             compared: Vec::new(),
-            rest: None,
+            deciding: None,
             announced_violations: 0,
             kept: Vec::new(),
         }
@@ -153,7 +153,7 @@ impl Track {
     pub(crate) fn on_run_changed(&mut self, more: &mut dyn FnMut() -> bool) {
         // The caption belonged to the previous run.
         self.captioner = Captioner::default();
-        (self.announced_violations, self.rest) = (0, None);
+        (self.announced_violations, self.deciding) = (0, None);
         (self.expected, self.matches_link) = (None, false);
         self.plot_key = None;
         self.session.precompute(more);
@@ -191,19 +191,14 @@ impl Track {
 
     /// The explanations of the present instant, of the deciding event and of compared runs.
     pub(crate) fn explanations(&self) -> impl Iterator<Item = &Explained> {
-        let search = self.rest.as_ref().and_then(|it| it.search.as_ref());
+        let search = &self.deciding;
         let compared = self.compared.iter().map(|(_, it)| it);
         self.explanation.iter().chain(search).chain(compared)
     }
 
-    /// Whether the search for the deciding event may yet move the run there.
-    pub(crate) fn may_jump(&self) -> bool {
-        (self.rest.as_ref()).is_some_and(|it| it.search.is_some() && it.departure.is_some())
-    }
-
     /// Whether the replays for an explanation are unfinished.
     pub(crate) fn is_explaining(&self) -> bool {
-        self.may_jump() || self.explanations().any(|it| it.work.is_some())
+        self.explanations().any(|it| it.work.is_some())
     }
 
     /// Whether the DOM is outdated.

@@ -2,9 +2,9 @@
 
 use super::track::Track;
 use super::{Signal, State};
+use crate::playback::Playback;
 use crate::run::focus::Focus;
 use crate::run::marks::{Tick, TickKind};
-use crate::run::playback::Playback;
 use crate::run::time_scale::TimeScale;
 use crate::run::timeline::Timeline;
 use crate::view::{Clock, Explanation, Ui, View, shown_timeline};
@@ -108,7 +108,7 @@ impl State {
     pub(super) fn clock(&self) -> Clock {
         Clock {
             is_adjusted: self.is_speed_adjusted(),
-            is_chosen: self.player.speed_chosen,
+            is_chosen: self.playback.is_speed_chosen(),
             rest: self.rest_point(),
             ..clock(&self.track, &self.playback)
         }
@@ -119,8 +119,8 @@ fn clock(track: &Track, playback: &Playback) -> Clock {
     let (session, steady) = (&track.session, track.steady_since());
     let (horizon, complete) = session.horizon();
     Clock {
-        playing: playback.playing,
-        pace: playback.pace,
+        playing: playback.is_playing(),
+        pace: playback.pace(),
         speed: playback.speed(),
         normal_speed: track.baseline.speed,
         is_adjusted: false,

@@ -1,7 +1,7 @@
 //! Each place owns its runs. The visitor has one workspace, and each step of a lesson another; only
 //! one is on the stage. No run passes from one to another, so what a step hides stays in it.
 
-use super::fields::{EditState, LessonState, PlayerState};
+use super::fields::{EditState, LessonState};
 use super::history::Bookmarks;
 use super::initial::first_bottom;
 use super::track::Track;
@@ -9,9 +9,9 @@ use super::{Effect, Signal, State};
 use crate::action::{External, Navigation};
 use crate::address;
 use crate::edit::variation::Variation;
+use crate::playback::{Command, Pause, Playback};
 use crate::run::delay::sampled_mean;
 use crate::run::memory;
-use crate::run::playback::Playback;
 use crate::run::session::Session;
 use crate::scene::spacetime::Window;
 use crate::study::{CourseAction, Phase, Section, Study};
@@ -32,7 +32,7 @@ const MAX_WORKSPACES: usize = 6;
 pub(super) struct Workspace {
     track: Track,
     playback: Playback,
-    player: PlayerState,
+
     edits: EditState,
     lesson: LessonState,
     comparison: Option<Variation>,
@@ -170,7 +170,7 @@ impl State {
         self.replace_track(Track::of(session));
         self.on_system_changed();
         self.ui.timeline.loop_range = (None, None);
-        self.playback.set_playing(false);
+        self.playback.apply(Command::Pause(Pause::Automatic));
         self.ui.bottom.window = Window::initial(scenario, sampled_mean(&scenario.latency));
         self.on_run_changed();
     }
@@ -195,15 +195,11 @@ impl State {
         let mut track = self.replace_track(Track::of(self.new_session(&Scenario::default())));
         track.session.shrink();
         let bottom = first_bottom(&self.options, &self.track.scenario);
-        let player = PlayerState {
-            speed_chosen: self.player.speed_chosen,
-            looping: self.player.looping,
-            ..PlayerState::default()
-        };
+        let playback = self.playback.clone();
+        self.playback.apply(Command::Reset);
         Box::new(Workspace {
             track,
-            playback: self.playback.clone(),
-            player: replace(&mut self.player, player),
+            playback,
             edits: take(&mut self.edits),
             lesson: take(&mut self.lesson),
             comparison: self.ui.comparison.take(),
@@ -219,7 +215,7 @@ impl State {
     /// Puts a workspace back on the stage.
     pub(super) fn resume(&mut self, workspace: Workspace) {
         self.replace_track(workspace.track);
-        (self.playback, self.player) = (workspace.playback, workspace.player);
+        self.playback = workspace.playback;
         (self.edits, self.lesson) = (workspace.edits, workspace.lesson);
         let ui = &mut self.ui;
         (ui.comparison, ui.selection) = (workspace.comparison, workspace.selection);

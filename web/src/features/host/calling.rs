@@ -13,6 +13,7 @@ use quorumscope_core::t;
 use quorumscope_model::action::{Action, Change, Navigation};
 use quorumscope_model::embed::calls::{self, Call, CallError};
 use quorumscope_model::embed::{HostMessage, player, state};
+use quorumscope_model::playback::Command;
 use quorumscope_model::state::State;
 use quorumscope_model::ui::Picture;
 use serde_json::{Value, json};
@@ -77,7 +78,7 @@ impl Calling<'_> {
                 Action::Navigation(Navigation::Step(unit, direction, count))
             }
             Call::Reset => Action::Navigation(Navigation::Restart),
-            Call::Play(on) if on == self.page.playback.playing => return Ok(self.state()),
+            Call::Play(on) if on == self.page.playback.is_playing() => return Ok(self.state()),
             Call::Play(_) => Action::Navigation(Navigation::Toggle),
             Call::Seek(at) => Action::Navigation(Navigation::Seek(at)),
             Call::GetState => return Ok(self.state()),
@@ -140,14 +141,14 @@ impl Calling<'_> {
         let seconds = |at: Time| Value::from(state::seconds(at));
         match host_message.call {
             player::Call::Play(on) => {
-                if on != self.page.playback.playing {
+                if on != self.page.playback.is_playing() {
                     self.page.dispatch(Action::Navigation(Navigation::Toggle));
                 }
             }
             player::Call::SetCurrentTime(at) => {
                 self.page.dispatch(Action::Navigation(Navigation::Seek(at)));
             }
-            player::Call::SetLoop(on) => self.page.player.looping = on,
+            player::Call::SetLoop(on) => self.page.playback.apply(Command::Loop(on)),
             player::Call::Listen(event) => {
                 self.host
                     .notifier
@@ -162,9 +163,11 @@ impl Calling<'_> {
                     .unlisten(event, host_message.listener.as_deref());
             }
             player::Call::GetPaused => {
-                return Some(("getPaused", (!self.page.playback.playing).into()));
+                return Some(("getPaused", (!self.page.playback.is_playing()).into()));
             }
-            player::Call::GetLoop => return Some(("getLoop", self.page.player.looping.into())),
+            player::Call::GetLoop => {
+                return Some(("getLoop", self.page.playback.is_looping().into()));
+            }
             player::Call::GetDuration => {
                 return Some(("getDuration", seconds(state::duration(&self.page.view))));
             }

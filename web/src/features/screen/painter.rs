@@ -56,7 +56,7 @@ fn scene(state: &State, theme: &Theme, canvas: &NodeRef) -> Option<Scene> {
         rect(x, y, w, h)
     };
     let (study, session) = (state.ui.place.study.as_ref()?, &state.track.session);
-    let is_playing = matches!(study.phase, Phase::Running(_)) && state.playback.playing;
+    let is_playing = matches!(study.phase, Phase::Running(_)) && state.playback.is_playing();
     let confer = !state.ui.screen()?.details.is_empty();
     let picture = |area: &Element, run: &PlainRun, present: &Present| {
         let card = |node: NodeId| {

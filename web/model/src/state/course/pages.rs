@@ -2,6 +2,7 @@
 
 use super::{Course, Evaluated, edited};
 use crate::action::Change;
+use crate::playback::{Command, Pause};
 use crate::state::State;
 use crate::state::history::Bookmarks;
 use crate::state::lesson::Runner;
@@ -125,7 +126,7 @@ impl State {
             _ => {
                 self.show_own_run();
                 if hides_stage {
-                    self.playback.set_playing(false);
+                    self.playback.apply(Command::Pause(Pause::Automatic));
                 }
                 if let Some((step, _)) = step {
                     runner.stage(self, &step, &[], restarts);

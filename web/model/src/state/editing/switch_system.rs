@@ -3,7 +3,7 @@
 use crate::action::Change;
 use crate::edit::setup::transfer::transferred;
 use crate::edit::setup::{byzantine_nodes, opening_run};
-use crate::run::playback::Pace;
+use crate::playback::{Command, Pace};
 use crate::state::follow::Cue;
 use crate::state::{State, settings};
 use crate::ui::{Notice, Panel};
@@ -72,7 +72,9 @@ impl State {
         (self.ui.comparison, self.comparison, self.third_run) = (None, None, None);
         self.set_shared_clock(Default::default());
         (self.ui.timeline.loop_range, self.ui.tools.partitioning) = ((None, None), false);
-        (self.player.speed_chosen, self.playback.pace) = (false, Pace::Steady);
+        self.playback
+            .apply(Command::RestorePace(Pace::Steady, self.playback.rate()));
+        self.playback.apply(Command::ForgetSpeed);
     }
 
     /// Clears what referred to the nodes and charts of the previous system.

@@ -138,8 +138,7 @@ impl State {
     /// Opens the run that a program has failed, paused at the cause.
     pub(crate) fn show_failed_run(&mut self, scenario: &Scenario, at: Time) {
         self.apply_revision(scenario);
-        self.playback.set_playing(false);
-        self.navigate(&Navigation::Seek(Time(at.0 + 1)));
+        self.navigate(&Navigation::PauseAt(Time(at.0 + 1)));
         self.ui.side.panel = Panel::Lesson;
     }
 }

@@ -2,6 +2,7 @@
 
 use super::Runner;
 use crate::action::{Change, Navigation};
+use crate::playback::Command;
 use crate::state::State;
 use crate::state::follow::Cue;
 use crate::state::startup::default_speed;
@@ -95,7 +96,7 @@ impl State {
                 self.show_result(Phase::Explained(Answer::Ungraded), None);
             }
             // The screen has no play button, so nothing else may pause the run.
-            (RUNNING, _) if !self.track.session.busy() => self.playback.set_playing(true),
+            (RUNNING, _) if !self.track.session.busy() => self.playback.apply(Command::Play),
             _ => {}
         }
     }
@@ -116,7 +117,8 @@ impl State {
         self.open_choice(step, scenarios, outcome.evidence.map_or(0, |it| it.run));
         self.track.has_goal = true;
         let length = outcome.stop.since(outcome.start).ms();
-        self.playback.set_speed(usual.max(length / MAX_SECONDS));
+        self.playback
+            .apply(Command::OverrideSpeed(usual.max(length / MAX_SECONDS)));
         self.follow(Cue::Passage(outcome.start, outcome.stop));
         self.update_study(|it| (it.phase, it.runs.stop_at) = (RUNNING, Some(outcome.stop)));
     }

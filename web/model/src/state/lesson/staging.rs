@@ -1,6 +1,7 @@
 //! Opens a step's runs and views, and plays to the instant that shows the answer.
 
 use crate::action::Navigation;
+use crate::playback::{Command, Pause};
 use crate::state::follow::Cue;
 use crate::state::startup::default_speed;
 use crate::state::{Effect, State};
@@ -114,7 +115,8 @@ impl State {
         (self.ui.selection.viewpoint, self.ui.selection.accused) = (viewpoint, None);
         self.lesson.last_checked = None;
         self.track.has_goal = step.goal().is_some();
-        self.playback.set_speed(default_speed(scenario));
+        self.playback
+            .apply(Command::OverrideSpeed(default_speed(scenario)));
     }
 
     fn inherited_secret<'a>(&self, step: &'a Step) -> Option<&'a Secret> {
@@ -150,7 +152,7 @@ impl State {
             if outcome.evidence.is_none() {
                 speed = speed.max(stop.since(from).ms() / MAX_LEAD_IN_SECONDS);
             }
-            self.playback.set_speed(speed);
+            self.playback.apply(Command::OverrideSpeed(speed));
             let lead = self.playback.speed() * 1000.0 * MAX_LEAD_IN_SECONDS;
             from = from.max(Time(stop.0.saturating_sub(lead as u64)));
         }
@@ -172,22 +174,13 @@ impl State {
         }
     }
 
-    /// Whether playback has reached `at`, or cannot advance further.
-    pub(crate) fn has_reached(&self, at: Time) -> bool {
-        let session = &self.track.session;
-        let now = session.now();
-        let is_steady = self.track.steady_since().is_some_and(|since| now >= since);
-        let ended = session.due().is_none() && self.next_note().is_none();
-        !session.busy() && (now >= at || is_steady || ended || session.is_out_of_memory())
-    }
-
     /// Stops, reveals what the step had hidden, and highlights the evidence.
     pub(crate) fn show_result(&mut self, phase: Phase, evidence: Option<Moment>) {
         self.update_study(|study| (study.phase, study.runs.stop_at) = (phase, None));
-        self.playback.set_playing(false);
+        self.playback.apply(Command::Pause(Pause::Moment));
         self.reveal_step();
         self.set_baseline(self.track.baseline);
-        self.player.paused_by_user = true;
+
         let step = self.ui.place.study.as_ref().and_then(Study::step);
         let marks_events = self
             .ui
@@ -211,10 +204,9 @@ impl State {
         let Some(evidence) = study.and_then(|study| study.shown_outcome()?.evidence) else {
             return;
         };
-        self.playback.set_playing(false);
         self.navigate(&match evidence.run {
             0 => Navigation::GoTo(evidence.event),
-            _ => Navigation::Seek(evidence.at),
+            _ => Navigation::PauseAt(evidence.at),
         });
         self.highlight(evidence);
         self.emit(Effect::ScrollTo(PageRegion::Stage));

@@ -147,13 +147,14 @@ impl State {
         let text = question.or_else(caption).unwrap_or_default();
         self.narration
             .announcer
-            .announce_caption(wall, self.playback.playing, text);
+            .announce_caption(wall, self.playback.is_playing(), text);
     }
 
     /// Whether the run has stopped at an end that no reason or lesson will explain.
     fn is_caption_result(&self) -> bool {
         let view = &self.view;
-        let is_coming = self.track.is_explaining()
+        let is_coming = self.may_jump()
+            || self.track.is_explaining()
             || view.can_explain() && self.needs_outcome() && !self.is_outcome_costly();
         let is_told = is_coming || view.explanation.is_some() || view.ui.place.study.is_some();
         view.is_over() && !view.clock.playing && !is_told

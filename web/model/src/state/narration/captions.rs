@@ -5,7 +5,7 @@ use crate::narration::narrator::caption::{Violation, fallback, most_severe, viol
 use crate::narration::narrator::steps::{Caption, LULL, SKIP, Steps, Viewer};
 use crate::narration::narrator::story::Story;
 use crate::narration::narrator::{Line, Narrator, Tone};
-use crate::run::playback::Wait;
+use crate::playback::{Command, Wait};
 use crate::state::{Controller, Signal, State};
 use crate::ui::{Level, Part};
 use crate::visibility::Fact;
@@ -28,7 +28,7 @@ pub struct Captions;
 impl Controller for Captions {
     fn on(&self, state: &mut State, signal: Signal<'_>) {
         match signal {
-            Signal::Painting if state.playback.playing => {
+            Signal::Painting if state.playback.is_playing() => {
                 let (shown, now) = (&state.track.captioner.playing, state.track.session.now());
                 if shown.as_ref().is_none_or(|it| !it.during.contains(&now)) {
                     // The caption and the phase change in the same frame as the stage.
@@ -81,7 +81,7 @@ impl State {
             if !viewer.visibility.allows(Fact::OtherNodes) {
                 violated.clear();
             }
-            if self.playback.playing {
+            if self.playback.is_playing() {
                 let run = (world, &*track.present, &track.marks.phases);
                 let caption = captioner.steps.caption(narrator, run, viewer);
                 captioner.playing = Some(match self.skips(&caption, previous.as_ref()) {
@@ -105,7 +105,7 @@ impl State {
     /// Whether playback hurries past this caption. One that is being read stays.
     fn skips(&self, caption: &Caption, previous: Option<&Caption>) -> bool {
         let now = self.track.session.now();
-        let is_read = self.playback.wait.is_some_and(|it| it.ms > 0.0);
+        let is_read = self.playback.wait().is_some_and(|it| it.ms > 0.0);
         match previous.filter(|it| it.during.contains(&now)) {
             Some(it) if is_read || it.topic != SKIP => it.topic == SKIP,
             _ => {
@@ -119,19 +119,15 @@ impl State {
     /// Lets playback wait until a new caption is read, and keeps a repeated one from flickering.
     fn wait_for_caption(&mut self, previous: Option<&Caption>) {
         // A chosen speed, an author's note and the way to a lesson's answer set the pace themselves.
-        let is_paced = self.player.speed_chosen
+        let is_paced = self.playback.is_speed_chosen()
             || self.track.has_goal
             || self.narration.notes.cursor.shown().is_some()
             || self.ui.mode.hidden.contains(&Part::Caption)
-            || self
-                .ui
-                .place
-                .study
-                .as_ref()
-                .is_some_and(|it| it.stop_at().is_some());
-        let wait = self.playback.wait.take();
-        let Some(caption) = self.track.captioner.playing.as_ref().filter(|_| !is_paced) else {
-            return;
+            || self.lesson_limits().is_some_and(|it| it.halt.is_some());
+        let wait = self.playback.wait();
+        let caption = match &self.track.captioner.playing {
+            Some(caption) if !is_paced => caption,
+            _ => return self.playback.apply(Command::WaitFor(None)),
         };
         let previous = previous.zip(wait);
         if let Some((it, wait)) = previous
@@ -150,11 +146,11 @@ impl State {
             }
             _ => DWELL_MS.max(reading / 2.0),
         };
-        self.playback.wait = Some(Wait {
+        self.playback.apply(Command::WaitFor(Some(Wait {
             at: caption.clearest,
             end: caption.during.end,
             ms,
-        });
+        })));
     }
 
     /// The full sentence of the user's action or step, of a violation, or of the latest event.
@@ -175,7 +171,7 @@ impl State {
         let is_injected = |it: &&Line| it.tone == Tone::Action && Some(it.at) == injected_at;
         let violation = most_severe(violated).filter(|it| it.line.at == present.now);
         (recent.iter().rfind(is_injected).cloned())
-            .or_else(|| self.player.stepped.then(step)?)
+            .or_else(|| self.playback.has_stepped().then(step)?)
             .or_else(|| Some(violation?.line.clone()))
             .or_else(|| recent.pop())
     }
@@ -200,7 +196,7 @@ impl State {
         let is_hidden =
             ui.selection.viewpoint.is_some() || track.session.hides_faults() || ui.hides_future();
         let is_asking = present.awaited.iter().any(|it| it.transit.sent == now);
-        let is_users = self.player.stepped || self.edits.injected_at == Some(now);
+        let is_users = self.playback.has_stepped() || self.edits.injected_at == Some(now);
         (is_over && present.events > 0 && !(is_hidden || is_asking || is_users))
             .then(|| track.session.reader().with_world(conclusion))
     }

@@ -1,6 +1,7 @@
 //! Shows the author's notes as playback reaches them, and pauses where they ask for it.
 
 use crate::narration::narrator::caption::stale_span;
+use crate::playback::{Command, Pause};
 use crate::run::delay::sampled_mean;
 use crate::run::notes::{self, NoteCursor};
 use crate::state::State;
@@ -52,9 +53,9 @@ impl State {
         if session.busy() {
             return;
         }
-        let (now, playing) = (session.now(), self.playback.playing);
+        let (now, playing) = (session.now(), self.playback.is_playing());
         if notes.cursor.update(&notes.all, now, notes.linger, playing) {
-            self.playback.set_playing(false);
+            self.playback.apply(Command::Pause(Pause::Automatic));
         }
     }
 
@@ -68,7 +69,7 @@ impl State {
 
     /// The end of a lesson's second run, or of the later of two comparison runs.
     fn other_runs_end(&self) -> Time {
-        let study = self.ui.place.study.as_ref();
-        study.map_or(self.shared_clock.end, |study| study.runs.end)
+        self.lesson_limits()
+            .map_or(self.shared_clock.end, |it| it.end)
     }
 }

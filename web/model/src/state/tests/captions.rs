@@ -9,6 +9,7 @@ use crate::action::{Navigation, UiAction};
 use crate::edit::experiments::fitting;
 use crate::edit::setup::with_traitors;
 use crate::narration::narrator::Tone;
+use crate::playback::Command;
 use crate::run::phases::Progress;
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::{systems, t};
@@ -35,7 +36,7 @@ impl Page {
             self.browser.wall.set(self.browser.wall.get() + FRAME_MS);
             self.act(External::Frame(self.browser.wall.get()));
             let (view, stage) = (&self.state.view, &self.state.track.present);
-            if !self.state.playback.playing || view.is_over() {
+            if !self.state.playback.is_playing() || view.is_over() {
                 break;
             }
             let line = view.caption.as_ref().expect("a caption");
@@ -121,7 +122,7 @@ fn every_preset_and_attack_has_whole_captions_that_match_the_stage() {
         println!("# {name}");
         let story = std::panic::catch_unwind(std::panic::AssertUnwindSafe(|| {
             let mut page = paused(&scenario);
-            page.state.playback.set_playing(true);
+            page.state.playback.apply(Command::Play);
             page.story()
         }));
         faults.extend(story.is_err().then_some(name));
@@ -145,7 +146,7 @@ fn a_local_view_and_an_exercise_name_no_traitor() {
         }
         page.state.ui.mode.hides_faults = !is_local;
         page.finish(UiAction::Viewpoint(correct.filter(|_| is_local)));
-        page.state.playback.set_playing(true);
+        page.state.playback.apply(Command::Play);
         for Shown { text, .. } in page.story() {
             let secrets = ["traitor", "Byzantine", "violated"];
             assert!(
@@ -234,6 +235,6 @@ fn playback_waits_for_a_caption_only_the_first_time() {
     };
     assert!(commit(page.story()) > 1.5);
     page.act(Navigation::Restart);
-    page.state.playback.set_playing(true);
+    page.state.playback.apply(Command::Play);
     assert!(commit(page.story()) < 1.2);
 }

@@ -57,7 +57,7 @@ fn a_slider_replays_unless_the_user_has_paused() {
         ] {
             before.into_iter().for_each(|it| page.finish(it));
             slide(&mut page, Move::Size(size));
-            assert_eq!(page.state.playback.playing, replays, "{path} {size}");
+            assert_eq!(page.state.playback.is_playing(), replays, "{path} {size}");
             assert_eq!(heard(&mut page).len(), 1, "{path} {size}");
         }
     }
@@ -93,7 +93,7 @@ fn reduced_motion_jumps_to_where_playback_rests() {
             page.act(Change::System(system.name.into()));
             page.act(Pacing::Speed(2_000.0));
             page.act(Change::Experiment(fitting(&page.state.view.scenario)[0]));
-            assert_eq!(page.state.playback.playing, path == "?autoplay=0");
+            assert_eq!(page.state.playback.is_playing(), path == "?autoplay=0");
             assert_one_result(&mut page, system.name);
             page.now()
         });

@@ -50,7 +50,7 @@ fn a_reload_returns_to_the_rest() {
     let mut page = Page::open("?n=4&f=2&behaviour=two-faced");
     page.settle();
     let mut reloaded = page.reload();
-    assert!(!reloaded.state.playback.playing);
+    assert!(!reloaded.state.playback.is_playing());
     reloaded.settle();
     assert_eq!(
         (reloaded.now(), reloaded.shown_kind()),

@@ -14,7 +14,7 @@ impl Page {
     /// Plays at normal speed until playback stops, or for a minute, and returns the seconds.
     fn watch(&mut self) -> f64 {
         let mut seconds = 0.0;
-        while self.state.playback.playing && seconds < 60.0 {
+        while self.state.playback.is_playing() && seconds < 60.0 {
             self.browser.wall.set(self.browser.wall.get() + FRAME_MS);
             self.act(External::Frame(self.browser.wall.get()));
             seconds += FRAME_MS / 1000.0;

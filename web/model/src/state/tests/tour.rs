@@ -177,7 +177,7 @@ fn a_frame_stays_in_the_tour_and_reduced_motion_goes_straight_to_the_result() {
     let mut page = Page::open("?tour&step=7&embed=1&motion=0");
     page.learn(CourseAction::Try(0));
     for _ in 0..3 {
-        assert!(!page.state.playback.playing);
+        assert!(!page.state.playback.is_playing());
         page.frame();
     }
     assert!(matches!(page.study().phase, Phase::Explained(_)));

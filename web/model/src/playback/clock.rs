@@ -20,13 +20,10 @@ const MAX_FRAME_MS: f64 = 60.0;
 /// The most wall time that an idle interval takes at a steady pace.
 const MAX_IDLE_MS: f64 = 800.0;
 
-/// The playback state.
+/// The speed, and the progress that is left over from the last frame.
 #[derive(Clone, Debug)]
-pub struct Playback {
-    /// Whether playback is running.
-    pub playing: bool,
-    /// The pacing mode.
-    pub pace: Pace,
+pub(super) struct Clock {
+    pub(super) pace: Pace,
     speed: f64,
     rate: f64,
     is_suspended: bool,
@@ -38,12 +35,12 @@ pub struct Playback {
     /// A higher speed, for a stretch that is passed over.
     hurry: Option<f64>,
     /// The caption that playback must not outrun.
-    pub(crate) wait: Option<Wait>,
+    pub(super) wait: Option<Wait>,
 }
 
 /// A wait for a caption. Messages keep their speed before and after it, so that it hides no latency.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Wait {
+pub struct Wait {
     /// Where playback waits.
     pub(crate) at: Time,
     /// Where the caption ends. No frame passes it, so that no step is missed.
@@ -73,10 +70,9 @@ struct EventInterval {
     progress: f64,
 }
 
-impl Default for Playback {
+impl Default for Clock {
     fn default() -> Self {
         Self {
-            playing: false,
             pace: Pace::Steady,
             speed: 40.0,
             rate: 4.0,
@@ -91,35 +87,33 @@ impl Default for Playback {
     }
 }
 
-impl Playback {
+impl Clock {
     /// Simulated milliseconds for each second.
-    #[must_use]
-    pub fn speed(&self) -> f64 {
+    pub(super) fn speed(&self) -> f64 {
         self.speed
     }
 
     /// Events for each second.
-    #[must_use]
-    pub fn rate(&self) -> f64 {
+    pub(super) fn rate(&self) -> f64 {
         self.rate
     }
 
     /// Sets the speed, clamped to [`SPEEDS`].
-    pub fn set_speed(&mut self, speed: f64) {
+    pub(super) fn set_speed(&mut self, speed: f64) {
         if speed.is_finite() {
             self.speed = speed.clamp(SPEEDS.0, SPEEDS.1);
         }
     }
 
     /// Sets the events per second, clamped to [`RATES`].
-    pub fn set_rate(&mut self, rate: f64) {
+    pub(super) fn set_rate(&mut self, rate: f64) {
         if rate.is_finite() {
             self.rate = rate.clamp(RATES.0, RATES.1);
         }
     }
 
     /// Multiplies or divides the speed by 1.5.
-    pub fn step_speed(&mut self, faster: bool) {
+    pub(super) fn step_speed(&mut self, faster: bool) {
         let factor = if faster { 1.5 } else { 1.0 / 1.5 };
         match self.pace {
             Pace::Steady => self.set_speed(self.speed * factor),
@@ -127,58 +121,58 @@ impl Playback {
         }
     }
 
-    /// Starts or pauses playback.
-    pub fn set_playing(&mut self, playing: bool) {
-        self.playing = playing;
+    pub(super) fn set_pace(&mut self, pace: Pace) {
+        self.pace = pace;
         self.reset_progress();
     }
 
     /// Drops the fractional progress after a seek.
-    pub fn reset_progress(&mut self) {
+    pub(super) fn reset_progress(&mut self) {
         self.carry = 0.0;
         self.interval = None;
         self.fast_forward = None;
     }
 
     /// Plays at this speed in place of the steady one, until that is taken back.
-    pub(crate) fn hurry(&mut self, speed: Option<f64>) {
-        self.hurry = speed.filter(|_| self.pace == Pace::Steady);
+    pub(super) fn hurry(&mut self, speed: Option<f64>) {
+        self.hurry = if self.pace == Pace::Steady {
+            speed
+        } else {
+            None
+        };
     }
 
     /// Whether a long stretch is being passed over.
-    pub(crate) const fn hurries(&self) -> bool {
+    pub(super) const fn hurries(&self) -> bool {
         self.hurry.is_some()
     }
 
     /// Whether an idle interval or a long stretch is being fast-forwarded.
-    #[must_use]
-    pub fn is_fast_forwarding(&self) -> bool {
-        self.playing && (self.fast_forward.is_some() || self.hurry.is_some())
+    pub(super) fn is_fast_forwarding(&self) -> bool {
+        self.fast_forward.is_some() || self.hurry.is_some()
     }
 
     /// Stops wall time while nobody sees the run, or lets it go on. This is no pause.
-    pub fn set_suspended(&mut self, is_suspended: bool) {
+    pub(super) fn set_suspended(&mut self, is_suspended: bool) {
         self.is_suspended = is_suspended;
         if is_suspended {
             self.last_frame = None;
         }
     }
 
-    /// Whether it is playing and not suspended.
-    pub(crate) fn is_advancing(&self) -> bool {
-        self.playing && !self.is_suspended
+    pub(super) const fn is_suspended(&self) -> bool {
+        self.is_suspended
     }
 
     /// The capped wall time since the last frame, in milliseconds.
-    pub fn frame(&mut self, wall_ms: f64) -> f64 {
+    pub(super) fn frame(&mut self, wall_ms: f64) -> f64 {
         let since = self.last_frame.map_or(0.0, |last| wall_ms - last);
         self.last_frame = (!self.is_suspended).then_some(wall_ms);
         since.clamp(0.0, MAX_FRAME_MS)
     }
 
     /// The current simulated microseconds per millisecond of wall time.
-    #[must_use]
-    pub fn micros_per_ms(&self) -> f64 {
+    pub(super) fn micros_per_ms(&self) -> f64 {
         match (self.pace, self.interval) {
             (Pace::Events, Some(interval)) => {
                 interval.to.since(interval.from).0.max(1) as f64 * self.rate / 1000.0
@@ -190,7 +184,7 @@ impl Playback {
     /// Where simulated time should be after `frame_ms` of wall time.
     ///
     /// `due` is the time of the next event; `is_idle` returns whether no message is moving.
-    pub fn advance(
+    pub(super) fn advance(
         &mut self,
         frame_ms: f64,
         now: Time,

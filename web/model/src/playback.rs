@@ -1,0 +1,160 @@
+//! Playback: whether the run plays, how fast, and why it stands still.
+//!
+//! Many things pause a run: the user, its end, an author's note, a menu, a traitor that awaits its
+//! orders. What happens next depends on which one did. So a pause always has one [`Pause`] as its
+//! reason, and playing again forgets it. No flag can outlive the pause that set it.
+//!
+//! The fields are private. A [`Command`] changes them, and otherwise only the passing of wall time
+//! does, in [`Playback::begin_frame`] and [`Playback::play_frame`].
+//!
+//! Playback knows nothing of lessons, notes or compared runs. Each frame hands it their demands as
+//! [`Limits`], which are derived anew, and so end with whatever made them. That also lets the first
+//! download play a run before the rest of the page has arrived.
+//!
+//! The position in the run belongs to the `Session`. The parts here are:
+//!
+//! - `clock`, which converts wall time to simulated time, and waits for captions;
+//! - `frame`, which advances a session up to the nearest limit;
+//! - `rest`, the way to the event that decides a changed run.
+
+mod clock;
+mod command;
+mod frame;
+mod rest;
+
+pub use clock::{Pace, RATES, SPEEDS, Wait, format_speed, from_slider, to_slider};
+pub use command::{Command, Pacing};
+pub use frame::Limits;
+pub use rest::{Approach, Rest};
+
+use clock::Clock;
+use quorumscope_core::engine::base::time::Time;
+
+/// Why playback stands still.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Pause {
+    /// The user or the address has paused before the end. The address holds the instant, and a main
+    /// setting does not replay the run.
+    User,
+    /// The page shows an instant on request: the end, a result, or the run behind a dialog. The
+    /// address holds the instant, but a main setting replays the run.
+    Moment,
+    /// The page has stopped by itself: before the start, at the end or at a note.
+    Automatic,
+    /// Playback rests on the deciding event, at this instant.
+    Rest(Time),
+    /// A Byzantine node awaits the user's choice of its messages.
+    Choice,
+    /// The context menu is open.
+    Menu,
+}
+
+/// The playback of the runs on the stage.
+#[derive(Clone, Debug)]
+pub struct Playback {
+    clock: Clock,
+    /// `None` while it plays.
+    pause: Option<Pause>,
+    /// The speed that the user or the address has set. A lesson may play at another for one step.
+    chosen_speed: Option<f64>,
+    is_looping: bool,
+    has_stepped: bool,
+    rest: Option<Rest>,
+}
+
+impl Default for Playback {
+    fn default() -> Self {
+        Self {
+            clock: Clock::default(),
+            pause: Some(Pause::Automatic),
+            chosen_speed: None,
+            is_looping: false,
+            has_stepped: false,
+            rest: None,
+        }
+    }
+}
+
+impl Playback {
+    /// Whether it plays, even if nobody sees it.
+    #[must_use]
+    pub const fn is_playing(&self) -> bool {
+        self.pause.is_none()
+    }
+
+    /// Whether it plays and is not suspended.
+    pub(crate) const fn is_advancing(&self) -> bool {
+        self.is_playing() && !self.clock.is_suspended()
+    }
+
+    /// Whether the user or the address has paused before the end.
+    pub(crate) fn is_held(&self) -> bool {
+        self.pause == Some(Pause::User)
+    }
+
+    /// Whether it stands at an instant that somebody has asked for.
+    pub(crate) const fn is_at_chosen_moment(&self) -> bool {
+        matches!(self.pause, Some(Pause::User | Pause::Moment))
+    }
+
+    /// Whether the present instant was reached by a step, so that the caption describes that step.
+    pub(crate) const fn has_stepped(&self) -> bool {
+        self.has_stepped
+    }
+
+    /// Whether the run restarts at its end.
+    #[must_use]
+    pub const fn is_looping(&self) -> bool {
+        self.is_looping
+    }
+
+    /// Whether the user or the address has set the speed.
+    pub(crate) const fn is_speed_chosen(&self) -> bool {
+        self.chosen_speed.is_some()
+    }
+
+    pub(crate) const fn pace(&self) -> Pace {
+        self.clock.pace
+    }
+
+    /// Simulated milliseconds for each second.
+    pub(crate) fn speed(&self) -> f64 {
+        self.clock.speed()
+    }
+
+    /// Events for each second.
+    pub(crate) fn rate(&self) -> f64 {
+        self.clock.rate()
+    }
+
+    /// The simulated microseconds that a millisecond of wall time covers just now.
+    #[must_use]
+    pub fn micros_per_ms(&self) -> f64 {
+        self.clock.micros_per_ms()
+    }
+
+    /// Whether a long stretch is being passed over.
+    pub(crate) const fn hurries(&self) -> bool {
+        self.clock.hurries()
+    }
+
+    /// Whether that, or an idle interval, is being fast-forwarded.
+    pub(crate) fn is_fast_forwarding(&self) -> bool {
+        self.is_playing() && self.clock.is_fast_forwarding()
+    }
+
+    /// The wait for the present caption.
+    pub(crate) const fn wait(&self) -> Option<Wait> {
+        self.clock.wait
+    }
+
+    /// The rest that the last change has asked for.
+    pub(crate) const fn rest(&self) -> Option<Rest> {
+        self.rest
+    }
+
+    /// Whether it has stopped on the deciding event, and stands there at `now`.
+    pub(crate) fn is_resting(&self, now: Time) -> bool {
+        !self.is_playing() && self.rest.is_some_and(|it| it.reached() == Some(now))
+    }
+}

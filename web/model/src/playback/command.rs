@@ -1,0 +1,172 @@
+//! The commands that change playback.
+
+use super::{Pace, Pause, Playback, Rest, Wait};
+use crate::ui::StepDirection;
+
+/// A change of the playback speed.
+#[derive(Clone, Copy, Debug)]
+pub enum Pacing {
+    /// Simulated milliseconds per second.
+    Speed(f64),
+    /// Events per second.
+    Rate(f64),
+    /// One step faster or slower.
+    StepSpeed(StepDirection),
+    /// Paces by time or by events.
+    SetPace(Pace),
+    /// Toggles between pacing by time and by events.
+    TogglePace,
+}
+
+/// A change of playback.
+#[derive(Clone, Copy, Debug)]
+pub enum Command {
+    /// Plays.
+    Play,
+    /// Pauses for a reason.
+    Pause(Pause),
+    /// Plays on if this is the reason for the pause.
+    Resume(Pause),
+    /// Stops wall time while nobody sees the run, or lets it go on. This is no pause.
+    Suspend(bool),
+    /// Sets whether the run restarts at its end.
+    Loop(bool),
+    /// The run has been moved to another instant, which ends the way to a rest.
+    Moved {
+        /// Whether that was a step to an event, and not a seek.
+        is_step: bool,
+    },
+    /// Takes the user's choice of a speed. From then on, the page does not fit the speed to the run.
+    Choose(Pacing),
+    /// Takes the pace and the rate of a link, without fixing the speed.
+    RestorePace(Pace, f64),
+    /// Sets the speed that fits the run, unless one was chosen.
+    FitSpeed(f64),
+    /// Sets the speed of a lesson's step, even if another was chosen.
+    OverrideSpeed(f64),
+    /// Lets the page fit the speed again.
+    ForgetSpeed,
+    /// Sets the caption that playback must not outrun.
+    WaitFor(Option<Wait>),
+    /// Replaces the rest, after the run has changed or was asked for anew.
+    ExpectRest(Option<Rest>),
+    /// The deciding event is known: no jump is pending, and the rest of a link is confirmed.
+    SettleRest,
+    /// Forgets all but the user's choices, before another workspace takes the stage.
+    Reset,
+}
+
+impl Playback {
+    /// Applies a command.
+    pub fn apply(&mut self, command: Command) {
+        match command {
+            Command::Play => self.set_pause(None),
+            Command::Pause(reason) => self.pause_for(reason),
+            Command::Resume(reason) if self.pause == Some(reason) => self.set_pause(None),
+            Command::Suspend(on) => self.clock.set_suspended(on),
+            Command::Loop(on) => self.is_looping = on,
+            Command::Moved { is_step } => {
+                self.has_stepped = is_step;
+                self.rest = self.rest.map(Rest::without_departure);
+                self.clock.reset_progress();
+            }
+            Command::Choose(pacing) => self.choose(pacing),
+            Command::RestorePace(pace, rate) => {
+                self.clock.set_pace(pace);
+                self.clock.set_rate(rate);
+            }
+            Command::FitSpeed(speed) if !self.is_speed_chosen() => self.clock.set_speed(speed),
+            Command::OverrideSpeed(speed) => self.clock.set_speed(speed),
+            Command::ForgetSpeed => self.chosen_speed = None,
+            Command::WaitFor(wait) => self.clock.wait = wait,
+            Command::ExpectRest(rest) => {
+                self.rest = rest;
+                self.clock.reset_progress();
+            }
+            Command::SettleRest => self.rest = self.rest.map(Rest::settled),
+            Command::Reset => self.reset(),
+            Command::Resume(_) | Command::FitSpeed(_) => {}
+        }
+    }
+
+    fn set_pause(&mut self, pause: Option<Pause>) {
+        self.pause = pause;
+        self.clock.reset_progress();
+    }
+
+    fn pause_for(&mut self, reason: Pause) {
+        let keeps_reason = match reason {
+            // Closing the menu must not start a run that stood still before.
+            Pause::Menu => !self.is_playing(),
+            // A reason that is already there says more, unless it would let the run go on.
+            Pause::Automatic => self.pause.is_some_and(|it| it != Pause::Menu),
+            _ => false,
+        };
+        if !keeps_reason {
+            self.set_pause(Some(reason));
+        }
+        if let (Pause::Rest(at), Some(rest)) = (reason, &mut self.rest) {
+            rest.reach(at);
+        }
+    }
+
+    fn choose(&mut self, pacing: Pacing) {
+        let clock = &mut self.clock;
+        match pacing {
+            Pacing::Speed(speed) => clock.set_speed(speed),
+            Pacing::Rate(rate) => clock.set_rate(rate),
+            Pacing::StepSpeed(direction) => clock.step_speed(direction == StepDirection::Forward),
+            Pacing::SetPace(pace) => clock.set_pace(pace),
+            Pacing::TogglePace => clock.set_pace(match clock.pace {
+                Pace::Steady => Pace::Events,
+                Pace::Events => Pace::Steady,
+            }),
+        }
+        self.chosen_speed = Some(clock.speed());
+    }
+
+    fn reset(&mut self) {
+        self.set_pause(Some(Pause::Automatic));
+        self.has_stepped = false;
+        self.rest = None;
+        self.clock.wait = None;
+        self.clock.hurry(None);
+        if let Some(speed) = self.chosen_speed {
+            self.clock.set_speed(speed);
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::Command::{Choose, FitSpeed, OverrideSpeed, Play, Reset, Resume};
+    use super::*;
+
+    fn after(commands: &[Command]) -> Playback {
+        let mut playback = Playback::default();
+        for command in commands {
+            playback.apply(*command);
+        }
+        playback
+    }
+
+    #[test]
+    fn closing_the_menu_ends_only_its_own_pause() {
+        let (open, close) = (Command::Pause(Pause::Menu), Resume(Pause::Menu));
+        assert!(!after(&[Play, open]).is_playing());
+        assert!(after(&[Play, open, open, close]).is_playing());
+        for reason in [Pause::User, Pause::Automatic, Pause::Choice] {
+            let pause = Command::Pause(reason);
+            assert_eq!(after(&[Play, pause, open, close]).pause, Some(reason));
+            assert_eq!(after(&[Play, open, pause, close]).pause, Some(reason));
+        }
+    }
+
+    #[test]
+    fn a_chosen_speed_returns_after_a_step() {
+        let chosen = Choose(Pacing::Speed(7.0));
+        assert_eq!(after(&[chosen, FitSpeed(9.0)]).speed(), 7.0);
+        assert_eq!(after(&[chosen, OverrideSpeed(9.0)]).speed(), 9.0);
+        assert_eq!(after(&[chosen, OverrideSpeed(9.0), Reset]).speed(), 7.0);
+    }
+}

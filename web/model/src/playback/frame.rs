@@ -1,0 +1,210 @@
+//! Advances a run by one animation frame, within the frame's time budget.
+
+use super::{Pause, Playback};
+use crate::run::session::Session;
+use quorumscope_core::engine::base::time::{Span, Time};
+
+/// Where playback loops or stops.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Limits {
+    /// The start and end of the played range, where given.
+    pub range: (Option<Time>, Option<Time>),
+
+    /// The user cannot choose a Byzantine node's messages, so playback does not wait.
+    pub read_only: bool,
+    /// From here on there are only periodic messages, so playback ends.
+    pub steady_from: Option<Time>,
+    /// A lesson pauses playback here.
+    pub halt: Option<Time>,
+    /// The deciding event, if it is known and lies ahead.
+    pub rest: Option<Time>,
+    /// The moment of the author's next note: it counts as an event, and no frame goes past it.
+    pub note: Option<Time>,
+    /// The current note's remaining reading time, which delays the next note or loop restart.
+    pub reading_ms: f64,
+    /// The next event of the other runs that share this clock.
+    pub others_due: Option<Time>,
+    /// Whether those runs have messages in flight, so that no time is skipped.
+    pub others_have_traffic: bool,
+}
+
+impl Limits {
+    /// Whether only periodic messages remain.
+    fn is_steady(&self, now: Time) -> bool {
+        self.steady_from
+            .is_some_and(|steady_from| now >= steady_from)
+    }
+
+    /// The latest simulated time that this frame may reach. Playback slows down so that the
+    /// author's next note does not appear before the current note has been read.
+    fn note_limit(&self, now: Time, elapsed: f64) -> Option<Time> {
+        let note = self.note?;
+        if self.reading_ms <= elapsed {
+            return Some(note);
+        }
+        let micros = note.since(now).0 as f64 * elapsed / self.reading_ms;
+        Some(Time(now.0 + micros as u64))
+    }
+
+    /// Whether the loop restarts here.
+    fn should_restart(&self, now: Time, due: Option<Time>, is_looping: bool) -> bool {
+        let has_loop = is_looping || self.range != (None, None);
+        let ended = due.is_none() || self.is_steady(now);
+        self.range.1.is_some_and(|to| now >= to) || ended && has_loop
+    }
+}
+
+impl Playback {
+    /// Begins a frame at a wall time. Returns the milliseconds that it plays.
+    pub fn begin_frame(&mut self, wall_ms: f64) -> f64 {
+        self.clock.frame(wall_ms)
+    }
+
+    /// Sets the speed for this frame of the way to a rest, of which `left` remains.
+    fn approach_rest(&mut self, left: Span, elapsed: f64) {
+        let mut hurried = None;
+        if self.is_playing()
+            && let Some(rest) = &mut self.rest
+            && rest.is_awaited()
+        {
+            hurried = rest.hurried_speed(left, self.clock.speed(), elapsed);
+        }
+        self.clock.hurry(if self.is_speed_chosen() {
+            None
+        } else {
+            hurried
+        });
+    }
+
+    /// Plays a frame of `elapsed` milliseconds, or continues a pending seek while `has_time` allows.
+    /// Returns the reason if the caller is to pause.
+    pub fn play_frame(
+        &mut self,
+        session: &mut Session,
+        limits: &Limits,
+        elapsed: f64,
+        has_time: &mut dyn FnMut() -> bool,
+    ) -> Option<Pause> {
+        self.approach_rest(
+            limits.rest.map_or(Span::ZERO, |at| at.since(session.now())),
+            elapsed,
+        );
+        if session.busy() {
+            session.continue_move(has_time);
+            return None;
+        }
+        if !self.is_advancing() {
+            return None;
+        }
+        let (now, due) = (session.now(), session.due());
+        let others_due = limits.others_due.filter(|at| now < *at);
+        let due = [due, limits.note, others_due].into_iter().flatten().min();
+        let is_idle = || !limits.others_have_traffic && !session.has_moving_messages();
+        let until = self.clock.advance(elapsed, now, due, &is_idle);
+        if limits.should_restart(now, due, self.is_looping) {
+            if limits.reading_ms > 0.0 {
+                return None;
+            }
+            session.seek(limits.range.0.unwrap_or(Time::ZERO));
+            session.continue_move(has_time);
+            return None;
+        }
+        let ahead = |at: &Time| now < *at;
+        let halt = limits.halt.or(limits.rest);
+        let ends = [
+            limits.range.1,
+            limits.steady_from.filter(ahead),
+            halt.filter(ahead),
+            limits.note_limit(now, elapsed),
+        ];
+        let until = ends.into_iter().flatten().fold(until, Time::min);
+        if session.advance(until, has_time) {
+            return (!limits.read_only).then_some(Pause::Choice);
+        }
+        let now = session.now();
+        let is_over = due.is_none() || session.is_out_of_memory() || limits.is_steady(now);
+        let reason = if limits.rest.is_some() {
+            Pause::Rest(now)
+        } else {
+            Pause::Automatic
+        };
+        (is_over || halt.is_some_and(|at| now >= at)).then_some(reason)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::playback::Command;
+    use quorumscope_core::engine::scenario::Scenario;
+
+    fn frames(limits: &Limits, frames: usize) -> (Session, Vec<Option<Pause>>) {
+        play(Playback::default(), limits, frames)
+    }
+
+    fn play(
+        mut playback: Playback,
+        limits: &Limits,
+        frames: usize,
+    ) -> (Session, Vec<Option<Pause>>) {
+        let mut session = Session::open(&Scenario::default());
+        playback.apply(Command::OverrideSpeed(20_000.0));
+        playback.apply(Command::Play);
+        let mut frame = || playback.play_frame(&mut session, limits, 50.0, &mut || true);
+        let stops = (0..frames).map(|_| frame()).collect();
+        (session, stops)
+    }
+
+    #[test]
+    fn playback_ends_or_loops() {
+        let (session, stops) = frames(&Limits::default(), 400);
+        assert_eq!(stops.last(), Some(&Some(Pause::Automatic)));
+        assert!(session.now() > Time::ZERO);
+        let mut looping = Playback::default();
+        looping.apply(Command::Loop(true));
+        let (_, stops) = play(looping, &Limits::default(), 400);
+        assert!(stops.iter().all(Option::is_none));
+    }
+
+    #[test]
+    fn a_run_ends_where_only_repeats_are_left() {
+        let steady_from = Some(Time(300_000));
+        let limits = Limits {
+            steady_from,
+            ..Limits::default()
+        };
+        let (session, stops) = frames(&limits, 1);
+        assert_eq!(stops, [Some(Pause::Automatic)]);
+        assert_eq!(session.now(), Time(300_000));
+        assert!(session.due().is_some(), "there would be more");
+    }
+
+    #[test]
+    fn playback_halts_once_and_resumes() {
+        let halt = Some(Time(60_000));
+        let limits = Limits {
+            halt,
+            ..Limits::default()
+        };
+        let (session, stops) = frames(&limits, 1);
+        assert_eq!(
+            (session.now(), stops[0]),
+            (Time(60_000), Some(Pause::Automatic))
+        );
+    }
+
+    #[test]
+    fn a_loop_stays_in_its_range() {
+        let range = (Some(Time(20_000)), Some(Time(60_000)));
+        for count in 1..20 {
+            let (session, _) = frames(
+                &Limits {
+                    range,
+                    ..Limits::default()
+                },
+                count,
+            );
+            assert!(session.now() <= Time(60_000), "{count}");
+        }
+    }
+}
