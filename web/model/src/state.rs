@@ -3,41 +3,30 @@
 //! Playback, the selection and the main settings are always handled. Every other concern has a
 //! [`Controller`], whose code is downloaded with its feature.
 
-pub mod adversary;
-pub mod audit;
-pub mod charts;
-pub mod comparison;
-pub mod conflicts;
 mod controller;
 pub mod course;
-pub mod critical_path;
-pub mod diagram;
 mod dialog_links;
 mod dispatch;
 pub mod editing;
 mod effect;
 mod environment;
-mod fields;
+pub mod features;
 mod follow;
 mod frame;
 mod history;
 mod host;
 mod initial;
 mod lesson;
-pub mod links;
-pub mod narration;
+mod narration;
 mod navigation;
 mod need;
-pub mod outcome;
 mod panels;
 mod pictures;
 mod pointer;
-pub mod selection;
 mod settings;
 mod speed;
 pub mod startup;
 pub mod still;
-pub mod tally;
 #[cfg(test)]
 mod tests;
 mod track;
@@ -56,10 +45,12 @@ use crate::gesture::Pointers;
 use crate::playback::Playback;
 use crate::ui::Notice;
 use crate::view::{Ui, View};
-use comparison::Comparison;
-use fields::{
-    AddressState, Derived, EditState, LessonState, LoadState, NarrationState, SharedClock,
-};
+use controller::LoadState;
+use editing::EditState;
+use features::comparison::ComparedRuns;
+use history::AddressState;
+use lesson::LessonState;
+use narration::NarrationState;
 use pictures::Pictures;
 use std::cell::Cell;
 use std::rc::Rc;
@@ -82,12 +73,8 @@ pub const FLASH_MS: f64 = 700.0;
 pub struct State {
     /// The main run.
     pub track: Track,
-    /// The run beside it.
-    pub comparison: Option<Comparison>,
-    /// The run beside those two.
-    pub third_run: Option<Comparison>,
-    /// What the second and the third run ask of the playback.
-    shared_clock: SharedClock,
+    /// The runs beside it.
+    pub compared: ComparedRuns,
     /// The clock of all runs.
     pub playback: Playback,
 
@@ -105,7 +92,6 @@ pub struct State {
     pub options: crate::address::options::Options,
     lesson: LessonState,
     narration: NarrationState,
-    derived: Derived,
     pointers: Pointers,
     address: AddressState,
     bookmarks: history::Bookmarks,

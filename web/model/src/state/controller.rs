@@ -5,6 +5,7 @@
 
 use super::{State, settings};
 use crate::action::{Action, External};
+use crate::address::RequestedRun;
 use quorumscope_core::course::progress::Progress;
 use quorumscope_core::engine::scenario::Scenario;
 
@@ -45,6 +46,19 @@ pub enum Signal<'a> {
     Recorded(&'a Progress),
     /// The learner has answered, as this xAPI statement says.
     Answered(&'a serde_json::Value),
+}
+
+/// The controllers, and what waits for them.
+#[derive(Default)]
+pub(crate) struct LoadState {
+    /// The loaded controllers, by ascending rank.
+    pub(crate) controllers: Vec<(usize, &'static dyn Controller)>,
+    /// The parsed initial URL, kept until the view that it describes has been restored.
+    pub(crate) opening: Option<RequestedRun>,
+    /// The actions that wait for a controller, in order of arrival.
+    pub(crate) queued: Vec<Action>,
+    /// The URL parser failed to load.
+    pub(crate) parser_failed: bool,
 }
 
 impl State {

@@ -1,12 +1,13 @@
 //! Applies changes to the run: a new scenario, script actions, and the choice of a system.
 
 mod experiments;
-pub(crate) mod fields;
+pub(crate) mod form;
 pub(crate) mod injection;
 pub(crate) mod no_effect;
 pub(crate) mod switch_system;
 
 use super::follow::Cue;
+use super::settings::Settings;
 use super::{Controller, Signal, State};
 use crate::action::{Action, Change, Navigation};
 use crate::edit::setup::{add_message_signature, check, parse_actions};
@@ -14,6 +15,7 @@ use crate::edit::variation::Variation;
 use crate::playback::{Command, Pause};
 use crate::scene::cut;
 use crate::ui::Notice;
+use no_effect::NoEffectReason;
 use quorumscope_core::engine::base::problem::Problem;
 use quorumscope_core::engine::base::time::{Span, Time};
 use quorumscope_core::engine::scenario::Scenario;
@@ -21,6 +23,21 @@ use quorumscope_core::systems::polyfills;
 use quorumscope_core::t;
 use serde_json::Value;
 use std::rc::Rc;
+
+/// The last change of the run.
+#[derive(Default)]
+pub struct EditState {
+    /// The field that is being edited, and the instant at which that began.
+    pub(crate) field: Option<(Rc<str>, Time)>,
+    /// What the main settings remember.
+    pub(crate) settings: Settings,
+    /// Why the last script action was refused.
+    pub action_error: Option<Problem>,
+    /// When the user injected a fault, if that was the last change.
+    pub(crate) injected_at: Option<Time>,
+    /// Why the last injected fault had no effect, if it had none.
+    no_effect: Option<NoEffectReason>,
+}
 
 /// Applies changes of the run, and announces undo and redo.
 pub struct Editing;

@@ -7,11 +7,11 @@
 //! has passed it, or does not move because of reduced motion, the run jumps there. Any move of the
 //! user's cancels that jump.
 
+use super::features::outcome::DecidingEvent;
 use super::{LOOK_AHEAD_MS, State};
 use crate::action::Navigation;
 use crate::playback::{Approach, Command, Pause, Rest};
 use crate::ui::RestPoint;
-use quorumscope_core::analysis::outcome::OutcomeKind;
 use quorumscope_core::engine::base::time::Time;
 
 /// What playback is to follow.
@@ -89,7 +89,7 @@ impl State {
     /// Replaces the rest. Its deciding event is searched for anew.
     fn expect_rest(&mut self, rest: Option<Rest>) {
         self.playback.apply(Command::ExpectRest(rest));
-        self.track.deciding = None;
+        self.track.features.outcomes.forget_search();
     }
 
     /// A lesson, an author's notes and a loop set their own pace, and a run that hides something has
@@ -129,7 +129,8 @@ impl State {
 
     /// Whether the search for the deciding event may yet move the run there.
     pub(super) fn may_jump(&self) -> bool {
-        self.track.deciding.is_some() && self.playback.rest().and_then(Rest::departure).is_some()
+        self.track.features.outcomes.has_search()
+            && self.playback.rest().and_then(Rest::departure).is_some()
     }
 
     /// What playback rests on, if it does.
@@ -151,11 +152,10 @@ impl State {
 
     /// The instant at which playback is to rest, if that is known.
     fn rest_at(&self) -> Option<Time> {
-        let (rest, search) = (self.playback.rest()?, self.track.deciding.as_ref()?);
-        let is_violated = search.result.as_ref()?.outcome.kind() == OutcomeKind::Violated;
-        let stops =
-            rest.is_awaited() && !self.has_comparison() || is_violated && self.stops_at_violation();
-        let at = search.deciding_event?;
+        let rest = self.playback.rest()?;
+        let DecidingEvent { at, is_violation } = self.track.features.outcomes.deciding_event()?;
+        let stops = rest.is_awaited() && !self.has_comparison()
+            || is_violation && self.stops_at_violation();
         stops.then(|| self.track.steady_since().map_or(at, |end| at.min(end)))
     }
 
@@ -166,15 +166,18 @@ impl State {
 
     /// Acts on the result of the search for the deciding event, once the run's end is known too.
     pub(super) fn settle_rest(&mut self) {
-        let (Some(rest), Some(search)) = (self.playback.rest(), &self.track.deciding) else {
+        let Some(rest) = self.playback.rest() else {
             return;
         };
-        if search.result.is_none() && search.work.is_some() || self.track.session.is_precomputing()
-        {
+        let outcomes = &self.track.features.outcomes;
+        if !outcomes.is_search_over() || self.track.session.is_precomputing() {
             return;
         }
         self.playback.apply(Command::SettleRest);
-        if let Some((claimed, at)) = rest.unconfirmed().zip(search.deciding_event) {
+        if let Some((claimed, at)) = rest
+            .unconfirmed()
+            .zip(outcomes.deciding_event().map(|it| it.at))
+        {
             // An edited link may claim a rest at any moment.
             if !(at.min(self.timeline().end())..=at).contains(&claimed) {
                 self.follow(Cue::Unasked);

@@ -1,7 +1,5 @@
 //! One animation frame: advances the run, and decides whether to update the DOM.
 
-use super::comparison::Comparison;
-use super::fields::SharedClock;
 use super::{
     Effect, FLASH_MS, LOOK_AHEAD_MS, RENDER_INTERVAL_MS, SLICE_MS, Signal, State, settings,
 };
@@ -68,8 +66,8 @@ impl State {
             rest: self.rest_ahead(),
             note: self.next_note(),
             reading_ms: self.narration.notes.cursor.reading_ms(),
-            others_due: self.shared_clock.due,
-            others_have_traffic: self.shared_clock.has_traffic || lesson.has_unseen_traffic,
+            others_due: self.compared.clock().due,
+            others_have_traffic: self.compared.clock().has_traffic || lesson.has_unseen_traffic,
         }
     }
 
@@ -100,9 +98,9 @@ impl State {
             now: track.session.now(),
             reduced_motion: ui.preferences.reduced_motion,
             flash_micros: FLASH_MS * self.playback.micros_per_ms(),
-            focus: track.focus.1,
+            focus: track.focus,
             stroke: ui.tools.stroke,
-            overlay: track.path.overlay.as_deref(),
+            overlay: track.features.path.overlay(),
             viewpoint: ui.selection.viewpoint.zip(track.last_received.as_deref()),
         }
     }
@@ -110,29 +108,14 @@ impl State {
     /// Whether a comparison run is shown or requested.
     pub fn has_comparison(&self) -> bool {
         self.ui.shown_comparison().is_some()
-            || self.comparison.is_some()
+            || self.compared.second().is_some()
             || self.ui.second_run().is_some()
-    }
-
-    /// The runs beside the main one.
-    pub fn compared_runs(&self) -> impl Iterator<Item = &Comparison> {
-        self.comparison.iter().chain(&self.third_run)
-    }
-
-    /// Lets the main run's clock serve the other runs too.
-    pub(crate) fn set_shared_clock(&mut self, clock: SharedClock) {
-        if std::mem::replace(&mut self.shared_clock, clock).end != clock.end {
-            self.update_min_end();
-        }
     }
 
     /// Whether the DOM is out of date.
     pub(crate) fn is_stale(&self) -> bool {
         self.track.is_stale()
-            || self.track.is_sweeping()
-            || self.track.is_searching()
-            || self.track.path.is_measuring
-            || self.track.explanations().any(|it| !it.is_seen)
+            || self.track.features.has_news()
             || self.view.present.now != self.track.session.now()
             || self.view.clock.playing != self.playback.is_playing()
             || self.view.clock.busy != self.track.session.busy()
@@ -146,13 +129,13 @@ impl State {
     /// Whether the DOM shows an earlier state of a comparison run.
     pub(super) fn is_comparison_stale(&self) -> bool {
         let shown = self.view.compared_runs().map(|it| it.present.events);
-        !shown.eq(self.compared_runs().map(|it| it.present.events))
+        !shown.eq(self.compared.iter().map(|it| it.present.events))
     }
 
     /// Updates the derived state if the run has changed.
     fn sync_with_run(&mut self) {
         let changed = self.track.update_if_changed(self.flash_span());
-        let focus = self.track.focus.1;
+        let focus = self.track.focus;
         // The selected message may have arrived; other selections can wait for the next render.
         if changed && focus.transit.is_some() && focus.arrival.is_none() {
             self.update_focus();
@@ -179,20 +162,20 @@ impl State {
         };
         let session = &self.track.session;
         lags || self.may_jump()
-            || self.track.is_explaining()
+            || self.track.features.outcomes.is_working()
             || settings::is_searching(self)
             || session.busy()
             || session.is_precomputing()
-            || self.lesson.evaluation.is_some()
+            || self.lesson.is_evaluating()
     }
 
     /// Whether to request another animation frame.
     pub fn needs_frame(&self) -> bool {
         let session = &self.track.session;
         let busy = self.playback.is_advancing() || session.busy() || session.is_precomputing();
-        let busy = busy || self.lesson.evaluation.is_some() || self.comparison_lags();
+        let busy = busy || self.lesson.is_evaluating() || self.comparison_lags();
         busy || self.may_jump()
-            || self.track.is_explaining()
+            || self.track.features.outcomes.is_working()
             || settings::is_searching(self)
             || self.narration.announcer.is_pending()
             || self.is_stale()

@@ -73,6 +73,24 @@ impl Bookmarks {
     }
 }
 
+/// The state of the browser's URL.
+#[derive(Default)]
+pub(crate) struct AddressState {
+    /// The address that was written or followed last. The browser's may lag behind it.
+    pub(crate) url: String,
+    /// What that was written from.
+    pub(crate) written: Option<Written>,
+    /// Whether the page has written this run as parameters.
+    pub(crate) was_typed: bool,
+    /// Whether the next write replaces the history entry, even if the place has changed.
+    pub(crate) keeps_entry: bool,
+    /// While the place in the address has yet to open: the run on the stage. The address stays until
+    /// that run changes, so that a reload tries again.
+    pub(crate) followed: Option<Rc<Scenario>>,
+    /// See [`View::place_link`](crate::view::View::place_link).
+    pub(crate) place_link: Rc<str>,
+}
+
 /// What an address is written from.
 #[derive(PartialEq)]
 pub(crate) struct Written {
@@ -183,7 +201,7 @@ impl State {
 
     fn to_write(&self) -> Written {
         let (place, run) = (&self.ui.place, &self.track.visible_scenario);
-        let link = Rc::clone(&self.track.link);
+        let link = self.track.features.link.fragment();
         Written {
             name: place.name(run),
             tool: place.tool_query(),

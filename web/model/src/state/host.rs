@@ -15,10 +15,10 @@ impl State {
     /// The reply to `getScenario`.
     #[must_use]
     pub fn scenario_for_host(&self) -> Value {
-        let track = &self.track;
+        let (track, fragment) = (&self.track, self.track.features.link.fragment());
         let (scenario, link) = match self.has_secret() {
             true => (&track.visible_scenario, ""),
-            false => (&track.scenario, &*track.link),
+            false => (&track.scenario, &*fragment),
         };
         json!({ "scenario": scenario.to_value(), "link": Some(link).filter(|it| !it.is_empty()) })
     }

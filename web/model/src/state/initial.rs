@@ -1,6 +1,7 @@
 //! The state when the page opens.
 
-use super::fields::{AddressState, LoadState};
+use super::controller::LoadState;
+use super::history::AddressState;
 use super::startup::Startup;
 use super::track::Track;
 use super::workspace::Owner;
@@ -43,14 +44,11 @@ impl State {
             },
             effects: vec![Effect::Shortcuts(!options.no_shortcuts)],
             notice: startup.notice,
-            comparison: None,
-            third_run: None,
-            shared_clock: Default::default(),
+            compared: Default::default(),
             edits: Default::default(),
             pictures: Default::default(),
             lesson: Default::default(),
             narration: Default::default(),
-            derived: Default::default(),
             pointers: Default::default(),
             address: AddressState {
                 url: environment.address(),

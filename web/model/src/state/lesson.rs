@@ -12,7 +12,29 @@ use quorumscope_core::course::progress::Progress;
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::export::source::SourceError;
+use std::any::Any;
 use std::rc::Rc;
+
+/// The evaluation of a lesson's step.
+#[derive(Default)]
+pub(crate) struct LessonState {
+    /// The running `Evaluation`, or the tests of a lab. Its type is erased, so that its code loads only with the course.
+    evaluation: Option<Box<dyn Any>>,
+    /// The scenario that was last compared with the step's.
+    last_checked: Option<Rc<Scenario>>,
+}
+
+impl LessonState {
+    /// Whether runs or tests go on in the background.
+    pub(super) const fn is_evaluating(&self) -> bool {
+        self.evaluation.is_some()
+    }
+
+    /// Ends them.
+    pub(super) fn stop(&mut self) {
+        self.evaluation = None;
+    }
+}
 
 /// Where a step's scenarios and outcomes come from: the page computes them, or the build has.
 pub(crate) trait Runner {

@@ -1,7 +1,18 @@
-//! Text that accompanies the run: captions, announcements and the author's notes.
+//! Text that accompanies the run in every page: announcements and the author's notes.
 
 pub(crate) mod announcer;
-pub(crate) mod captions;
 pub(crate) mod notes;
 
-pub use captions::Captions;
+use announcer::Announcer;
+use notes::Notes;
+
+/// The text that accompanies the run.
+#[derive(Default)]
+pub(crate) struct NarrationState {
+    /// Announcements for screen readers.
+    pub(crate) announcer: Announcer,
+    /// The author's notes.
+    pub(crate) notes: Notes,
+    /// The captions that playback has waited for, by their topics.
+    pub(crate) said: Vec<crate::narration::narrator::steps::Topic>,
+}

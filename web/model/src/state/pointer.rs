@@ -156,7 +156,6 @@ impl State {
         let node = self
             .track
             .focus
-            .1
             .node
             .filter(|_| self.ui.selection.current.is_some());
         let position = node.and_then(|node| layout.nodes.get(node.index()));
@@ -339,7 +338,7 @@ impl State {
         self.ui.selection.select(Some(target));
         self.update_focus();
         self.inspect_selection();
-        if let Some((event, _)) = self.track.focus.1.event {
+        if let Some((event, _)) = self.track.focus.event {
             self.navigate(&Navigation::GoTo(event));
         }
     }

@@ -1,6 +1,6 @@
 //! The view of one instant, for a picture or a frame of a film.
 
-use super::outcome::Explaining;
+use super::features::outcome::Explaining;
 use super::startup::Startup;
 use super::{Environment, State};
 use crate::address::RequestedRun;
@@ -71,8 +71,7 @@ impl State {
     /// Whether the view has reached the present instant, with the verdict of each run.
     #[must_use]
     pub fn is_view_final(&self) -> bool {
-        let mut explanations = self.track.explanations();
-        explanations.all(|it| it.is_seen && (it.result.is_some() || it.work.is_none()))
+        self.track.features.outcomes.are_final()
             && !(self.view.clock.busy || self.comparison_lags() || self.is_comparison_stale())
     }
 }

@@ -48,15 +48,15 @@ use std::rc::Rc;
 
 const SITE: &str = "https://quorumscope.example/";
 const CONTROLLERS: [&dyn Controller; 10] = [
-    &super::links::Links,
-    &super::comparison::Comparing,
+    &super::features::links::Links,
+    &super::features::comparison::Comparing,
     &super::editing::Editing,
-    &super::narration::Captions,
-    &super::outcome::Explaining,
-    &super::audit::Auditing,
-    &super::diagram::Diagram,
+    &super::features::captions::Captions,
+    &super::features::outcome::Explaining,
+    &super::features::audit::Auditing,
+    &super::features::diagram::Diagram,
     &course::Lessons,
-    &super::critical_path::CriticalPaths,
+    &super::features::critical_path::CriticalPaths,
     &course::Tour,
 ];
 const LINKS: usize = 0;

@@ -3,6 +3,7 @@
 use super::track::Track;
 use super::{Signal, State};
 use crate::playback::Playback;
+use crate::run::board::ActiveNodes;
 use crate::run::focus::Focus;
 use crate::run::marks::{Tick, TickKind};
 use crate::run::time_scale::TimeScale;
@@ -19,11 +20,11 @@ impl State {
         self.track.refresh(self.flash_span());
         self.update_focus();
         self.signal(Signal::Refreshing);
-        let derived = std::mem::take(&mut self.derived);
+        let features = &self.track.features;
         let (track, timeline) = (&self.track, self.timeline());
         let (can_undo, can_redo) = track.session.can_undo_redo();
         let is_edit = self.edits.injected_at.is_some()
-            && self.edits.injected_at == track.captioner.action_time();
+            && self.edits.injected_at == features.captions.action_time();
         // The caption of a just-injected fault, with its undo button, takes precedence over a note.
         let note = self.narration.notes.cursor.shown();
         let note = note.filter(|at| !is_edit || self.edits.injected_at < Some(*at));
@@ -33,48 +34,55 @@ impl State {
             scenario: Rc::clone(&track.visible_scenario),
             reader: track.session.reader(),
             previous_run: track.session.ghost(),
-            comparison: derived.comparison,
-            third_run: derived.third_run,
+            comparison: self.compared.view(0),
+            third_run: self.compared.view(1),
             shows_previous_run: track.session.shown_ghost().is_some(),
             phases: track.marks.phases.states(&track.present).into(),
             common_horizon: track.session.common_horizon(),
-            forecast: track.forecast,
-            ticks: self.ticks(&timeline, derived.explanation.as_deref()),
+            forecast: features.link.forecast(),
+            ticks: self.ticks(&timeline, features.outcomes.shown().as_deref()),
             timeline,
             diagram_scale: track.marks.scale.clone(),
             repeats: track.marks.repeats.repeated().into(),
             can_undo,
             can_redo,
             preset: track.preset,
-            link: Rc::clone(&track.link),
+            link: features.link.fragment(),
             place_link: Rc::clone(&self.address.place_link),
             final_hash: track.session.final_hash(),
-            matches_link: track.matches_link,
+            matches_link: features.link.is_confirmed(),
             clock: self.clock(),
             ui: self.ui.clone(),
             notice: self.notice.clone(),
             action_error: self.edits.action_error.clone(),
             announcement: Rc::clone(self.narration.announcer.text()),
-            caption: (derived
-                .conclusion
-                .or_else(|| track.captioner.line().cloned()))
-            .map(Rc::new),
+            caption: features.captions.shown(),
             notes: Rc::clone(&self.narration.notes.all),
             note,
             caption_is_edit: is_edit,
             is_resting: self.is_resting(),
-            harmless: derived.harmless,
-            violations: derived.violations,
-            explanation: derived.explanation,
-            compared_outcomes: derived.compared_outcomes,
-            path: derived.path,
-            focus: track.focus.1,
-            details: track.details.clone(),
+            harmless: features.captions.harmless(),
+            violations: features.captions.violations(),
+            explanation: features.outcomes.shown(),
+            compared_outcomes: features.outcomes.shown_compared(),
+            path: features.path.panel(),
+            focus: track.focus,
+            details: features.inspector.details(),
             last_received: track.last_received.clone(),
-            plot: track.plot.clone(),
-            choice_outcomes: track.search_outcome(),
+            plot: features.chart.plot(),
+            choice_outcomes: features.adversary.outcome(),
         };
         self.view = Rc::new(view.restricted());
+    }
+
+    /// Recomputes the highlights after the run or the selection has changed.
+    pub(crate) fn update_focus(&mut self) {
+        let attention = ActiveNodes::of(self.ui.selection.current, self.ui.selection.hovered);
+        let attention = attention.seen_through(self.ui.selection.viewpoint);
+        self.track.set_attention(attention, self.flash_span());
+        self.track
+            .update_focus(self.ui.selection.hovered.or(self.ui.selection.current));
+        self.track.update_knowledge(self.ui.selection.viewpoint);
     }
 
     /// The axis of the run's story, which ends where only repeats are left.

@@ -1,9 +1,10 @@
 //! Each place owns its runs. The visitor has one workspace, and each step of a lesson another; only
 //! one is on the stage. No run passes from one to another, so what a step hides stays in it.
 
-use super::fields::{EditState, LessonState};
+use super::editing::EditState;
 use super::history::Bookmarks;
 use super::initial::first_bottom;
+use super::lesson::LessonState;
 use super::track::Track;
 use super::{Effect, Signal, State};
 use crate::action::{External, Navigation};
@@ -99,7 +100,7 @@ impl State {
         };
         // The tests of a lab end when their inbox is dropped.
         if study.phase == Phase::Testing {
-            self.lesson.evaluation = None;
+            self.lesson.stop();
         }
         let workspace = (self.workspaces.owner == Owner::Step).then(|| self.clear_stage());
         self.lesson = LessonState::default();
@@ -182,8 +183,7 @@ impl State {
             track.session.hides_faults(),
             track.session.hides_only_marks(),
         );
-        (self.comparison, self.third_run) = (None, None);
-        self.shared_clock = Default::default();
+        self.compared.clear();
         self.ui.tools = Default::default();
         replace(&mut self.track, track)
     }

@@ -13,7 +13,7 @@ use crate::widgets::PageContext;
 use quorumscope_core::engine::audit::{MAX_SERVERS, Servers};
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_model::state::Controller;
-use quorumscope_model::state::audit::Auditing;
+use quorumscope_model::state::features::audit::Auditing;
 use quorumscope_model::ui::Panel;
 use quorumscope_model::view::View;
 use std::rc::Rc;

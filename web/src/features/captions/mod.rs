@@ -6,7 +6,7 @@ mod status;
 use crate::features::{Feature, Slot};
 use crate::widgets::PageContext;
 use quorumscope_model::state::Controller;
-use quorumscope_model::state::narration::Captions;
+use quorumscope_model::state::features::captions::Captions;
 use yew::prelude::*;
 
 pub(super) struct Entry;

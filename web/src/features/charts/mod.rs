@@ -14,7 +14,7 @@ use quorumscope_core::t;
 use quorumscope_model::action::{Action, Edit, UiAction};
 use quorumscope_model::edit::number;
 use quorumscope_model::scene::chart::is_world_map;
-use quorumscope_model::state::charts::Charts;
+use quorumscope_model::state::features::charts::Charts;
 use quorumscope_model::state::{Controller, State};
 use quorumscope_model::ui::BottomPanel;
 use quorumscope_model::visibility::Fact;

@@ -7,7 +7,7 @@ use quorumscope_core::analysis::chart::Source;
 use quorumscope_core::t;
 use quorumscope_model::action::UiAction;
 use quorumscope_model::state::State;
-use quorumscope_model::state::comparison::aligned::{Alignment, scene};
+use quorumscope_model::state::features::comparison::aligned::{Alignment, scene};
 use quorumscope_model::ui::BottomPanel;
 use quorumscope_model::view::View;
 use std::cell::RefCell;

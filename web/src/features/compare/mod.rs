@@ -13,7 +13,7 @@ use quorumscope_core::systems::comparison::short_title;
 use quorumscope_core::t;
 use quorumscope_model::narration::stage::describe;
 use quorumscope_model::scene::stage_view::StageView;
-use quorumscope_model::state::comparison::Comparing;
+use quorumscope_model::state::features::comparison::Comparing;
 use quorumscope_model::state::{Controller, State};
 use quorumscope_model::study::Study;
 use quorumscope_model::ui::Panel;
@@ -49,7 +49,7 @@ impl Feature for Entry {
     fn paint(&self, state: &mut State, theme: &Rc<Theme>) {
         diagrams::paint(state, theme);
         STAGES.with_borrow_mut(|stages| {
-            for (run, painter) in state.compared_runs().zip(stages) {
+            for (run, painter) in state.compared.iter().zip(stages) {
                 let view = StageView {
                     now: run.session.now(),
                     focus: run.focus,

@@ -3,7 +3,7 @@
 
 use crate::features::Feature;
 use quorumscope_model::state::Controller;
-use quorumscope_model::state::conflicts::Conflicts;
+use quorumscope_model::state::features::conflicts::Conflicts;
 
 pub(super) struct Entry;
 

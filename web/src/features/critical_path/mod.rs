@@ -10,7 +10,7 @@ use quorumscope_core::t;
 use quorumscope_model::action::{Navigation, UiAction};
 use quorumscope_model::narration::critical_path::{PathWords, duration, kind_title};
 use quorumscope_model::state::Controller;
-use quorumscope_model::state::critical_path::CriticalPaths;
+use quorumscope_model::state::features::critical_path::CriticalPaths;
 use quorumscope_model::ui::{BottomPanel, Target};
 use quorumscope_model::view::critical_path::{PathPanel, Response};
 use std::rc::Rc;

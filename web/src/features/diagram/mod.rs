@@ -7,7 +7,7 @@ use crate::widgets::{PageContext, second_run};
 use quorumscope_core::engine::text::language::decimal;
 use quorumscope_core::t;
 use quorumscope_model::action::{Action, Pointer};
-use quorumscope_model::state::diagram::{Diagram, scene};
+use quorumscope_model::state::features::diagram::{Diagram, scene};
 use quorumscope_model::state::{Controller, State};
 use quorumscope_model::ui::BottomPanel;
 use std::cell::RefCell;
@@ -36,7 +36,7 @@ impl Feature for Entry {
                 state.pictures.diagram = scene;
             }
             second.show(version, theme, &mut |size| {
-                let run = state.comparison.as_mut();
+                let run = state.compared.second_mut();
                 run.map(|it| it.diagram(&state.ui, now, size))
                     .unwrap_or_default()
             });

@@ -16,7 +16,7 @@ use quorumscope_core::t;
 use quorumscope_model::action::UiAction;
 use quorumscope_model::action::commands::Command;
 use quorumscope_model::state::Controller;
-use quorumscope_model::state::selection::Inspector;
+use quorumscope_model::state::features::inspector::Inspector;
 use quorumscope_model::ui::{Panel, Target};
 use yew::prelude::*;
 

@@ -2,7 +2,7 @@
 
 use crate::features::Feature;
 use quorumscope_model::state::Controller;
-use quorumscope_model::state::links::Links;
+use quorumscope_model::state::features::links::Links;
 
 pub(super) struct Entry;
 

@@ -17,7 +17,7 @@ use quorumscope_model::edit::next_step::{NextStep, Promise};
 use quorumscope_model::edit::variation::Variation;
 use quorumscope_model::narration::verdict::Tone;
 use quorumscope_model::state::Controller;
-use quorumscope_model::state::outcome::Explaining;
+use quorumscope_model::state::features::outcome::Explaining;
 use quorumscope_model::ui::{PageRegion, Part};
 use quorumscope_model::view::Explanation;
 use std::rc::Rc;

@@ -2,7 +2,7 @@
 
 use crate::features::Feature;
 use quorumscope_model::state::Controller;
-use quorumscope_model::state::tally::Tallies;
+use quorumscope_model::state::features::tally::Tallies;
 
 pub(super) struct Entry;
 

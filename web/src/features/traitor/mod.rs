@@ -10,7 +10,7 @@ use quorumscope_model::action::{Action, Change};
 use quorumscope_model::narration::puppet::{describe_search, question};
 use quorumscope_model::run::intercepted::{actions, first};
 use quorumscope_model::state::Controller;
-use quorumscope_model::state::adversary::Adversary;
+use quorumscope_model::state::features::adversary::Adversary;
 use std::rc::Rc;
 use web_sys::HtmlElement;
 use yew::prelude::*;

@@ -53,7 +53,7 @@ impl State {
             return None;
         }
         let track = &self.track;
-        let (now, reported) = (track.session.now(), track.captioner.action_time());
+        let (now, reported) = (track.session.now(), track.features.captions.action_time());
         let over = track.present.ended || track.steady_since().is_some_and(|since| now >= since);
         let start_or_end = now == Time::ZERO || over;
         let text = track.session.reader().with_world(|world| {
@@ -97,7 +97,7 @@ impl State {
         }
         let now = self.track.session.now();
         let begins = scenario.script.last()?.at;
-        let recent = now == begins || self.track.captioner.action_time() == Some(begins);
+        let recent = now == begins || self.track.features.captions.action_time() == Some(begins);
         Some(Harmless {
             explanation: Rc::clone(&finding.text),
             recent: recent && now >= begins,

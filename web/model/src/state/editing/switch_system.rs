@@ -69,8 +69,9 @@ impl State {
         ) {
             self.ui.side.panel = Panel::Overview;
         }
-        (self.ui.comparison, self.comparison, self.third_run) = (None, None, None);
-        self.set_shared_clock(Default::default());
+        self.ui.comparison = None;
+        self.compared.clear();
+        self.update_min_end();
         (self.ui.timeline.loop_range, self.ui.tools.partitioning) = ((None, None), false);
         self.playback
             .apply(Command::RestorePace(Pace::Steady, self.playback.rate()));

@@ -154,7 +154,7 @@ impl State {
     fn is_caption_result(&self) -> bool {
         let view = &self.view;
         let is_coming = self.may_jump()
-            || self.track.is_explaining()
+            || self.track.features.outcomes.is_working()
             || view.can_explain() && self.needs_outcome() && !self.is_outcome_costly();
         let is_told = is_coming || view.explanation.is_some() || view.ui.place.study.is_some();
         view.is_over() && !view.clock.playing && !is_told
@@ -172,13 +172,8 @@ impl State {
 
     /// Describes the violations since the last announcement.
     fn new_violations(&mut self) -> String {
-        let violations = &self.view.violations;
-        let unannounced = violations.get(self.track.announced_violations..);
-        let texts = unannounced.unwrap_or_default().iter();
-        let texts: Vec<String> = texts
-            .map(|violation| spoken_text(&violation.line))
-            .collect();
-        self.track.announced_violations = violations.len();
+        let new = self.track.features.captions.take_new_violations();
+        let texts: Vec<String> = new.iter().map(|it| spoken_text(&it.line)).collect();
         texts.join(" ")
     }
 }

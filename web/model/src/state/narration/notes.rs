@@ -70,6 +70,6 @@ impl State {
     /// The end of a lesson's second run, or of the later of two comparison runs.
     fn other_runs_end(&self) -> Time {
         self.lesson_limits()
-            .map_or(self.shared_clock.end, |it| it.end)
+            .map_or(self.compared.clock().end, |it| it.end)
     }
 }

@@ -4,7 +4,7 @@ use super::*;
 use crate::action::UiAction;
 use crate::scene::stage::legibility::text_problems;
 use crate::scene::{Ink, Mark, Seg};
-use crate::state::comparison::aligned::{Alignment, scene};
+use crate::state::features::comparison::aligned::{Alignment, scene};
 use crate::ui::Panel;
 use quorumscope_core::systems::ALL;
 

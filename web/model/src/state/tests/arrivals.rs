@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::action::{Navigation, UiAction};
-use crate::state::charts::Charts;
+use crate::state::features::charts::Charts;
 use crate::study::{CourseAction, CoursePage, Phase, Section};
 use crate::ui::BottomPanel;
 use quorumscope_core::analysis::chart::Source;

@@ -5,7 +5,7 @@ use crate::action::{Navigation, UiAction};
 use crate::edit::placement::{Measured, Placement, Trial};
 use crate::scene::stage::draw_stage;
 use crate::scene::{Ink, Mark, Scene};
-use crate::state::diagram;
+use crate::state::features::diagram;
 use crate::ui::BottomPanel;
 use crate::view::critical_path::PathPanel;
 use quorumscope_core::engine::base::time::Span;

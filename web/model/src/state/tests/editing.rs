@@ -66,7 +66,7 @@ fn the_comparison_run_follows_the_clock_and_the_faults() {
         ("raft", 1)
     );
     assert_eq!(
-        page.state.comparison.as_ref().unwrap().session.now(),
+        page.state.compared.second().unwrap().session.now(),
         page.now()
     );
 }

@@ -170,7 +170,7 @@ fn every_system_has_the_outcome_of_the_command_line_however_slow_the_page() {
 fn the_replays_are_spread_over_frames() {
     let mut page = Page::open_in(&Browser::slow(), "?n=4&f=2&autoplay=0");
     page.act(Navigation::End);
-    while page.state.track.explanation.is_none() {
+    while !page.state.track.features.outcomes.is_working() {
         page.frame();
     }
     page.frame();

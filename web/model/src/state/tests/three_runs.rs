@@ -78,7 +78,7 @@ fn playback_shows_one_instant_and_lasts_until_the_slowest_has_answered() {
     while page.state.playback.is_playing() {
         page.frame();
         let now = page.state.track.session.now();
-        let mut others = page.state.compared_runs();
+        let mut others = page.state.compared.iter();
         assert!(others.all(|it| it.session.now() == now || it.present.ended));
     }
     page.settle();

@@ -4,7 +4,7 @@ use super::*;
 use crate::action::Navigation;
 use crate::run::marks::TickKind;
 use crate::scene::{Ink, Mark};
-use crate::state::diagram;
+use crate::state::features::diagram;
 use crate::ui::BottomPanel;
 use quorumscope_core::engine::trace::EventKind;
 use quorumscope_core::systems::presets;

@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::state::Signal;
-use crate::state::diagram::Diagram;
+use crate::state::features::diagram::Diagram;
 use crate::ui::BottomPanel;
 
 /// Answers a step, or solves its goal, and lets its run come to rest.

@@ -1,16 +1,17 @@
 //! Links and the address: follows a new address, writes the current one, and checks that a shared
 //! run ends with the trace hash that its link carries.
 
-use super::history::Bookmarks;
-use super::speed::Baseline;
-use super::workspace::Owner;
-use super::{Controller, Effect, Signal, State, settings};
 use crate::action::{Action, Change, External, Navigation};
-use crate::address::{self, RequestedRun, options::options};
+use crate::address::{self, RequestedRun, RunFingerprint, options::options};
 use crate::run::trail::Trail;
-use crate::state::comparison::paired_variation;
+use crate::state::features::comparison::paired_variation;
+use crate::state::history::Bookmarks;
+use crate::state::speed::Baseline;
+use crate::state::workspace::Owner;
+use crate::state::{Controller, Effect, Signal, State, settings};
 use crate::study::{CourseAction, Section};
 use crate::ui::{LANGUAGE_KEY, LANGUAGES, Notice, PageRegion, Panel};
+use quorumscope_core::analysis::forecast::Forecast;
 use quorumscope_core::analysis::preset::Preset;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::engine::trace::event_log::EventLog;
@@ -19,6 +20,42 @@ use quorumscope_core::systems::{self, presets};
 use quorumscope_core::t;
 use std::cell::RefCell;
 use std::rc::Rc;
+
+/// The link of a run, and the estimate of its size.
+#[derive(Default)]
+pub(crate) struct RunLink {
+    fragment: Rc<str>,
+    /// Whether the fragment includes the final trace hash.
+    has_hash: bool,
+    /// The trace hash in the link that was opened, until it is compared with this run's.
+    expected: Option<RunFingerprint>,
+    is_confirmed: bool,
+    forecast: Option<(Forecast, bool)>,
+    /// Whether that is still the estimate for an earlier scenario.
+    needs_forecast: bool,
+}
+
+impl RunLink {
+    /// The fragment that opens the run; empty if the run is too long for one.
+    pub(crate) fn fragment(&self) -> Rc<str> {
+        Rc::clone(&self.fragment)
+    }
+
+    /// Whether the run has ended with the trace hash of the link that opened it.
+    pub(crate) const fn is_confirmed(&self) -> bool {
+        self.is_confirmed
+    }
+
+    /// How large the run is going to be, and whether there is memory for it.
+    pub(crate) const fn forecast(&self) -> Option<(Forecast, bool)> {
+        self.forecast
+    }
+
+    pub(super) fn on_run_changed(&mut self) {
+        self.expected = None;
+        self.is_confirmed = false;
+    }
+}
 
 /// Keeps the run, its share link and the browser's URL in sync.
 pub struct Links;
@@ -68,10 +105,13 @@ impl Controller for Links {
             Signal::Refreshing => {
                 // The estimate takes trial runs, which are needless if simulating ahead finds the end.
                 let track = &mut state.track;
-                if !track.session.is_precomputing() && std::mem::take(&mut track.needs_forecast) {
-                    track.forecast = track.session.forecast();
+                if !track.session.is_precomputing()
+                    && std::mem::take(&mut track.features.link.needs_forecast)
+                {
+                    track.features.link.forecast = track.session.forecast();
                 }
-                if !state.track.link_has_hash && state.track.session.final_hash().is_some() {
+                if !state.track.features.link.has_hash && state.track.session.final_hash().is_some()
+                {
                     state.verify_trace();
                     state.write_link();
                 }
@@ -110,7 +150,7 @@ impl State {
             settings::note_preset(self, preset.name);
         }
         self.apply_opening_speed();
-        self.track.needs_forecast = true;
+        self.track.features.link.needs_forecast = true;
         self.write_link();
         self.fetch_in_background(Vec::from_iter(systems::unseen(
             self.track.scenario.spec.name,
@@ -118,7 +158,7 @@ impl State {
     }
 
     /// Restores the view of a link whose run is on the stage, at its moment.
-    pub(super) fn restore_view(&mut self, requested: &RequestedRun) {
+    pub(crate) fn restore_view(&mut self, requested: &RequestedRun) {
         let view = &requested.view;
         view.set_pacing(&mut self.playback);
         if let Some((rest, _)) = view.rest.zip(view.moment) {
@@ -142,7 +182,11 @@ impl State {
             sentences.splice(..0, self.notice.as_ref().map(|it| it.text.clone()));
             self.notice.get_or_insert_default().text = sentences.join(" ");
         }
-        self.track.expected.clone_from(&requested.fingerprint);
+        self.track
+            .features
+            .link
+            .expected
+            .clone_from(&requested.fingerprint);
         self.verify_trace();
     }
 
@@ -203,7 +247,7 @@ impl State {
                 if is_return
                     && !is_typed
                     && find_in(&address).is_none()
-                    && self.track.link.is_empty()
+                    && self.track.features.link.fragment.is_empty()
                 {
                     requested.scenario = Scenario::clone(&self.track.scenario);
                 }
@@ -214,7 +258,7 @@ impl State {
     }
 
     /// Opens the page of the course that a link names, in place of the current history entry.
-    pub(super) fn follow_lesson(&mut self, link: Rc<str>) {
+    pub(crate) fn follow_lesson(&mut self, link: Rc<str>) {
         self.hold_address();
         self.delegate(Change::Study(CourseAction::Follow(link)).into());
     }
@@ -244,11 +288,11 @@ impl State {
         let Some(end) = self.track.session.final_hash() else {
             return;
         };
-        let Some(expected) = self.track.expected.take() else {
+        let Some(expected) = self.track.features.link.expected.take() else {
             return;
         };
-        self.track.matches_link = address::hash_prefix(end) == expected.name;
-        if self.track.matches_link {
+        self.track.features.link.is_confirmed = address::hash_prefix(end) == expected.name;
+        if self.track.features.link.is_confirmed {
             return;
         }
         let reader = self.track.session.reader();
@@ -277,11 +321,11 @@ impl State {
         let end = session
             .final_hash()
             .map(|end| (end, session.reader().event_log(trail)));
-        self.track.link_has_hash = end.is_some();
+        self.track.features.link.has_hash = end.is_some();
         let link = address::link(&self.track.scenario, end);
-        if link.is_err() && !self.track.link.is_empty() {
+        if link.is_err() && !self.track.features.link.fragment.is_empty() {
             self.notice = Some(Notice::info(t!("This run no longer fits in a link, so the URL will not restore it. Save it as a file.").into()));
         }
-        self.track.link = link.unwrap_or_default().into();
+        self.track.features.link.fragment = link.unwrap_or_default().into();
     }
 }

@@ -1,7 +1,7 @@
 //! Loads what counts and draws the tally, for the systems that vote.
 
-use super::{Controller, State};
 use crate::hooks;
+use crate::state::{Controller, State};
 
 /// Enables the tally on the stage.
 pub struct Tallies;
@@ -9,7 +9,7 @@ pub struct Tallies;
 impl Controller for Tallies {
     fn start(&self, state: &mut State) {
         hooks::install_tally();
-        state.invalidate_comparisons();
+        state.compared.invalidate();
     }
 }
 

@@ -1,8 +1,8 @@
 //! Chooses the response whose critical path is shown, and runs the trials of regions.
 
-use super::{Controller, Signal, State};
 use crate::edit::placement::{Placement, placement};
 use crate::scene::overlay::Overlay;
+use crate::state::{Controller, Signal, State};
 use crate::ui::{BottomPanel, Target};
 use crate::view::critical_path::{PathPanel, Response};
 use quorumscope_core::analysis::outcome::slices::{Sliced, advance};
@@ -25,11 +25,26 @@ pub(crate) struct PathState {
     /// The path, and the wall time since which it is shown.
     shown: Option<(Rc<CriticalPath>, f64)>,
     /// The same path, for the pictures.
-    pub(super) overlay: Option<Rc<dyn Overlay>>,
+    overlay: Option<Rc<dyn Overlay>>,
     trials: Option<Sliced<'static, Option<Placement>>>,
     placement: Option<Rc<Placement>>,
     /// Whether the view still lacks the results of the trials.
-    pub(super) is_measuring: bool,
+    is_measuring: bool,
+    panel: Option<Rc<PathPanel>>,
+}
+
+impl PathState {
+    pub(crate) fn panel(&self) -> Option<Rc<PathPanel>> {
+        self.panel.clone()
+    }
+
+    pub(crate) fn overlay(&self) -> Option<&(dyn Overlay + 'static)> {
+        self.overlay.as_deref()
+    }
+
+    pub(super) const fn is_measuring(&self) -> bool {
+        self.is_measuring
+    }
 }
 
 /// Keeps the panel "Where the time goes" up to date.
@@ -38,7 +53,7 @@ pub struct CriticalPaths;
 impl Controller for CriticalPaths {
     fn on(&self, state: &mut State, signal: Signal<'_>) {
         match signal {
-            Signal::Refreshing => state.derived.path = refresh(state).map(Rc::new),
+            Signal::Refreshing => state.track.features.path.panel = refresh(state).map(Rc::new),
             Signal::Advanced => run_trials(state),
             _ => {}
         }
@@ -46,7 +61,7 @@ impl Controller for CriticalPaths {
 }
 
 fn run_trials(state: &mut State) {
-    let (stop, kept) = (state.background_deadline(), &mut state.track.path);
+    let (stop, kept) = (state.background_deadline(), &mut state.track.features.path);
     while let Some(trials) = &mut kept.trials {
         if let Poll::Ready(found) = advance(trials) {
             (kept.trials, kept.placement) = (None, found.map(Rc::new));
@@ -62,17 +77,17 @@ fn refresh(state: &mut State) -> Option<PathPanel> {
     let is_secret =
         ui.mode.hides_faults || ui.selection.viewpoint.is_some() || ui.withholds_chart();
     if ui.bottom.panel != BottomPanel::Path || is_secret {
-        track.path = PathState::default();
+        track.features.path = PathState::default();
         return None;
     }
-    let kept = &mut track.path;
+    let kept = &mut track.features.path;
     if !(kept.scenario.as_ref()).is_some_and(|it| Rc::ptr_eq(it, &track.scenario)) {
         (kept.scenario, kept.shown) = (Some(Rc::clone(&track.scenario)), None);
         kept.trials = Some(Box::pin(placement(Rc::clone(&track.scenario))));
     }
     kept.is_measuring = kept.trials.is_some();
     let panel = (track.session.reader()).with_world(|world| panel(state, world));
-    let (kept, path) = (&mut state.track.path, panel.path.clone().ok());
+    let (kept, path) = (&mut state.track.features.path, panel.path.clone().ok());
     if kept.shown.as_ref().map(|it| it.0.op) != path.as_ref().map(|it| it.op) {
         kept.shown = path.clone().map(|it| (it, state.environment.now_ms()));
     }
@@ -102,7 +117,7 @@ fn responses<'a>(
 }
 
 fn panel(state: &State, world: &dyn World) -> PathPanel {
-    let (kept, now) = (&state.track.path, state.track.session.now());
+    let (kept, now) = (&state.track.features.path, state.track.session.now());
     let all = responses(state, world);
     let wanted = match &kept.shown {
         Some((path, since))

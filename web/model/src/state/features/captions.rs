@@ -8,10 +8,12 @@ use crate::narration::narrator::{Line, Narrator, Tone};
 use crate::playback::{Command, Wait};
 use crate::state::{Controller, Signal, State};
 use crate::ui::{Level, Part};
+use crate::view::Harmless;
 use crate::visibility::Fact;
 use quorumscope_core::engine::base::time::{Span, Time};
 use quorumscope_core::engine::trace::Event;
 use quorumscope_core::engine::trace::event_log::EventLog;
+use std::rc::Rc;
 
 /// How many of the latest narration lines are candidates for the caption of a paused run.
 const RECENT_LINES: usize = 8;
@@ -29,16 +31,19 @@ impl Controller for Captions {
     fn on(&self, state: &mut State, signal: Signal<'_>) {
         match signal {
             Signal::Painting if state.playback.is_playing() => {
-                let (shown, now) = (&state.track.captioner.playing, state.track.session.now());
+                let (shown, now) = (
+                    &state.track.features.captions.playing,
+                    state.track.session.now(),
+                );
                 if shown.as_ref().is_none_or(|it| !it.during.contains(&now)) {
                     // The caption and the phase change in the same frame as the stage.
                     state.rendered_at = f64::NEG_INFINITY;
                 }
             }
             Signal::Refreshing => {
-                state.derived.violations = state.update_caption().into();
-                state.derived.harmless = state.no_effect_caption();
-                state.derived.conclusion = state.conclusion();
+                state.track.features.captions.violations = state.update_caption().into();
+                state.track.features.captions.harmless = state.no_effect_caption();
+                state.track.features.captions.conclusion = state.conclusion();
             }
             _ => {}
         }
@@ -51,11 +56,42 @@ pub(crate) struct Captioner {
     steps: Steps,
     playing: Option<Caption>,
     paused: Option<Line>,
+    /// The outcome, which replaces the caption at the end.
+    conclusion: Option<Line>,
+    harmless: Option<Harmless>,
+    violations: Rc<[Violation]>,
+    /// How many of them were announced to screen readers.
+    announced: usize,
 }
 
 impl Captioner {
-    /// The current caption.
-    pub(crate) fn line(&self) -> Option<&Line> {
+    /// The text below the stage.
+    pub(crate) fn shown(&self) -> Option<Rc<Line>> {
+        self.conclusion
+            .as_ref()
+            .or(self.line())
+            .cloned()
+            .map(Rc::new)
+    }
+
+    /// Why a fault had no effect, if it had none.
+    pub(crate) fn harmless(&self) -> Option<Harmless> {
+        self.harmless.clone()
+    }
+
+    /// The first violation of each property so far.
+    pub(crate) fn violations(&self) -> Rc<[Violation]> {
+        Rc::clone(&self.violations)
+    }
+
+    /// Those that have come since the last call.
+    pub(crate) fn take_new_violations(&mut self) -> &[Violation] {
+        let announced = std::mem::replace(&mut self.announced, self.violations.len());
+        self.violations.get(announced..).unwrap_or_default()
+    }
+
+    /// The caption of the present instant.
+    fn line(&self) -> Option<&Line> {
         (self.playing.as_ref().map(|it| &it.line)).or(self.paused.as_ref())
     }
 
@@ -73,7 +109,7 @@ impl State {
             visibility: self.ui.visibility(),
             dwell: Span((DWELL_MS * self.playback.speed()) as u64),
         };
-        let mut captioner = std::mem::take(&mut self.track.captioner);
+        let mut captioner = std::mem::take(&mut self.track.features.captions);
         let previous = captioner.playing.take();
         let violated = self.track.session.reader().with_world(|world| {
             let (narrator, track) = (self.narrator(world.event_log()), &self.track);
@@ -93,7 +129,7 @@ impl State {
             }
             violated
         });
-        self.track.captioner = captioner;
+        self.track.features.captions = captioner;
         self.wait_for_caption(previous.as_ref());
         violated
     }
@@ -125,7 +161,7 @@ impl State {
             || self.ui.mode.hidden.contains(&Part::Caption)
             || self.lesson_limits().is_some_and(|it| it.halt.is_some());
         let wait = self.playback.wait();
-        let caption = match &self.track.captioner.playing {
+        let caption = match &self.track.features.captions.playing {
             Some(caption) if !is_paced => caption,
             _ => return self.playback.apply(Command::WaitFor(None)),
         };

@@ -1,8 +1,8 @@
 //! Loads what finds and draws conflicting values, violations and partitions, for the runs that can have them.
 
-use super::{Controller, State};
 use crate::hooks;
 use crate::run::present::Present;
+use crate::state::{Controller, State};
 use quorumscope_core::engine::fault::Family;
 use quorumscope_core::engine::scenario::Scenario;
 
@@ -12,7 +12,7 @@ pub struct Conflicts;
 impl Controller for Conflicts {
     fn start(&self, state: &mut State) {
         hooks::install_conflicts();
-        state.invalidate_comparisons();
+        state.compared.invalidate();
     }
 }
 

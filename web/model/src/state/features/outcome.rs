@@ -1,11 +1,10 @@
 //! Computes the run's outcome and its deciding event, and announces the result.
 
-use super::track::{Explained, Found};
-use super::{Controller, Signal, State, settings};
 use crate::edit::next_step::next_step;
+use crate::state::{Controller, Signal, State, settings};
 use crate::view::{Explanation, ReasonMode};
-use quorumscope_core::analysis::outcome;
-use quorumscope_core::analysis::outcome::slices::advance;
+use quorumscope_core::analysis::outcome::slices::{Sliced, advance};
+use quorumscope_core::analysis::outcome::{self, OutcomeKind};
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::t;
@@ -15,25 +14,124 @@ use std::task::Poll;
 /// An outcome replays the run, so a longer run gets one only on request.
 const MAX_UNASKED_EVENTS: u64 = 1_000_000;
 
+/// What replays find: an explanation, and the time of the deciding event if that was asked for.
+type Found = (Option<Rc<Explanation>>, Option<Time>);
+
+/// The explanation of an outcome, which is worked out over several frames.
+#[derive(Default)]
+struct Explained {
+    /// The severity and the time of the violation that it is for, if any.
+    violation: Option<(u8, Time)>,
+    /// The replays, until they are done.
+    work: Option<Sliced<'static, Found>>,
+    result: Option<Rc<Explanation>>,
+    deciding_event: Option<Time>,
+    /// Whether a view has been built since the result last changed.
+    is_seen: bool,
+}
+
+/// The event that decides a run.
+#[derive(Clone, Copy)]
+pub(crate) struct DecidingEvent {
+    pub(crate) at: Time,
+    pub(crate) is_violation: bool,
+}
+
+/// The outcomes that are known or being worked out.
+#[derive(Default)]
+pub(crate) struct Outcomes {
+    /// That at the present instant.
+    present: Option<Explained>,
+    /// That at the deciding event, once its search has begun.
+    deciding: Option<Explained>,
+    /// That of each of the runs that stand side by side, with its scenario.
+    compared: Vec<(Rc<Scenario>, Explained)>,
+    shown: Option<Rc<Explanation>>,
+    shown_compared: [Option<Rc<Explanation>>; 3],
+}
+
+impl Outcomes {
+    /// The explanation of the main run alone, if one is due.
+    pub(crate) fn shown(&self) -> Option<Rc<Explanation>> {
+        self.shown.clone()
+    }
+
+    /// Those of the runs that stand side by side.
+    pub(crate) fn shown_compared(&self) -> [Option<Rc<Explanation>>; 3] {
+        self.shown_compared.clone()
+    }
+
+    /// The deciding event, once it is found.
+    pub(crate) fn deciding_event(&self) -> Option<DecidingEvent> {
+        let search = self.deciding.as_ref()?;
+        Some(DecidingEvent {
+            at: search.deciding_event?,
+            is_violation: search.result.as_ref()?.outcome.kind() == OutcomeKind::Violated,
+        })
+    }
+
+    /// Whether the search for it has begun.
+    pub(crate) const fn has_search(&self) -> bool {
+        self.deciding.is_some()
+    }
+
+    /// Whether that search has found the event, or has ended without one.
+    pub(crate) fn is_search_over(&self) -> bool {
+        self.deciding.as_ref().is_some_and(Explained::is_known)
+    }
+
+    pub(crate) fn forget_search(&mut self) {
+        self.deciding = None;
+    }
+
+    /// Whether any replays are unfinished.
+    pub(crate) fn is_working(&self) -> bool {
+        self.all().any(|it| it.work.is_some())
+    }
+
+    /// Whether the view has each verdict, even if it still lacks a next step.
+    pub(crate) fn are_final(&self) -> bool {
+        self.all().all(|it| it.is_seen && it.is_known())
+    }
+
+    pub(super) fn has_news(&self) -> bool {
+        self.all().any(|it| !it.is_seen)
+    }
+
+    fn all(&self) -> impl Iterator<Item = &Explained> {
+        let compared = self.compared.iter().map(|(_, it)| it);
+        self.present.iter().chain(&self.deciding).chain(compared)
+    }
+
+    fn of_main_run(&mut self) -> impl Iterator<Item = &mut Explained> {
+        self.present.iter_mut().chain(&mut self.deciding)
+    }
+}
+
 /// Explains the outcome.
 pub struct Explaining;
 
 impl Controller for Explaining {
     fn on(&self, state: &mut State, signal: Signal<'_>) {
         match signal {
-            Signal::RunChanged => state.track.explanation = None,
+            Signal::RunChanged => state.track.features.outcomes.present = None,
             Signal::Advanced if !state.paints_first && !settings::is_searching(state) => {
                 state.continue_explaining();
                 state.settle_rest();
             }
             Signal::Refreshing => {
                 state.seek_deciding_event();
-                state.derived.explanation =
+                state.track.features.outcomes.shown =
                     state.explain_rest().or_else(|| state.explain_outcome());
                 state.explain_compared();
                 state.announce_result();
-                state.explanations().for_each(|it| it.is_seen = true);
-                for (_, it) in &mut state.track.compared {
+                state
+                    .track
+                    .features
+                    .outcomes
+                    .of_main_run()
+                    .for_each(|it| it.is_seen = true);
+                for (_, it) in &mut state.track.features.outcomes.compared {
                     it.is_seen = true;
                 }
             }
@@ -72,6 +170,10 @@ async fn add_next_step(
 }
 
 impl Explained {
+    const fn is_known(&self) -> bool {
+        self.result.is_some() || self.work.is_none()
+    }
+
     /// Does slices of the replays while `has_time` allows, and at least one. With a `scenario`, it
     /// then looks for the next step.
     fn work_on(&mut self, scenario: Option<&Rc<Scenario>>, has_time: &dyn Fn() -> bool) {
@@ -110,7 +212,7 @@ impl State {
     }
 
     /// Whether the outcome is explained only on request.
-    pub(super) fn is_outcome_costly(&self) -> bool {
+    pub(crate) fn is_outcome_costly(&self) -> bool {
         let present = &self.track.present;
         // One step of a user's program can take longer than a frame.
         present.events > MAX_UNASKED_EVENTS
@@ -120,7 +222,7 @@ impl State {
     /// Announces the bound, the verdict and the reason once the run stands still. A lesson has its
     /// own reply.
     fn announce_result(&mut self) {
-        let Some(explanation) = &self.derived.explanation else {
+        let Some(explanation) = &self.track.features.outcomes.shown else {
             return self.narration.announcer.forget_result();
         };
         if !self.playback.is_playing() && !self.may_jump() && self.ui.place.study.is_none() {
@@ -155,7 +257,9 @@ impl State {
         let is_over = present.ended || is_steady;
         let is_asked = ui.bottom.reason == ReasonMode::Asked;
         if track
-            .explanation
+            .features
+            .outcomes
+            .present
             .as_ref()
             .is_none_or(|it| it.violation != violation)
         {
@@ -166,19 +270,27 @@ impl State {
             }
             // Playback ends where only repeats are left, but the outcome is that at the time limit.
             let at = if is_over { Time::NEVER } else { present.now };
-            self.track.explanation = Some(Explained {
+            self.track.features.outcomes.present = Some(Explained {
                 violation,
                 work: Some(Box::pin(explain(Rc::clone(&track.scenario), at))),
                 ..Explained::default()
             });
             self.continue_explaining();
         }
-        self.track.explanation.as_ref()?.result.clone()
+        self.track
+            .features
+            .outcomes
+            .present
+            .as_ref()?
+            .result
+            .clone()
     }
 
     /// Side by side, works out the outcome of each run once the main one is over.
     fn explain_compared(&mut self) {
-        let mut known = std::mem::take(&mut self.track.compared);
+        let own = &mut self.track.features.outcomes;
+        let mut known = std::mem::take(&mut own.compared);
+        own.shown_compared = Default::default();
         let (track, ui) = (&self.track, &self.ui);
         let is_over = track.present.ended
             || track
@@ -186,10 +298,10 @@ impl State {
                 .is_some_and(|at| track.present.now >= at);
         let is_hidden =
             ui.selection.viewpoint.is_some() || ui.mode.hides_faults || ui.hides_future();
-        if self.comparison.is_none() || !is_over || is_hidden || self.is_outcome_costly() {
+        if self.compared.second().is_none() || !is_over || is_hidden || self.is_outcome_costly() {
             return;
         }
-        let others = self.comparison.iter().chain(&self.third_run);
+        let others = self.compared.iter();
         let runs = std::iter::once((&self.track.scenario, &self.track.present))
             .chain(others.map(|it| (&it.scenario, &it.present)));
         for (index, (scenario, present)) in runs.enumerate() {
@@ -210,8 +322,12 @@ impl State {
                     ..Explained::default()
                 },
             };
-            self.derived.compared_outcomes[index].clone_from(&explained.result);
-            self.track.compared.push((Rc::clone(scenario), explained));
+            self.track.features.outcomes.shown_compared[index].clone_from(&explained.result);
+            self.track
+                .features
+                .outcomes
+                .compared
+                .push((Rc::clone(scenario), explained));
         }
     }
 
@@ -220,13 +336,17 @@ impl State {
         if self.needs_deciding_event()
             && let Some(rest) = self.playback.rest()
         {
-            self.track.deciding.get_or_insert_with(|| Explained {
-                work: Some(Box::pin(find_deciding_event(
-                    Rc::clone(&self.track.scenario),
-                    rest.action(),
-                ))),
-                ..Explained::default()
-            });
+            self.track
+                .features
+                .outcomes
+                .deciding
+                .get_or_insert_with(|| Explained {
+                    work: Some(Box::pin(find_deciding_event(
+                        Rc::clone(&self.track.scenario),
+                        rest.action(),
+                    ))),
+                    ..Explained::default()
+                });
         }
     }
 
@@ -236,20 +356,24 @@ impl State {
         if !is_shown {
             return None;
         }
-        self.track.deciding.as_ref()?.result.clone()
-    }
-
-    fn explanations(&mut self) -> impl Iterator<Item = &mut Explained> {
-        let search = &mut self.track.deciding;
-        self.track.explanation.iter_mut().chain(search)
+        self.track
+            .features
+            .outcomes
+            .deciding
+            .as_ref()?
+            .result
+            .clone()
     }
 
     /// Gives the replays their share of a frame.
     fn continue_explaining(&mut self) {
         let (stop, scenario) = (self.background_deadline(), Rc::clone(&self.track.scenario));
-        self.explanations()
+        self.track
+            .features
+            .outcomes
+            .of_main_run()
             .for_each(|it| it.work_on(Some(&scenario), &|| !stop.passed()));
-        for (_, it) in &mut self.track.compared {
+        for (_, it) in &mut self.track.features.outcomes.compared {
             it.work_on(None, &|| !stop.passed());
         }
     }

@@ -2,9 +2,7 @@
 
 pub mod aligned;
 
-use super::environment::Deadline;
-use super::fields::SharedClock;
-use super::{Controller, Signal, State};
+use super::charts::OpenChart;
 use crate::action::UiAction;
 use crate::edit::variation::{Variation, VariedScenario, apply_variation, title};
 use crate::run::board::ActiveNodes;
@@ -16,10 +14,11 @@ use crate::run::session::Session;
 use crate::run::session::hops::message_delays;
 use crate::scene::Scene;
 use crate::scene::spacetime::{Sources, spacetime};
+use crate::state::environment::Deadline;
+use crate::state::{Controller, Signal, State};
 use crate::study::Shared;
 use crate::ui::Target;
 use crate::view::{ComparisonRun, Ui};
-use quorumscope_core::analysis::chart::{Pick, Plot, Source};
 use quorumscope_core::analysis::preset::Preset;
 use quorumscope_core::engine::base::problem::Problem;
 use quorumscope_core::engine::base::time::{Span, Time};
@@ -30,20 +29,88 @@ use quorumscope_core::systems;
 use quorumscope_core::systems::comparison::{paired_with, short_title};
 use std::rc::Rc;
 
+/// With three runs, the other two prolong the playback, and keep it from skipping their events.
+#[derive(Clone, Copy, Default)]
+pub(crate) struct SharedClock {
+    /// When the later of them ends.
+    pub(crate) end: Time,
+    /// Their next event before that.
+    pub(crate) due: Option<Time>,
+    /// Whether one of them has messages in flight.
+    pub(crate) has_traffic: bool,
+}
+
+/// The runs beside the main one.
+#[derive(Default)]
+pub struct ComparedRuns {
+    /// The second run, and then the third.
+    runs: Vec<Comparison>,
+    /// Their view models. The controller makes them, so that the code for their titles loads with it.
+    views: Vec<ComparisonRun>,
+    clock: SharedClock,
+    /// Whether the controller has loaded.
+    is_loaded: bool,
+}
+
+impl ComparedRuns {
+    /// All of them, in order.
+    pub fn iter(&self) -> impl Iterator<Item = &Comparison> {
+        self.runs.iter()
+    }
+
+    /// The run next to the main one.
+    pub(crate) fn second(&self) -> Option<&Comparison> {
+        self.runs.first()
+    }
+
+    /// The same, for drawing it.
+    pub fn second_mut(&mut self) -> Option<&mut Comparison> {
+        self.runs.first_mut()
+    }
+
+    /// The view model of the run with this index. The plot is added here, so that the order of the
+    /// controllers does not matter.
+    pub(crate) fn view(&self, index: usize) -> Option<ComparisonRun> {
+        Some(ComparisonRun {
+            plot: self.runs.get(index)?.chart.plot(),
+            ..self.views.get(index)?.clone()
+        })
+    }
+
+    /// What they ask of playback.
+    pub(crate) const fn clock(&self) -> SharedClock {
+        self.clock
+    }
+
+    /// Closes them.
+    pub(crate) fn clear(&mut self) {
+        *self = Self {
+            is_loaded: self.is_loaded,
+            ..Self::default()
+        };
+    }
+
+    /// Makes the next frame describe the present instant of each anew.
+    pub(crate) fn invalidate(&mut self) {
+        for run in &mut self.runs {
+            run.present_version = None;
+        }
+    }
+}
+
 /// Keeps the comparison runs at the instant of the main run.
 pub struct Comparing;
 
 impl Controller for Comparing {
     fn start(&self, state: &mut State) {
-        state.loading.can_compare = true;
+        state.compared.is_loaded = true;
     }
 
     fn on(&self, state: &mut State, signal: Signal<'_>) {
         match signal {
             Signal::Advanced if state.has_comparison() => state.sync_comparison(),
             Signal::Refreshing => {
-                state.derived.comparison = state.comparison.as_ref().map(Comparison::view);
-                state.derived.third_run = state.third_run.as_ref().map(Comparison::view);
+                state.compared.views = state.compared.iter().map(Comparison::view).collect();
             }
             _ => {}
         }
@@ -62,15 +129,12 @@ enum Origin {
     Lesson(Shared<Scenario>, Rc<str>),
 }
 
-/// The cache key of a plot: chart name, event count and viewpoint.
-type PlotKey = (&'static str, u64, Pick);
-
 /// The comparison run.
 pub struct Comparison {
     origin: Origin,
     /// The main run's scenario, from which this one was derived.
     main_scenario: Rc<Scenario>,
-    pub(super) scenario: Rc<Scenario>,
+    pub(crate) scenario: Rc<Scenario>,
     omitted: Rc<[(usize, String)]>,
     adapted: Rc<[(usize, FaultInjection)]>,
     message_delays: [Option<usize>; 2],
@@ -83,8 +147,9 @@ pub struct Comparison {
     /// The highlighted node, event or message.
     pub focus: Focus,
     /// The open chart for this run.
-    pub plot: Option<(PlotKey, Rc<Plot>)>,
-    present_version: (u64, u64),
+    pub(super) chart: OpenChart,
+    /// The version of the session that `present` shows.
+    present_version: Option<(u64, u64)>,
     /// Whether [`Self::look_ahead`] has been called.
     has_looked_ahead: bool,
 }
@@ -104,7 +169,7 @@ impl Comparison {
             origin: origin.clone(),
             focus: Focus::default(),
             marks: Marks::default(),
-            plot: None,
+            chart: OpenChart::default(),
             message_delays: match origin {
                 Origin::Variation(_) => [&**first, &varied.scenario].map(message_delays),
                 Origin::Lesson(..) => [None; 2],
@@ -114,7 +179,7 @@ impl Comparison {
             omitted: varied.omitted.into(),
             adapted: varied.adapted.into(),
             present: Rc::new(session.present(Span::ZERO)),
-            present_version: session.version(),
+            present_version: Some(session.version()),
             has_looked_ahead: false,
             session,
         })
@@ -143,10 +208,10 @@ impl Comparison {
             true => self.session.continue_move(more),
             false => drop(self.session.advance(now, more)),
         }
-        if self.present_version != self.session.version()
+        if self.present_version != Some(self.session.version())
             || self.present.is_outdated(self.session.now())
         {
-            self.present_version = self.session.version();
+            self.present_version = Some(self.session.version());
             self.present = Rc::new((self.session).present_after(
                 &self.present,
                 recent,
@@ -204,27 +269,6 @@ impl Comparison {
         })
     }
 
-    /// Updates the plot of the named chart, if this system has that chart and it is not a sweep.
-    pub(crate) fn update_plot(&mut self, name: Option<&str>, reveal: bool) {
-        let mut charts = systems::charts_of(self.scenario.spec.name).iter();
-        let Some(chart) = charts.find(|chart| Some(chart.name) == name) else {
-            self.plot = None;
-            return;
-        };
-        let pick = Pick { node: None, reveal };
-        let key = (chart.name, self.present.progress(), pick);
-        if self.plot.as_ref().is_some_and(|(cached, _)| *cached == key) {
-            return;
-        }
-        let reader = self.session.reader();
-        let plot = match chart.plot {
-            Source::Run(plot) => Some(reader.with_world(plot)),
-            Source::Picked(plot) => Some(reader.with_world(|world| plot(world, pick))),
-            _ => None,
-        };
-        self.plot = plot.map(|plot| (key, Rc::new(plot)));
-    }
-
     /// Draws its space-time diagram, with the time axis of the first run's.
     pub fn diagram(&mut self, ui: &Ui, now: Time, size: (f32, f32)) -> Scene {
         let reader = self.session.reader();
@@ -248,15 +292,15 @@ impl Comparison {
         })
     }
 
-    /// The view model of this run.
-    pub(crate) fn view(&self) -> ComparisonRun {
+    /// The view model of this run, without its plot.
+    fn view(&self) -> ComparisonRun {
         ComparisonRun {
             title: match &self.origin {
                 Origin::Variation(Variation::System(_)) => short_title(self.scenario.spec).into(),
                 Origin::Variation(variation) => title(&self.main_scenario, variation),
                 Origin::Lesson(_, label) => label.to_string(),
             },
-            plot: self.plot.as_ref().map(|(_, plot)| Rc::clone(plot)),
+            plot: None,
             present: Rc::clone(&self.present),
             scenario: Rc::clone(&self.scenario),
             omitted: Rc::clone(&self.omitted),
@@ -287,13 +331,6 @@ pub(crate) fn paired_variation(preset: Option<&Preset>) -> Option<Variation> {
 }
 
 impl State {
-    /// Makes the next frame describe the present instant of each compared run anew.
-    pub(super) fn invalidate_comparisons(&mut self) {
-        for comparison in self.comparison.iter_mut().chain(&mut self.third_run) {
-            comparison.present_version = (u64::MAX, u64::MAX);
-        }
-    }
-
     /// After another run is opened, opens or closes the comparison that its preset defines.
     pub(crate) fn apply_preset_comparison(&mut self, previous: Option<&Preset>) {
         let previous = paired_variation(previous);
@@ -312,19 +349,22 @@ impl State {
             self.ui.comparison = None;
             self.load_then(absent, UiAction::Compare(Some(variation)).into());
         }
-        let [second, third] = self.origins();
-        let runs = [
-            (second, self.comparison.take()),
-            (third, self.third_run.take()),
-        ];
-        match runs.map(|(origin, run)| origin.map(|it| self.synced(&it, run)).transpose()) {
-            [Ok(second), Ok(third)] => (self.comparison, self.third_run) = (second, third),
-            [Err(problem), _] | [_, Err(problem)] => {
+        let mut existing = std::mem::take(&mut self.compared.runs).into_iter();
+        let origins = self.origins().into_iter().flatten();
+        match origins
+            .map(|it| self.synced(&it, existing.next()))
+            .collect()
+        {
+            Ok(runs) => self.compared.runs = runs,
+            Err(problem) => {
                 self.ui.comparison = None;
                 self.show_problem(&problem);
             }
         }
-        self.set_shared_clock(self.clock_of_others());
+        let clock = self.clock_of_others();
+        if std::mem::replace(&mut self.compared.clock, clock).end != clock.end {
+            self.update_min_end();
+        }
     }
 
     /// The run from this origin, advanced for one time slice. It continues `existing` if it can.
@@ -364,7 +404,10 @@ impl State {
 
     /// What the other runs ask of the playback; nothing unless there are three.
     fn clock_of_others(&self) -> SharedClock {
-        let runs = || self.compared_runs().filter(|_| self.has_three_runs());
+        if !self.has_three_runs() {
+            return SharedClock::default();
+        }
+        let runs = || self.compared.iter();
         let end = runs().map(Comparison::end).max().unwrap_or_default();
         let due = runs().filter_map(|it| it.session.due()).min();
         SharedClock {
@@ -393,9 +436,9 @@ impl State {
     /// Whether a comparison run has yet to catch up.
     pub(crate) fn comparison_lags(&self) -> bool {
         let wanted = self.ui.shown_comparison().is_some() || self.ui.second_run().is_some();
-        match &self.comparison {
-            Some(_) => !wanted || self.compared_runs().any(|it| it.lags(self.target_time(it))),
-            None => wanted && self.loading.can_compare,
+        match self.compared.second() {
+            Some(_) => !wanted || self.compared.iter().any(|it| it.lags(self.target_time(it))),
+            None => wanted && self.compared.is_loaded,
         }
     }
 }

@@ -1,7 +1,7 @@
 //! The audit of the run on the stage: turns it on, and hides the observer's marks while it is open.
 
-use super::{Controller, Signal, State};
 use crate::action::{Action, Change, Edit};
+use crate::state::{Controller, Effect, Signal, State};
 use crate::ui::{BottomPanel, Notice, PageRegion, Panel};
 use quorumscope_core::engine::audit::{self, MAX_SERVERS};
 use quorumscope_core::{systems, t};
@@ -51,7 +51,7 @@ impl State {
         } else {
             0
         });
-        self.emit(super::Effect::ScrollTo(PageRegion::Panel));
+        self.emit(Effect::ScrollTo(PageRegion::Panel));
     }
 
     /// Hides the marks while the panel is shown. It closes once the run is no longer audited.

@@ -190,7 +190,7 @@ impl Alignment {
 /// Draws the aligned diagrams.
 #[must_use]
 pub fn scene(state: &mut State, size: (f32, f32)) -> Scene {
-    for run in state.comparison.iter_mut().chain(&mut state.third_run) {
+    for run in &mut state.compared.runs {
         run.marks.update(&run.session.reader());
     }
     let (Alignment { request, strips }, track) = (Alignment::of(&state.view), &state.track);
@@ -215,7 +215,8 @@ pub fn scene(state: &mut State, size: (f32, f32)) -> Scene {
         &track.marks,
     );
     let others = state
-        .compared_runs()
+        .compared
+        .iter()
         .map(|it| (&it.session, &it.scenario, &it.present, &it.marks));
     for (strip, (session, scenario, present, marks)) in
         strips.iter().enumerate().zip(once(first).chain(others))

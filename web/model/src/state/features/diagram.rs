@@ -1,8 +1,8 @@
 //! The space-time diagram of the main run: its time range, timestamps and scene.
 
-use super::{Controller, Signal, State};
 use crate::scene::Scene;
 use crate::scene::spacetime::{Extent, Sources, spacetime_with};
+use crate::state::{Controller, Signal, State};
 use crate::study::Study;
 use crate::ui::BottomPanel;
 use crate::view::Ui;
@@ -34,7 +34,7 @@ fn hides_future(ui: &Ui) -> bool {
 /// Chooses the diagram's scale. It is linear where two runs share it, or a lesson measures on it.
 fn compress_idle_time(state: &mut State) {
     let (ui, session) = (&state.ui, &state.track.session);
-    let is_shared = state.comparison.is_some() || session.shown_ghost().is_some();
+    let is_shared = state.compared.second().is_some() || session.shown_ghost().is_some();
     let measures = ui.exhibits()[0].iter().any(|it| it.interval.is_some());
     let until = match (is_shared || measures, hides_future(ui)) {
         (true, _) => Time::ZERO,
@@ -47,7 +47,7 @@ fn compress_idle_time(state: &mut State) {
 /// Fits the diagram's time range to the events that a lesson step highlights, or else to the runs.
 fn fit_window(state: &mut State) {
     let (ui, track) = (&mut state.ui, &mut state.track);
-    let interval = track.path.overlay.as_ref().map(|it| it.interval());
+    let interval = track.features.path.overlay().map(|it| it.interval());
     if let Some(window) = interval.and_then(|it| ui.bottom.window.framing(it, &track.marks.scale)) {
         ui.bottom.window = window;
         return;
@@ -73,10 +73,7 @@ fn fit_window(state: &mut State) {
         true => first,
         false => track.baseline.keep_axis(first, &track.scenario),
     };
-    let second = state
-        .comparison
-        .as_ref()
-        .filter(|_| ui.place.study.is_some());
+    let second = state.compared.second().filter(|_| ui.place.study.is_some());
     let second = second.map_or(first, |run| Extent::of(&run.session, &run.present, hidden));
     ui.bottom.window = ui.bottom.window.fitted(
         &[first, second],
@@ -120,13 +117,13 @@ pub fn scene(State { track, ui, .. }: &State, size: (f32, f32)) -> Scene {
                 timestamps: track.marks.timestamps.as_ref(),
                 scenario: &track.visible_scenario,
                 diverged_at: diverged,
-                focus: track.focus.1,
+                focus: track.focus,
                 visibility: ui.visibility(),
                 exhibits: &ui.exhibits()[0],
             };
             spacetime_with(
                 &sources,
-                track.path.overlay.as_deref(),
+                track.features.path.overlay(),
                 ui.bottom.window,
                 size,
             )

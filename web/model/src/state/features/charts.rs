@@ -1,0 +1,223 @@
+//! Computes the plot of the open chart, within a time limit for each frame.
+//!
+//! A plot is kept together with what it was computed from, so neither outlasts the other.
+
+use crate::run::present::RunReader;
+use crate::scene::chart::with_common_bins;
+use crate::state::{Controller, Signal, State};
+use crate::ui::BottomPanel;
+use quorumscope_core::analysis::chart::sweep::{Sweep, Sweeping};
+use quorumscope_core::analysis::chart::{Chart, Pick, Plot, Source};
+use quorumscope_core::analysis::common_charts::{COST, LATENCIES};
+use quorumscope_core::analysis::comparable::family;
+use quorumscope_core::systems;
+use std::rc::Rc;
+
+/// A chart that takes longer than this, in milliseconds, skips some updates during playback.
+const SLOW_PLOT_MS: f64 = 10.0;
+const PLOTS_SKIPPED: u8 = 10;
+
+/// The chart that compares systems, which must be loaded for it.
+const COST_CHART: &str = COST.name;
+const LATENCY_CHART: &str = LATENCIES.name;
+
+/// The open chart of one run, if it is shown.
+#[derive(Default)]
+pub(crate) struct OpenChart(Option<Plotted>);
+
+struct Plotted {
+    name: &'static str,
+    plot: Rc<Plot>,
+    input: Input,
+}
+
+/// What a plot was computed from.
+enum Input {
+    /// The run on the stage.
+    Run {
+        progress: u64,
+        pick: Pick,
+        /// How many more updates a slow chart skips.
+        skips: u8,
+    },
+    /// Many runs in the background.
+    Sweep(Box<Sweeping>),
+}
+
+impl OpenChart {
+    pub(crate) fn plot(&self) -> Option<Rc<Plot>> {
+        self.0.as_ref().map(|it| Rc::clone(&it.plot))
+    }
+
+    /// Whether the chart waits for its background runs.
+    pub(super) fn is_sweeping(&self) -> bool {
+        matches!(self.0.as_ref().map(|it| &it.input), Some(Input::Sweep(runs)) if !runs.is_shown())
+    }
+
+    /// Drops the plot of a single run. A sweep knows itself which changes concern it.
+    pub(super) fn on_run_changed(&mut self) {
+        self.0.take_if(|it| matches!(it.input, Input::Run { .. }));
+    }
+
+    /// Plots a chart of one run, unless the plot is current or `may_skip` lets a slow one wait.
+    fn plot_run(&mut self, chart: &Chart, run: &Run, may_skip: bool, was_slow: &dyn Fn() -> bool) {
+        if let Some(old) = &mut self.0
+            && let Input::Run {
+                progress,
+                pick,
+                skips,
+            } = &mut old.input
+            && (old.name, *pick) == (chart.name, run.pick)
+            && (*progress == run.progress || may_skip && *skips > 0)
+        {
+            *skips = skips.saturating_sub(1);
+            return;
+        }
+        let plot = match chart.plot {
+            Source::Run(plot) => Some(run.reader.with_world(plot)),
+            Source::Picked(plot) => Some(run.reader.with_world(|world| plot(world, run.pick))),
+            _ => None,
+        };
+        self.0 = plot.map(|plot| Plotted {
+            name: chart.name,
+            plot: Rc::new(plot),
+            input: Input::Run {
+                progress: run.progress,
+                pick: run.pick,
+                skips: if was_slow() { PLOTS_SKIPPED } else { 0 },
+            },
+        });
+    }
+}
+
+/// A run to be plotted.
+struct Run {
+    reader: RunReader,
+    progress: u64,
+    pick: Pick,
+}
+
+/// Keeps the plots up to date.
+pub struct Charts;
+
+impl Controller for Charts {
+    fn on(&self, state: &mut State, signal: Signal<'_>) {
+        match signal {
+            Signal::Refreshing => {
+                let chart = shown_chart(state);
+                plot_main_run(state, chart);
+                plot_second_run(state, chart);
+            }
+            Signal::Painting if state.track.features.chart.is_sweeping() => {
+                let stop = state.background_deadline();
+                if let Some(plotted) = &mut state.track.features.chart.0
+                    && let Input::Sweep(runs) = &mut plotted.input
+                {
+                    runs.resume(&mut || !stop.passed());
+                }
+            }
+            _ => {}
+        }
+    }
+}
+
+fn shown_chart(State { ui, track, .. }: &State) -> Option<&'static Chart> {
+    let is_allowed =
+        ui.selection.viewpoint.is_none() && !ui.mode.hides_faults && !ui.withholds_chart();
+    let charts = systems::charts_of(track.scenario.spec.name);
+    match ui.bottom.panel {
+        BottomPanel::Chart(index) if is_allowed => charts.get(usize::from(index)).copied(),
+        _ => None,
+    }
+}
+
+fn plot_main_run(state: &mut State, chart: Option<&Chart>) {
+    let Some(chart) = chart else {
+        state.track.features.chart = OpenChart::default();
+        return;
+    };
+    if let Source::Sweep(sweep) = chart.plot {
+        return plot_sweep(state, chart.name, sweep);
+    }
+    let (stop, track) = (state.deadline(SLOW_PLOT_MS), &mut state.track);
+    let run = Run {
+        reader: track.session.reader(),
+        progress: track.present.progress(),
+        pick: state.ui.pick(),
+    };
+    let open = &mut track.features.chart;
+    open.plot_run(chart, &run, state.playback.is_playing(), &|| stop.passed());
+}
+
+/// Continues a chart's background runs; restarts them if the scenario has changed.
+fn plot_sweep(state: &mut State, name: &'static str, sweep: Sweep) {
+    let (stop, scenario) = (
+        state.background_deadline(),
+        Rc::clone(&state.track.scenario),
+    );
+    let old = state
+        .track
+        .features
+        .chart
+        .0
+        .as_mut()
+        .filter(|it| it.name == name);
+    let is_new = old.is_none();
+    if let Some(old) = old
+        && let Input::Sweep(runs) = &mut old.input
+        && runs.follow(&scenario)
+    {
+        if !runs.is_shown() {
+            runs.resume(&mut || !stop.passed());
+            old.plot = Rc::new(runs.plot());
+        }
+        return;
+    }
+    if is_new && name == COST_CHART {
+        state.fetch_in_background(match &family(scenario.spec.name)[..] {
+            [] => systems::absent_deciders(),
+            all => all.iter().filter_map(|it| systems::absent(it)).collect(),
+        });
+    }
+    let mut runs = Box::new(Sweeping::new(sweep, &scenario));
+    runs.resume(&mut || !stop.passed());
+    state.track.features.chart.0 = Some(Plotted {
+        name,
+        plot: Rc::new(runs.plot()),
+        input: Input::Sweep(runs),
+    });
+}
+
+/// Plots the same chart for a lesson's second run, if its system has that chart.
+fn plot_second_run(state: &mut State, chart: Option<&Chart>) {
+    let Some(second) = state.compared.second_mut() else {
+        return;
+    };
+    let mut charts = systems::charts_of(second.scenario.spec.name).iter();
+    let chart = chart.and_then(|main| charts.find(|it| it.name == main.name));
+    let (Some(chart), Some(_)) = (chart, &state.ui.place.study) else {
+        second.chart = OpenChart::default();
+        return;
+    };
+    let run = Run {
+        reader: second.session.reader(),
+        progress: second.present.progress(),
+        pick: Pick {
+            node: None,
+            ..state.ui.pick()
+        },
+    };
+    second.chart.plot_run(chart, &run, false, &|| false);
+    // Two histograms can be compared only if they have the same bins.
+    if chart.name == LATENCY_CHART
+        && let (Some(first), Some(second)) =
+            (&mut state.track.features.chart.0, &mut second.chart.0)
+    {
+        if let Some(merged) = with_common_bins(&first.plot, &second.plot) {
+            first.plot = Rc::new(merged);
+        }
+        if let Some(merged) = with_common_bins(&second.plot, &first.plot) {
+            second.plot = Rc::new(merged);
+        }
+    }
+}

@@ -1,0 +1,49 @@
+//! Looks up the selected message while the inspector is open.
+
+use crate::run::message_details::MessageDetails;
+use crate::state::track::Track;
+use crate::state::{Controller, Signal, State};
+use crate::ui::{Panel, Target};
+use std::rc::Rc;
+
+/// The details of the selected message.
+#[derive(Default)]
+pub(crate) struct SelectedMessage {
+    details: Option<Rc<MessageDetails>>,
+}
+
+impl SelectedMessage {
+    pub(crate) fn details(&self) -> Option<Rc<MessageDetails>> {
+        self.details.clone()
+    }
+}
+
+/// Keeps them up to date.
+pub struct Inspector;
+
+impl Controller for Inspector {
+    fn on(&self, State { track, ui, .. }: &mut State, signal: Signal<'_>) {
+        if let Signal::Refreshing = signal {
+            track.features.inspector.details = match ui.selection.current {
+                Some(target) if ui.side.panel == Panel::Inspect => {
+                    look_up(track, target).map(Rc::new)
+                }
+                _ => None,
+            };
+        }
+    }
+}
+
+fn look_up(track: &mut Track, target: Target) -> Option<MessageDetails> {
+    let (focus, reader) = (track.selection(Some(target)), track.session.reader());
+    let fresh = reader.event_log(|log| MessageDetails::open(&focus, log, track.present.events))?;
+    // The contents never change, and finding them may take a replay, so reuse them.
+    if let Some(known) = &track.features.inspector.details
+        && (known.transit, known.sent) == (fresh.transit, fresh.sent)
+        && known.contents.is_some()
+    {
+        let contents = known.contents.clone();
+        return Some(MessageDetails { contents, ..fresh });
+    }
+    track.session.details(&focus)
+}
