@@ -268,14 +268,10 @@ fn only_the_session_moves_a_world_and_components_see_neither() {
 #[test]
 fn only_the_visibility_decides_what_is_hidden() {
     let flags = [
-        "mode.hides_faults",
-        "mode.audits",
+        "mode.concealment",
         "selection.viewpoint",
-        "session.hides_faults",
-        ".is_exercise()",
         ".hides_future",
         ".hides_chart",
-        ".withholds_chart",
         "reveals_fault(",
         "can_observe(",
     ];
@@ -283,8 +279,6 @@ fn only_the_visibility_decides_what_is_hidden() {
         "src/visibility.rs",
         "src/run/knowledge.rs",
         "src/view/state.rs",
-        "src/view/slider.rs",
-        "src/state/",
     ];
     for source in sources(&["web/model", "web/src", "cli/src"]) {
         if owners.iter().any(|it| source.path.contains(it)) {
@@ -292,7 +286,8 @@ fn only_the_visibility_decides_what_is_hidden() {
         }
         // The formatter may break a chain of fields over several lines.
         let code = String::from_iter(source.code().map(str::trim));
-        let read = flags.iter().find(|it| code.contains(**it));
+        let is_read = |flag: &str| code.split(flag).skip(1).any(|it| !it.starts_with(" = "));
+        let read = flags.iter().find(|it| is_read(it));
         assert_eq!(read, None, "{} must ask `Visibility`", source.path);
     }
 }

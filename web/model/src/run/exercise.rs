@@ -18,6 +18,13 @@ pub enum Concealment {
     Secret,
 }
 
+impl Concealment {
+    /// That of a run whose faults are a secret, or are not.
+    pub(crate) const fn secret_if(is_secret: bool) -> Self {
+        if is_secret { Self::Secret } else { Self::None }
+    }
+}
+
 /// The current state without fault marks and property verdicts.
 #[must_use]
 pub fn with_faults_hidden(present: Present) -> Present {

@@ -12,6 +12,7 @@ mod present;
 
 mod steps;
 
+use crate::run::exercise::Concealment;
 use crate::run::focus::Focus;
 use crate::run::marks::ViolationMark;
 use crate::run::memory;
@@ -50,10 +51,7 @@ pub struct Session {
     pending_move: Option<PendingMove>,
     version: u64,
     budget: Budget,
-    /// Whether injected faults are hidden.
-    hides_faults: bool,
-    /// Whether only their marks are hidden, and not the script.
-    hides_only_marks: bool,
+    concealment: Concealment,
     /// Whether the run from before the last edit (the "ghost" run) is overlaid on this one.
     shows_ghost: bool,
     /// The target time of the last seek or advance.
@@ -86,39 +84,21 @@ impl Session {
             pending_move: None,
             version: 0,
             budget,
-            hides_faults: false,
-            hides_only_marks: false,
+            concealment: Concealment::None,
             shows_ghost: false,
             target: Time::ZERO,
             min_end: Time::ZERO,
         }
     }
 
-    /// Hides the faults, for an exercise.
-    pub fn hide_faults(&mut self) {
-        self.hides_faults = true;
-    }
-
-    /// Hides the marks of faults but not the script, or shows everything again.
-    pub(crate) fn hide_marks(&mut self, on: bool) {
-        (self.hides_faults, self.hides_only_marks) = (on, on);
+    /// Hides the faults in its snapshots, or shows them again.
+    pub fn conceal(&mut self, concealment: Concealment) {
+        self.concealment = concealment;
         self.version += 1;
     }
 
-    /// Whether the marks of faults are hidden, but not the script.
-    pub(crate) const fn hides_only_marks(&self) -> bool {
-        self.hides_only_marks
-    }
-
-    /// Shows the faults again.
-    pub fn reveal(&mut self) {
-        self.hide_marks(false);
-    }
-
-    /// Whether injected faults are hidden, as in an exercise where the user must find them.
-    #[must_use]
-    pub const fn hides_faults(&self) -> bool {
-        self.hides_faults
+    pub(crate) const fn concealment(&self) -> Concealment {
+        self.concealment
     }
 
     /// A value that changes whenever the run does, except for time passing between events.
@@ -138,7 +118,9 @@ impl Session {
     pub fn ghost(&self) -> Option<RunReader> {
         let previous = self.redo.last().or(self.undo.last())?;
         let newer = self.redo.last().unwrap_or(&self.branch);
-        let same = !self.hides_faults && !newer.unrelated && previous.comparable(&self.branch);
+        let same = self.concealment == Concealment::None
+            && !newer.unrelated
+            && previous.comparable(&self.branch);
         same.then(|| RunReader::new(&previous.world))
     }
 

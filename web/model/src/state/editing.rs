@@ -13,8 +13,10 @@ use crate::action::{Action, Change, Navigation};
 use crate::edit::setup::{add_message_signature, check, parse_actions};
 use crate::edit::variation::Variation;
 use crate::playback::{Command, Pause};
+use crate::run::exercise::Concealment;
 use crate::scene::cut;
 use crate::ui::Notice;
+use crate::visibility::Fact;
 use no_effect::NoEffectReason;
 use quorumscope_core::engine::base::problem::Problem;
 use quorumscope_core::engine::base::time::{Span, Time};
@@ -140,9 +142,9 @@ impl State {
 
     /// Reveals the faults that an exercise had hidden.
     pub(crate) fn reveal_faults(&mut self) {
-        if std::mem::take(&mut self.ui.mode.hides_faults) {
+        if !self.ui.allows(Fact::Faults) {
             self.ui.selection.viewpoint = None;
-            self.track.session.reveal();
+            self.conceal(Concealment::None);
             self.on_run_changed();
         }
     }

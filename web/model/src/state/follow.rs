@@ -12,6 +12,7 @@ use super::{LOOK_AHEAD_MS, State};
 use crate::action::Navigation;
 use crate::playback::{Approach, Command, Pause, Rest};
 use crate::ui::RestPoint;
+use crate::visibility::Fact;
 use quorumscope_core::engine::base::time::Time;
 
 /// What playback is to follow.
@@ -99,7 +100,7 @@ impl State {
         let is_paced = self.lesson_limits().is_some()
             || self.playback.is_looping()
             || self.track.scenario.note_times().next().is_some();
-        !is_paced && ui.selection.viewpoint.is_none() && !ui.mode.hides_faults
+        !is_paced && ui.allows(Fact::GlobalState)
     }
 
     /// Whether a violation stops playback unasked: only where its reason appears, and not in a frame.

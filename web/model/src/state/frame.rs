@@ -101,7 +101,10 @@ impl State {
             focus: track.focus,
             stroke: ui.tools.stroke,
             overlay: track.features.path.overlay(),
-            viewpoint: ui.selection.viewpoint.zip(track.last_received.as_deref()),
+            viewpoint: ui
+                .visibility()
+                .viewpoint()
+                .zip(track.last_received.as_deref()),
         }
     }
 

@@ -8,6 +8,7 @@ use crate::address::share::{lesson_link, link};
 use crate::address::{self, link_view::LinkView};
 use crate::study::Section;
 use crate::view::ReasonMode;
+use crate::visibility::Fact;
 use quorumscope_core::engine::base::json;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::export::link::find_in;
@@ -180,7 +181,7 @@ impl State {
         let with = |link: &str, keeps_query| address::of_place(url, &now.tool, link, keeps_query);
         let is_as_opened = same_run && !self.address.was_typed;
         let is_own = self.workspaces.owner == Owner::Visitor && self.ui.place.study.is_none();
-        let is_plain = is_own && typed.is_some() && !self.ui.mode.is_exercise();
+        let is_plain = is_own && typed.is_some() && self.ui.allows(Fact::Script);
         self.address.was_typed &= same_run;
         if !is_plain || is_as_opened && find_in(url).is_some() {
             return with(link, is_as_opened);
@@ -234,7 +235,7 @@ impl State {
         }
 
         let out = link("", run, &self.link_view().keeping([false; 3]), None).ok();
-        let out = out.filter(|_| !self.ui.mode.is_exercise());
+        let out = out.filter(|_| self.ui.allows(Fact::Script));
         self.address.place_link = out.unwrap_or_default().into();
         self.bookmarks.get(key).unwrap_or_default()
     }

@@ -2,14 +2,15 @@
 //! that a step hides are a secret from it too.
 
 use super::State;
+use crate::visibility::Fact;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::export::exercise;
 use serde_json::{Value, json};
 use std::rc::Rc;
 
 impl State {
-    const fn has_secret(&self) -> bool {
-        self.ui.mode.is_exercise() && self.ui.place.study.is_some()
+    fn has_secret(&self) -> bool {
+        !self.ui.allows(Fact::Script) && self.ui.place.study.is_some()
     }
 
     /// The reply to `getScenario`.
@@ -26,7 +27,7 @@ impl State {
     /// The scenario and the format of an export; `None` if it is refused.
     #[must_use]
     pub fn export_for_host(&self, format: &'static str) -> Option<(Rc<Scenario>, &'static str)> {
-        let variant = exercise::variant_of(format).filter(|_| self.ui.mode.is_exercise());
+        let variant = exercise::variant_of(format).filter(|_| !self.ui.allows(Fact::Script));
         let format = variant.or((!self.has_secret()).then_some(format))?;
         Some((Rc::clone(&self.track.scenario), format))
     }

@@ -10,6 +10,7 @@ use crate::address;
 use crate::address::options::{COMPARISON, Options, from_seconds};
 use crate::place::Place;
 use crate::run::delay::sampled_mean;
+use crate::run::exercise::Concealment;
 use crate::scene::spacetime::Window;
 use crate::ui::{BottomPanel, Level, Panel, StepUnit, Theme};
 use crate::view::state::{
@@ -94,8 +95,7 @@ fn ui(options: &Options, scenario: &Scenario, reduced_motion: bool, theme: Theme
             has_sliders: options.shows_sliders(),
             hidden: options.hidden.as_slice().into(),
             locked: options.locked,
-            hides_faults: options.hides_faults,
-            audits: false,
+            concealment: Concealment::secret_if(options.hides_faults),
             is_bare: false,
         },
         preferences: Preferences {

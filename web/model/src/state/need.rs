@@ -3,6 +3,7 @@
 use super::State;
 use crate::action::Action;
 use crate::ui::{Dialog, Panel, Target};
+use crate::visibility::Fact;
 use std::mem::discriminant;
 
 /// A reason to load a feature.
@@ -73,7 +74,7 @@ impl State {
     #[must_use]
     pub fn shows_editing_tools(&self) -> bool {
         let (view, mode) = (&self.view, &self.ui.mode);
-        let has_handles = !view.scenario.script.is_empty() && !self.ui.hides_future()
+        let has_handles = !view.scenario.script.is_empty() && self.ui.allows(Fact::Future)
             || self.ui.side.panel == Panel::Faults;
         let has_button = matches!(self.ui.selection.current, Some(Target::Node(_)))
             || view.present.is_partitioned();

@@ -5,6 +5,7 @@ use super::{Effect, State};
 use crate::address::link_view::{BOTTOM_PANELS, SIDE_PANELS};
 use crate::ui::{BottomPanel, Panel, Part};
 use crate::view::ReasonMode;
+use crate::visibility::Fact;
 
 const SIDE_KEY: &str = "quorumscope-panel";
 
@@ -87,7 +88,7 @@ impl State {
             self.ui.bottom.panel = BottomPanel::default_visible(
                 &self.track.scenario,
                 &self.ui.mode.hidden,
-                self.ui.mode.hides_faults,
+                !self.ui.allows(Fact::Faults),
             );
             self.ui.bottom.cursor = None;
         }

@@ -279,7 +279,9 @@ impl State {
     fn try_toggle_witness(&mut self, hits: &[Target]) -> bool {
         let servers = self.track.scenario.servers().min(64);
         let bit = hits.iter().find_map(|hit| match hit {
-            Target::Node(node) if self.ui.mode.audits && node.0 < servers => Some(1 << node.0),
+            Target::Node(node) if self.ui.visibility().shows_audit() && node.0 < servers => {
+                Some(1 << node.0)
+            }
             _ => None::<u64>,
         });
         let selection = &mut self.ui.selection;

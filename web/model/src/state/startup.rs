@@ -5,6 +5,7 @@ use crate::address::RequestedRun;
 use crate::address::options::{Options, from_seconds};
 use crate::playback::{Command, Limits, Pause, Playback};
 use crate::run::delay::sampled_mean;
+use crate::run::exercise::Concealment;
 use crate::run::memory;
 use crate::run::session::Session;
 use crate::ui::Notice;
@@ -87,9 +88,7 @@ impl Startup {
         };
         let budget = memory::budget().on_device(environment.device_memory());
         let mut session = Session::with_budget(budget, &requested.scenario);
-        if options.hides_faults {
-            session.hide_faults();
-        }
+        session.conceal(Concealment::secret_if(options.hides_faults));
         if let Some(moment) = moment {
             session.seek(moment);
         }

@@ -58,9 +58,8 @@ pub fn view_at(scenario: &Scenario, shown: &LinkView, hides_faults: bool) -> Rc<
     startup.session.continue_move(&mut || true);
     startup.session.precompute(&mut || true);
     let mut state = State::new(startup, Rc::new(Headless));
-    let selection = &mut state.ui.selection;
-    (selection.current, selection.viewpoint) =
-        shown.focus(state.track.scenario.cast.services().end);
+    let nodes = state.track.scenario.cast.services().end;
+    state.ui.selection.focus_on(shown.focus(nodes));
     state.install(0, &Explaining);
     state.track.update_if_changed(Span::ZERO);
     state.refresh();

@@ -5,6 +5,7 @@
 use super::features::Features;
 use crate::edit::variation::Variation;
 use crate::run::board::ActiveNodes;
+use crate::run::exercise::Concealment;
 use crate::run::exercise::unscripted;
 use crate::run::focus::Focus;
 use crate::run::knowledge::{LastReceived, last_received};
@@ -182,7 +183,7 @@ impl Track {
 
 /// The scenario without its script if the faults are hidden.
 fn visible_scenario(session: &Session, scenario: &Rc<Scenario>) -> Rc<Scenario> {
-    match session.hides_faults() && !session.hides_only_marks() {
+    match session.concealment() == Concealment::Secret {
         true => Rc::new(unscripted(scenario.as_ref().clone())),
         false => Rc::clone(scenario),
     }

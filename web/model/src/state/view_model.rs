@@ -78,11 +78,12 @@ impl State {
     /// Recomputes the highlights after the run or the selection has changed.
     pub(crate) fn update_focus(&mut self) {
         let attention = ActiveNodes::of(self.ui.selection.current, self.ui.selection.hovered);
-        let attention = attention.seen_through(self.ui.selection.viewpoint);
+        let attention = attention.seen_through(self.ui.visibility().viewpoint());
         self.track.set_attention(attention, self.flash_span());
         self.track
             .update_focus(self.ui.selection.hovered.or(self.ui.selection.current));
-        self.track.update_knowledge(self.ui.selection.viewpoint);
+        self.track
+            .update_knowledge(self.ui.visibility().viewpoint());
     }
 
     /// The axis of the run's story, which ends where only repeats are left.

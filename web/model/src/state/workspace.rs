@@ -12,6 +12,7 @@ use crate::address;
 use crate::edit::variation::Variation;
 use crate::playback::{Command, Pause, Playback};
 use crate::run::delay::sampled_mean;
+use crate::run::exercise::Concealment;
 use crate::run::memory;
 use crate::run::session::Session;
 use crate::scene::spacetime::Window;
@@ -142,7 +143,7 @@ impl State {
             None => self.workspaces.owner = Owner::Visitor,
         }
         let requested = address::read(&link).unwrap_or_default();
-        self.start_session(&requested.scenario, false);
+        self.start_session(&requested.scenario, Concealment::None);
         self.ui.comparison = None;
         self.show_default_bottom_panel();
         if let Some(moment) = requested.view.moment {
@@ -163,11 +164,9 @@ impl State {
     }
 
     /// Opens a run without an undo history, paused at its start.
-    pub(super) fn start_session(&mut self, scenario: &Scenario, hides_faults: bool) {
+    pub(super) fn start_session(&mut self, scenario: &Scenario, concealment: Concealment) {
         let mut session = self.new_session(scenario);
-        if hides_faults {
-            session.hide_faults();
-        }
+        session.conceal(concealment);
         self.replace_track(Track::of(session));
         self.on_system_changed();
         self.ui.timeline.loop_range = (None, None);
@@ -176,13 +175,15 @@ impl State {
         self.on_run_changed();
     }
 
+    /// Hides the faults of the run on the stage, or shows them again.
+    pub(super) fn conceal(&mut self, concealment: Concealment) {
+        self.track.session.conceal(concealment);
+        self.ui.mode.concealment = concealment;
+    }
+
     /// Replaces the main run, and drops what was derived from it.
     fn replace_track(&mut self, track: Track) -> Track {
-        let mode = &mut self.ui.mode;
-        (mode.hides_faults, mode.audits) = (
-            track.session.hides_faults(),
-            track.session.hides_only_marks(),
-        );
+        self.ui.mode.concealment = track.session.concealment();
         self.compared.clear();
         self.ui.tools = Default::default();
         replace(&mut self.track, track)

@@ -9,6 +9,7 @@ use crate::narration::comparison::{latencies, mean};
 use crate::run::session::point::Point;
 use crate::text::capital;
 use crate::view::View;
+use crate::visibility::Fact;
 use quorumscope_core::analysis::outcome::slices::Sliced;
 use quorumscope_core::analysis::outcome::violation;
 use quorumscope_core::engine::base::time::{Span, Time};
@@ -64,7 +65,7 @@ impl Baseline {
             }
         }
         self.current = Rc::clone(run);
-        if !is_open || view.ui.mode.hides_faults {
+        if !is_open || !view.ui.allows(Fact::Faults) {
             // The view's scenario may lack the hidden faults.
             self.moved = None;
         }

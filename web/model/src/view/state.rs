@@ -121,12 +121,7 @@ impl Ui {
     /// What may be shown of the run on the stage.
     #[must_use]
     pub fn visibility(&self) -> Visibility {
-        let concealment = match (self.mode.hides_faults, self.mode.audits) {
-            (false, _) => Concealment::None,
-            (true, true) => Concealment::Marks,
-            (true, false) => Concealment::Secret,
-        };
-        let own = Visibility::new(self.selection.viewpoint, concealment);
+        let own = Visibility::new(self.selection.viewpoint, self.mode.concealment);
         match &self.place.study {
             Some(study) => own.in_lesson(study, self.bottom.panel),
             None => own,
@@ -137,12 +132,6 @@ impl Ui {
     #[must_use]
     pub fn allows(&self, fact: Fact) -> bool {
         self.visibility().allows(fact)
-    }
-
-    /// Whether the future of the run is hidden, because it answers an open question.
-    #[must_use]
-    pub(crate) fn hides_future(&self) -> bool {
-        self.place.study.as_ref().is_some_and(Study::hides_future)
     }
 
     /// How the comparison run differs, unless the course or hidden faults keep it off the stage.
@@ -174,13 +163,6 @@ impl Ui {
                 .filter(|it| run.is_some() && it.run == run)
                 .collect()
         })
-    }
-
-    /// Whether a lesson withholds the open chart until its question is answered.
-    #[must_use]
-    pub(crate) fn withholds_chart(&self) -> bool {
-        let study = self.place.study.as_ref();
-        study.is_some_and(|study| study.hides_chart(self.bottom.panel))
     }
 
     /// Whether the diagram has logical timestamps; by default, in systems with scripted events.
@@ -252,20 +234,10 @@ pub struct Mode {
     pub hidden: Rc<[Part]>,
     /// Whether the run is read-only.
     pub locked: bool,
-    /// Whether the script is concealed, as in an exercise.
-    pub(crate) hides_faults: bool,
-    /// Whether the faults are hidden only because the audit is open, and are no secret.
-    pub(crate) audits: bool,
+    /// How far the run on the stage hides its faults. Only [`Ui::visibility`] reads it.
+    pub(crate) concealment: Concealment,
     /// Whether the page was opened by its bare address, and not in a frame.
     pub is_bare: bool,
-}
-
-impl Mode {
-    /// Whether the faults are a secret that the user must not look up.
-    #[must_use]
-    pub(crate) const fn is_exercise(&self) -> bool {
-        self.hides_faults && !self.audits
-    }
 }
 
 /// The user's preferences.

@@ -2,6 +2,7 @@
 
 use super::*;
 use crate::narration::stage::describe;
+use crate::run::exercise::Concealment;
 use crate::run::session::Session;
 use quorumscope_core::engine::base::time::{Span, Time};
 use quorumscope_core::engine::fault::FaultInjection;
@@ -187,10 +188,10 @@ fn screen_readers_get_the_conflict_except_in_exercises_and_local_views() {
     assert!(text.contains("R1: tells R2: m1; tells R3: null."), "{text}");
     assert!(text.contains("R2: executed 1: m1") && text.contains("R3: executed 1: null"));
     assert!(!describe(&present, Some(NodeId(2))).contains("null"));
-    session.hide_faults();
+    session.conceal(Concealment::Secret);
     assert_eq!(session.present(Span::ZERO).board.conflict, None);
     let mut session = preset("three-generals-liar");
-    session.hide_faults();
+    session.conceal(Concealment::Secret);
     let present = at(&mut session, 200);
     assert_eq!([0, 1, 2].map(|node| spoken(&present, node)), [""; 3]);
 }

@@ -101,14 +101,14 @@ impl Session {
             board: Board::default(),
         };
         crate::run::sides::separate(world, &mut present);
-        if self.hides_faults {
+        if self.concealment != Concealment::None {
             present = with_faults_hidden(present);
         }
         present.board = Board::of(world, &present, active);
         if removable::removed(&world.scenario().settings).is_some() {
             present.board.mark_broken();
         }
-        if self.hides_faults {
+        if self.concealment != Concealment::None {
             present.board.conceal();
         }
         present

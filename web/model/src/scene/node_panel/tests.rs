@@ -3,6 +3,7 @@
 use super::*;
 use crate::narration::stage::describe;
 use crate::run::board::ActiveNodes;
+use crate::run::exercise::Concealment;
 use crate::run::session::Session;
 use crate::scene::lane::Lane;
 use crate::scene::shapes::style;
@@ -139,7 +140,7 @@ fn the_panel_follows_the_selection_and_its_choice_reveals_no_fault_in_an_exercis
             let present = session.present_after(&before, Span::ZERO, active);
             assert_eq!(subject(&present), shown);
         }
-        session.hide_faults();
+        session.conceal(Concealment::Secret);
         assert_eq!(subject(&session.present(Span::ZERO)), 3);
     }
 }
@@ -180,7 +181,7 @@ fn a_local_view_has_only_its_own_panel_and_nothing_observed() {
         assert!(!has_eye(&scene));
         let spoken = [&global, &local].map(|it| describe(it, Some(node)));
         assert!(spoken[1].starts_with(&spoken[0]) && spoken[1].len() > spoken[0].len() + 40);
-        session.hide_faults();
+        session.conceal(Concealment::Secret);
         assert!(!has_eye(&render(&session.present(Span::ZERO), STAGES[0]).1));
     }
 }

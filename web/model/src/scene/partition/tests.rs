@@ -2,6 +2,7 @@
 
 use super::*;
 use crate::run::conflict::facts::tests::{at as seek, at_end, runs};
+use crate::run::exercise::Concealment;
 use crate::run::session::Session;
 use crate::scene::Mark;
 use crate::scene::stage::draw_stage;
@@ -150,7 +151,7 @@ fn exercises_and_local_views_have_no_line() {
         &Layout::of(STAGES[0], &present),
         &view
     )));
-    session.hide_faults();
+    session.conceal(Concealment::Secret);
     assert!(!has_line(
         &render(&session.present(Span::ZERO), STAGES[0]).1
     ));

@@ -4,6 +4,7 @@
 use super::*;
 use crate::geometry::{at, rect};
 use crate::run::board::ActiveNodes;
+use crate::run::exercise::Concealment;
 use crate::run::marks::Marks;
 use crate::run::session::Session;
 use crate::scene::Ink;
@@ -406,7 +407,7 @@ fn observer_state_is_hidden_in_exercises_and_local_views() {
                 "{preset}"
             );
         }
-        session.hide_faults();
+        session.conceal(Concealment::Secret);
         let (_, scene) = render(&session.present(Span::ZERO), STAGES[0]);
         assert!(!uses(&scene, Ink::Observer), "{preset}");
     }

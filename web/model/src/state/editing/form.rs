@@ -7,6 +7,7 @@ use crate::state::SMALL_CLUSTER;
 use crate::state::follow::Cue;
 use crate::state::{State, settings};
 use crate::ui::{Notice, Target};
+use crate::visibility::Fact;
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::network::latency::Latency;
 use quorumscope_core::engine::scenario::Scenario;
@@ -109,7 +110,9 @@ impl State {
         let survives =
             |target: &Target| same_nodes && matches!(target, Target::Node(_) | Target::Link(..));
         self.ui.selection.current = self.ui.selection.current.filter(survives);
-        self.ui.selection.viewpoint = self.ui.selection.viewpoint.filter(|_| same_nodes);
+        if !same_nodes {
+            self.ui.selection.viewpoint = None;
+        }
     }
 
     /// Saves a latency model's values, to restore them when the user switches back.
@@ -125,7 +128,7 @@ impl State {
     /// The notice about script actions that an edit made invalid and dropped.
     fn dropped_actions_notice(&self, before: &Scenario, changed: &Scenario) -> Option<Notice> {
         let lost = script_losses(before, changed.cast);
-        if lost.is_empty() || before.spec != changed.spec || self.ui.mode.is_exercise() {
+        if lost.is_empty() || before.spec != changed.spec || !self.ui.allows(Fact::Script) {
             return None;
         }
         let narrator = Narrator {

@@ -8,6 +8,7 @@ use crate::narration::narrator::Narrator;
 use crate::state::State;
 use crate::text::ms;
 use crate::ui::{Picture, Target};
+use crate::visibility::Fact;
 use quorumscope_core::engine::fault::{Fault, FaultInjection, actions};
 use quorumscope_core::engine::model::knob::Parameter;
 use quorumscope_core::engine::scenario::Scenario;
@@ -121,7 +122,7 @@ impl State {
         // An edit may have moved or removed a hidden action.
         let describe = |one, other| {
             self.describe_added_actions(one, other)
-                .filter(|_| !self.ui.mode.is_exercise())
+                .filter(|_| self.ui.allows(Fact::Script))
         };
         let (removed, added) = (describe(previous, &current), describe(&current, previous));
         let text = match (is_undo, removed, added) {

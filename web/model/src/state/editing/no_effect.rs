@@ -3,6 +3,7 @@
 use crate::narration::comparison::effect::explain_harmless;
 use crate::state::State;
 use crate::view::Harmless;
+use crate::visibility::Fact;
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::check::no_effect::warning;
 use quorumscope_core::engine::fault::sentence;
@@ -22,9 +23,10 @@ impl State {
     pub(crate) fn explain_no_effect(&mut self) -> Option<Rc<str>> {
         self.edits.no_effect = None;
         let session = &self.track.session;
-        let allowed =
-            !session.busy() && !self.ui.hides_future() && self.ui.selection.viewpoint.is_none();
-        let (without, with) = (session.ghost().filter(|_| allowed)?, session.reader());
+        if session.busy() || !self.ui.allows(Fact::Outcome) {
+            return None;
+        }
+        let (without, with) = (session.ghost()?, session.reader());
         let until = session.common_horizon();
         let text = without
             .with_world(|without| with.with_world(|with| explain_harmless(without, with, until)));
@@ -45,11 +47,7 @@ impl State {
     ///
     /// An action that never begins has its warning at the start and at the end of the run.
     fn script_warning(&self) -> Option<Harmless> {
-        if self.track.preset.is_some()
-            || self.ui.mode.hides_faults
-            || self.ui.selection.viewpoint.is_some()
-            || self.ui.hides_future()
-        {
+        if self.track.preset.is_some() || !self.ui.allows(Fact::Outcome) {
             return None;
         }
         let track = &self.track;
@@ -89,10 +87,7 @@ impl State {
     fn explanation(&self) -> Option<Harmless> {
         let finding = self.edits.no_effect.as_ref()?;
         let scenario = &self.track.scenario;
-        if finding.scenario != *scenario
-            || self.ui.selection.viewpoint.is_some()
-            || self.ui.hides_future()
-        {
+        if finding.scenario != *scenario || !self.ui.allows(Fact::Outcome) {
             return None;
         }
         let now = self.track.session.now();

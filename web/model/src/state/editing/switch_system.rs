@@ -8,6 +8,7 @@ use crate::state::follow::Cue;
 use crate::state::{State, settings};
 use crate::ui::{Notice, Panel};
 use crate::view::state::{BottomState, Selection};
+use crate::visibility::Fact;
 use quorumscope_core::analysis::comparable::family;
 use quorumscope_core::analysis::opening::Opening;
 use quorumscope_core::engine::base::time::Time;
@@ -32,7 +33,7 @@ impl State {
         let from = &self.track.scenario;
         // The settings of a lesson, or of a preset without an attack, are its author's.
         let is_own = self.ui.place.study.is_none()
-            && !self.ui.mode.is_exercise()
+            && self.ui.allows(Fact::Script)
             && (self.track.preset.is_none() || !byzantine_nodes(from).is_empty());
         let is_related = from.spec != spec && family(name).contains(&from.spec.name);
         let (scenario, left) = match is_own && is_related {

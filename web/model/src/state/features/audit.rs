@@ -1,6 +1,7 @@
 //! The audit of the run on the stage: turns it on, and hides the observer's marks while it is open.
 
 use crate::action::{Action, Change, Edit};
+use crate::run::exercise::Concealment;
 use crate::state::{Controller, Effect, Signal, State};
 use crate::ui::{BottomPanel, Notice, PageRegion, Panel};
 use quorumscope_core::engine::audit::{self, MAX_SERVERS};
@@ -60,12 +61,14 @@ impl State {
             self.ui.side.panel = Panel::Overview;
         }
         let is_open = self.ui.shown_panel() == Some(Panel::Audit);
-        self.ui.mode.audits = is_open;
-        if is_open == self.track.session.hides_only_marks() {
+        if is_open == self.ui.visibility().shows_audit() {
             return;
         }
-        self.track.session.hide_marks(is_open);
-        self.ui.mode.hides_faults = is_open;
+        self.conceal(if is_open {
+            Concealment::Marks
+        } else {
+            Concealment::None
+        });
         if !is_open {
             self.ui.selection.pool(0);
         }

@@ -229,8 +229,7 @@ impl State {
         let (track, ui) = (&self.track, &self.ui);
         let (present, now) = (&track.present, track.session.now());
         let is_over = present.ended || track.steady_since().is_some_and(|since| now >= since);
-        let is_hidden =
-            ui.selection.viewpoint.is_some() || track.session.hides_faults() || ui.hides_future();
+        let is_hidden = !ui.allows(Fact::Outcome);
         let is_asking = present.awaited.iter().any(|it| it.transit.sent == now);
         let is_users = self.playback.has_stepped() || self.edits.injected_at == Some(now);
         (is_over && present.events > 0 && !(is_hidden || is_asking || is_users))

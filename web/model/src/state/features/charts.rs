@@ -6,6 +6,7 @@ use crate::run::present::RunReader;
 use crate::scene::chart::with_common_bins;
 use crate::state::{Controller, Signal, State};
 use crate::ui::BottomPanel;
+use crate::visibility::Fact;
 use quorumscope_core::analysis::chart::sweep::{Sweep, Sweeping};
 use quorumscope_core::analysis::chart::{Chart, Pick, Plot, Source};
 use quorumscope_core::analysis::common_charts::{COST, LATENCIES};
@@ -122,11 +123,11 @@ impl Controller for Charts {
 }
 
 fn shown_chart(State { ui, track, .. }: &State) -> Option<&'static Chart> {
-    let is_allowed =
-        ui.selection.viewpoint.is_none() && !ui.mode.hides_faults && !ui.withholds_chart();
     let charts = systems::charts_of(track.scenario.spec.name);
     match ui.bottom.panel {
-        BottomPanel::Chart(index) if is_allowed => charts.get(usize::from(index)).copied(),
+        BottomPanel::Chart(index) if ui.allows(Fact::Chart) => {
+            charts.get(usize::from(index)).copied()
+        }
         _ => None,
     }
 }

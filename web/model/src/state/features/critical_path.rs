@@ -5,6 +5,7 @@ use crate::scene::overlay::Overlay;
 use crate::state::{Controller, Signal, State};
 use crate::ui::{BottomPanel, Target};
 use crate::view::critical_path::{PathPanel, Response};
+use crate::visibility::Fact;
 use quorumscope_core::analysis::outcome::slices::{Sliced, advance};
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::engine::trace::event_log::RequestRecord;
@@ -74,9 +75,7 @@ fn run_trials(state: &mut State) {
 /// The panel; `None` if it is closed, or would reveal what is hidden.
 fn refresh(state: &mut State) -> Option<PathPanel> {
     let (ui, track) = (&state.ui, &mut state.track);
-    let is_secret =
-        ui.mode.hides_faults || ui.selection.viewpoint.is_some() || ui.withholds_chart();
-    if ui.bottom.panel != BottomPanel::Path || is_secret {
+    if ui.bottom.panel != BottomPanel::Path || !ui.allows(Fact::Chart) {
         track.features.path = PathState::default();
         return None;
     }
@@ -107,7 +106,7 @@ fn responses<'a>(
         }
         _ => all,
     };
-    let until = state.ui.hides_future().then(|| state.track.session.now());
+    let until = (!state.ui.allows(Fact::Future)).then(|| state.track.session.now());
     lists.iter().flatten().filter_map(move |it| {
         let (at, _) = it
             .answered
@@ -145,7 +144,7 @@ fn panel(state: &State, world: &dyn World) -> PathPanel {
         it.answered.is_none() && (is_over || it.failed.is_some_and(|(at, _)| at <= now))
     };
     // In a lesson, the trials would answer the questions of later steps.
-    let may_compare = !state.ui.hides_future() && state.ui.place.study.is_none();
+    let may_compare = state.ui.allows(Fact::Future) && state.ui.place.study.is_none();
     PathPanel {
         path,
         previous: keys.clone().filter(|it| Some(*it) < chosen).max(),

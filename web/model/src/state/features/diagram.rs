@@ -5,7 +5,8 @@ use crate::scene::spacetime::{Extent, Sources, spacetime_with};
 use crate::state::{Controller, Signal, State};
 use crate::study::Study;
 use crate::ui::BottomPanel;
-use crate::view::Ui;
+use crate::visibility::Fact;
+
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::trace::event_log::EventLog;
 
@@ -26,20 +27,18 @@ impl Controller for Diagram {
     }
 }
 
-/// Whether the diagram must not reveal what the run holds after the present.
-fn hides_future(ui: &Ui) -> bool {
-    ui.hides_future() || ui.mode.hides_faults || ui.selection.viewpoint.is_some()
-}
-
 /// Chooses the diagram's scale. It is linear where two runs share it, or a lesson measures on it.
 fn compress_idle_time(state: &mut State) {
     let (ui, session) = (&state.ui, &state.track.session);
     let is_shared = state.compared.second().is_some() || session.shown_ghost().is_some();
     let measures = ui.exhibits()[0].iter().any(|it| it.interval.is_some());
-    let until = match (is_shared || measures, hides_future(ui)) {
-        (true, _) => Time::ZERO,
-        (false, true) => session.now(),
-        (false, false) => Time::NEVER,
+    let until = if is_shared || measures {
+        Time::ZERO
+    } else if ui.allows(Fact::Outcome) {
+        Time::NEVER
+    } else {
+        // A compressed interval ahead would reveal that nothing happens in it.
+        session.now()
     };
     state.track.marks.compress_idle_time(until);
 }
@@ -67,7 +66,7 @@ fn fit_window(state: &mut State) {
         ui.bottom.window = window.on(&track.marks.scale);
         return;
     }
-    let (hidden, scale) = (hides_future(ui), &track.marks.scale);
+    let (hidden, scale) = (!ui.allows(Fact::Outcome), &track.marks.scale);
     let first = Extent::of(&track.session, &track.present, hidden).on(scale);
     let first = match hidden {
         true => first,

@@ -11,6 +11,7 @@ use crate::state::workspace::Owner;
 use crate::state::{Controller, Effect, Signal, State, settings};
 use crate::study::{CourseAction, Section};
 use crate::ui::{LANGUAGE_KEY, LANGUAGES, Notice, PageRegion, Panel};
+use crate::visibility::Fact;
 use quorumscope_core::analysis::forecast::Forecast;
 use quorumscope_core::analysis::preset::Preset;
 use quorumscope_core::engine::scenario::Scenario;
@@ -144,7 +145,7 @@ fn preset_of(scenario: &Scenario) -> Option<&'static Preset> {
 impl State {
     /// Updates what is derived from the scenario: its preset, its estimated size and its link.
     fn identify_scenario(&mut self) {
-        let revealed = !self.ui.mode.is_exercise() && !self.ui.hides_future();
+        let revealed = self.ui.allows(Fact::Script) && self.ui.allows(Fact::Future);
         self.track.preset = revealed.then(|| preset_of(&self.track.scenario)).flatten();
         if let Some(preset) = self.track.preset {
             settings::note_preset(self, preset.name);

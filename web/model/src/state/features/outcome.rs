@@ -3,6 +3,7 @@
 use crate::edit::next_step::next_step;
 use crate::state::{Controller, Signal, State, settings};
 use crate::view::{Explanation, ReasonMode};
+use crate::visibility::Fact;
 use quorumscope_core::analysis::outcome::slices::{Sliced, advance};
 use quorumscope_core::analysis::outcome::{self, OutcomeKind};
 use quorumscope_core::engine::base::time::Time;
@@ -235,9 +236,7 @@ impl State {
     /// The explanation of the present instant; it changes only with the gravest violation.
     fn explain_outcome(&mut self) -> Option<Rc<Explanation>> {
         let (track, ui) = (&self.track, &self.ui);
-        let is_visible = ui.selection.viewpoint.is_none() && !ui.mode.hides_faults;
-        if !is_visible
-            || ui.hides_future()
+        if !ui.allows(Fact::Outcome)
             || self.has_comparison()
             || track.session.busy()
             || settings::is_searching(self)
@@ -296,8 +295,7 @@ impl State {
             || track
                 .steady_since()
                 .is_some_and(|at| track.present.now >= at);
-        let is_hidden =
-            ui.selection.viewpoint.is_some() || ui.mode.hides_faults || ui.hides_future();
+        let is_hidden = !ui.allows(Fact::Outcome);
         if self.compared.second().is_none() || !is_over || is_hidden || self.is_outcome_costly() {
             return;
         }

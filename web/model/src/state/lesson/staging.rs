@@ -2,11 +2,13 @@
 
 use crate::action::Navigation;
 use crate::playback::{Command, Pause};
+use crate::run::exercise::Concealment;
 use crate::state::follow::Cue;
 use crate::state::startup::default_speed;
 use crate::state::{Effect, State};
 use crate::study::{Phase, Shared, Study};
 use crate::ui::{BottomPanel, Level, PageRegion, Target};
+use crate::visibility::Fact;
 use quorumscope_core::course::lesson::{Evaluation, Moment, Outcome, Secret, Step, Task, View};
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::scenario::Scenario;
@@ -78,7 +80,7 @@ impl State {
             self.open_run(step, first);
             // A chart could give the answer away, and events are selected in the diagram.
             let no_chart =
-                predicts || self.ui.mode.hides_faults || matches!(step.task, Task::Point(_));
+                predicts || !self.ui.allows(Fact::Faults) || matches!(step.task, Task::Point(_));
             let fallback = BottomPanel::default_visible(first, &self.ui.mode.hidden, no_chart);
             self.show_bottom_panel(panel.unwrap_or(fallback));
         }
@@ -110,9 +112,9 @@ impl State {
         let secret = self.inherited_secret(step);
         let viewpoint = step.through.or(secret.and_then(|it| it.through));
         let viewpoint = viewpoint.filter(|node| node.0 < scenario.total_nodes());
-        let hides_faults = viewpoint.is_some() || secret.is_some() || step.accusation().is_some();
-        self.start_session(scenario, hides_faults);
-        (self.ui.selection.viewpoint, self.ui.selection.accused) = (viewpoint, None);
+        let is_secret = viewpoint.is_some() || secret.is_some() || step.accusation().is_some();
+        self.start_session(scenario, Concealment::secret_if(is_secret));
+        self.ui.selection.viewpoint = viewpoint;
         self.lesson.last_checked = None;
         self.track.has_goal = step.goal().is_some();
         self.playback

@@ -2,6 +2,7 @@
 
 use crate::narration::narrator::{Line, Tone};
 use crate::state::State;
+use crate::visibility::Fact;
 use quorumscope_core::systems;
 use quorumscope_core::t;
 use std::rc::Rc;
@@ -164,7 +165,7 @@ impl State {
     pub(crate) fn spoken_bound(&self) -> String {
         let scenario = &self.track.visible_scenario;
         let bound = (systems::overview(scenario.spec.name).bound)(scenario);
-        let bound = bound.filter(|_| !self.ui.mode.hides_faults && !self.ui.hides_future());
+        let bound = bound.filter(|_| self.ui.allows(Fact::Faults) && self.ui.allows(Fact::Future));
         bound.map_or_else(String::new, |it| {
             format!("{}.", it.description.trim_end_matches('.'))
         })

@@ -40,7 +40,7 @@ fn clicks_pool_logs_and_a_reload_keeps_them() {
     for page in [&page, &page.reload()] {
         let selection = &page.state.view.ui.selection;
         assert_eq!((selection.witnesses, selection.viewpoint), (0b1100, None));
-        assert!(page.state.view.ui.mode.audits && !marks_a_traitor(page));
+        assert!(page.state.view.ui.visibility().shows_audit() && !marks_a_traitor(page));
     }
 }
 
@@ -63,7 +63,7 @@ fn too_many_servers_are_refused_with_the_limit() {
         "{}",
         page.notice()
     );
-    assert!(!page.state.ui.mode.audits);
+    assert!(!page.state.ui.visibility().shows_audit());
 }
 
 #[test]
@@ -71,7 +71,7 @@ fn an_exercise_keeps_its_secret() {
     let mut page = Page::open("?preset=two-of-four&audit=true&reveal=0&autoplay=0&case=2");
     page.act(UiAction::OpenPanel(Panel::Audit));
     assert_ne!(page.state.ui.shown_panel(), Some(Panel::Audit));
-    assert!(page.state.ui.mode.is_exercise() && page.state.ui.place.dialog.is_none());
+    assert!(!page.state.ui.allows(Fact::Script) && page.state.ui.place.dialog.is_none());
 }
 
 #[test]

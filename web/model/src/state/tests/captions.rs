@@ -10,7 +10,9 @@ use crate::edit::experiments::fitting;
 use crate::edit::setup::with_traitors;
 use crate::narration::narrator::Tone;
 use crate::playback::Command;
+use crate::run::exercise::Concealment;
 use crate::run::phases::Progress;
+use crate::visibility::Fact;
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::{systems, t};
 
@@ -54,7 +56,7 @@ impl Page {
                 "at {at}: {text}"
             );
             let tells_phase = self.state.ui.selection.viewpoint.is_none()
-                && !self.state.ui.mode.hides_faults
+                && self.state.ui.allows(Fact::Faults)
                 && !text.starts_with("Fast-forward");
             let current = self.state.track.marks.phases.current(stage);
             if let Some(stretch) = current.filter(|it| {
@@ -142,9 +144,9 @@ fn a_local_view_and_an_exercise_name_no_traitor() {
             .map(NodeId)
             .find(|it| scenario.behaviour_of(*it, Time::ZERO).is_none());
         if !is_local {
-            page.state.track.session.hide_faults();
+            page.state.track.session.conceal(Concealment::Secret);
         }
-        page.state.ui.mode.hides_faults = !is_local;
+        page.state.ui.mode.concealment = Concealment::secret_if(!is_local);
         page.finish(UiAction::Viewpoint(correct.filter(|_| is_local)));
         page.state.playback.apply(Command::Play);
         for Shown { text, .. } in page.story() {

@@ -6,6 +6,7 @@ use super::*;
 use crate::action::Navigation;
 use crate::study::{Answer, CourseAction, CoursePage, OwnLessons, ParsedLessons, Phase, Shared};
 use crate::ui::Panel;
+use crate::visibility::Fact;
 use quorumscope_core::course::curriculum::{Bundle, Curriculum};
 use quorumscope_core::course::library;
 
@@ -72,7 +73,7 @@ fn the_future_is_hidden_until_the_run_has_shown_the_answer() {
         assert!(!page.state.view.clock.complete && page.state.view.ticks.is_empty());
         super::visibility::assert_hides_outcome(&page.state.view);
         page.state.enter_number(&typed.into());
-        assert!(page.state.ui.hides_future());
+        assert!(!page.state.ui.allows(Fact::Future));
         page.settle();
         let study = page.state.ui.place.study.as_ref().unwrap();
         assert_eq!(study.phase, Phase::Explained(Answer::Number));
@@ -198,7 +199,7 @@ fn an_accusation_hides_the_traitor_until_it_is_judged_by_the_logs() {
     for (answer, is_right) in [("cannot tell", true), ("0", false)] {
         let mut page = open_step(CASE);
         page.settle();
-        assert!(page.state.ui.mode.hides_faults && page.state.view.scenario.script.is_empty());
+        assert!(!page.state.ui.allows(Fact::Faults) && page.state.view.scenario.script.is_empty());
         page.state.accuse(&answer.into());
         page.settle();
         assert_eq!(page.study().phase, Phase::Explained(Answer::Accusation));
@@ -235,7 +236,7 @@ fn an_inherited_run_is_hidden_until_the_step_that_hides_it_reveals_it() {
                     }
                     page.finish(Navigation::End);
                     let (ui, is_hidden) = (&page.state.ui, is_secret && index < 6);
-                    assert_eq!(ui.mode.hides_faults, is_hidden, "{task}: {index}");
+                    assert_eq!(!ui.allows(Fact::Faults), is_hidden, "{task}: {index}");
                     assert_eq!(ui.selection.viewpoint, viewpoint.filter(|_| is_hidden));
                 }
                 page.learn(CourseAction::Open(CoursePage::Step(0, 0)));

@@ -2,6 +2,7 @@
 
 use super::*;
 use crate::action::Navigation;
+use crate::run::exercise::Concealment;
 use crate::run::marks::TickKind;
 use crate::scene::{Ink, Mark};
 use crate::state::features::diagram;
@@ -121,7 +122,7 @@ fn a_hidden_future_shapes_no_axis() {
     let mut page = opened("preset=with-commit");
     assert!(page.state.view.timeline.breaks().count() > 0);
     assert!(page.state.view.diagram_scale.breaks().count() > 0);
-    page.state.ui.mode.hides_faults = true;
+    page.state.ui.mode.concealment = Concealment::Secret;
     page.settle();
     assert_eq!(page.state.view.timeline.breaks().count(), 0);
     assert_eq!(page.state.view.diagram_scale.breaks().count(), 0);

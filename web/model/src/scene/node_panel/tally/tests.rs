@@ -3,6 +3,7 @@
 use super::*;
 use crate::narration::stage::describe;
 use crate::run::board::ActiveNodes;
+use crate::run::exercise::Concealment;
 use crate::run::marks::Marks;
 use crate::run::session::Session;
 use crate::scene::layout::Layout;
@@ -176,7 +177,7 @@ fn only_the_observer_sees_the_traitors_in_both_quorums() {
             );
             assert!(global.tally(node).is_none() && is_blind(local.tally(node).unwrap()));
         }
-        session.hide_faults();
+        session.conceal(Concealment::Secret);
         assert!(is_blind(session.present(Span::ZERO).tally(None).unwrap()));
     }
 }
