@@ -10,7 +10,7 @@ mod stage;
 
 use crate::browser::environment::Window;
 use crate::browser::loader::is_suspended;
-use crate::browser::ring_painter::RingPainter;
+use crate::browser::stage_painter::StagePainter;
 use crate::browser::theme::Theme;
 use crate::browser::{app, sight, window};
 use crate::features::{Id, loader};
@@ -32,7 +32,7 @@ struct App {
     browser: Browser,
     loading: Loading,
     canvas: NodeRef,
-    stage: RingPainter,
+    stage: StagePainter,
     /// The colours and the text size, until they change.
     theme: Option<Rc<Theme>>,
     /// A render has been requested, and its effects have not run yet.
@@ -132,7 +132,7 @@ impl Component for App {
             .expect("the root is created once");
         let link = ctx.link().clone();
         sight::start(move || link.send_message(Message::CanvasChanged));
-        let stage = RingPainter::default();
+        let stage = StagePainter::default();
         let mut app = Self {
             state: State::new(startup, Rc::new(Window)),
             browser: Browser::new(ctx.link().callback(|()| Message::SightChanged)),

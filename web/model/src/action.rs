@@ -277,8 +277,8 @@ pub enum UiAction {
 pub enum Pointer {
     /// The pointer hovers over a point, or has left.
     Over(Picture, Option<(f32, f32)>),
-    /// A pointer event, with the pointer's id and whether it is a finger.
-    Finger(Picture, PointerPhase, (i32, bool), f32, f32),
+    /// A pointer is pressed, dragged or released.
+    Contact(Contact),
     /// A node is activated by keyboard.
     Press(NodeId),
     /// A right click or a long press.
@@ -289,6 +289,21 @@ pub enum Pointer {
     Pan(f64),
     /// Zooms the diagram by a factor, around a horizontal position or the current instant.
     Zoom(f64, Option<f32>),
+}
+
+/// An event of a pressed pointer.
+#[derive(Clone, Copy, Debug)]
+pub struct Contact {
+    /// The canvas under it.
+    pub picture: Picture,
+    /// What it does.
+    pub phase: PointerPhase,
+    /// What tells it from other fingers.
+    pub id: i32,
+    /// Whether it is a finger.
+    pub is_touch: bool,
+    /// Its position, in CSS pixels.
+    pub position: (f32, f32),
 }
 
 /// Input from the browser or the host page.

@@ -11,7 +11,7 @@ pub mod notifications;
 
 pub mod player;
 
-pub mod state;
+pub mod status;
 
 use quorumscope_core::engine::base::json;
 use quorumscope_core::export::link;

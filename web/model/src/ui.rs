@@ -294,8 +294,8 @@ pub enum Theme {
 /// The canvases that accept pointer gestures.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Picture {
-    /// The ring of nodes.
-    Ring,
+    /// The stage.
+    Stage,
     /// The space-time diagram.
     Diagram,
     /// A chart of the system.

@@ -6,16 +6,16 @@ mod bottom_panels;
 pub mod critical_path;
 mod differences;
 mod explanation;
+pub mod interface;
 mod reading;
 mod restricted;
 pub mod slider;
-pub mod state;
 pub mod totals;
 
 pub use explanation::{Explanation, ReasonMode};
+pub use interface::Ui;
 pub use reading::Events;
 pub(crate) use restricted::shown_timeline;
-pub use state::Ui;
 
 use crate::narration::narrator::caption::Violation;
 use crate::narration::narrator::{Line, Narrator};

@@ -240,7 +240,7 @@ pub(crate) fn set_title(title: &str) {
 /// The canvas of one of the main run's pictures.
 pub(crate) fn canvas(picture: Picture) -> Option<HtmlCanvasElement> {
     let selector = match picture {
-        Picture::Ring => "[data-picture=ring]",
+        Picture::Stage => "[data-picture=ring]",
         Picture::Diagram => "[data-picture=diagram]",
         Picture::Chart => "[data-picture=chart]",
     };

@@ -2,7 +2,7 @@
 
 use super::startup;
 use crate::browser::loader::is_suspended;
-use crate::browser::ring_painter::RingPainter;
+use crate::browser::stage_painter::StagePainter;
 use crate::browser::theme::{self, Theme};
 use crate::browser::window::{self, deadline};
 use crate::browser::{chapters, language, parts};
@@ -139,7 +139,7 @@ impl EarlyPlayback {
 /// The run that is painted on the static page's canvas.
 struct EarlyRun {
     startup: Startup,
-    painter: RingPainter,
+    painter: StagePainter,
     theme: Option<Rc<Theme>>,
     /// The cached snapshot, with its session version.
     present: ((u64, u64), Present),
@@ -147,7 +147,7 @@ struct EarlyRun {
 
 impl EarlyRun {
     fn new(startup: Startup) -> Self {
-        let mut painter = RingPainter::default();
+        let mut painter = StagePainter::default();
         painter.surface.element = canvas();
         Self {
             present: (
@@ -180,7 +180,7 @@ impl EarlyRun {
             let present = session.present_after(before, recent, ActiveNodes::default());
             self.present = (session.version(), present);
         }
-        let ring_view = StageView {
+        let stage_view = StageView {
             fact_micros: f64::INFINITY,
             now: session.now(),
             reduced_motion: *reduced_motion,
@@ -192,7 +192,7 @@ impl EarlyRun {
         };
         if let Some(theme) = &self.theme {
             self.painter
-                .paint(wall.to_bits(), &self.present.1, &ring_view, theme);
+                .paint(wall.to_bits(), &self.present.1, &stage_view, theme);
         }
     }
 }

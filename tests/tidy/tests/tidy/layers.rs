@@ -278,7 +278,7 @@ fn only_the_visibility_decides_what_is_hidden() {
     let owners = [
         "src/visibility.rs",
         "src/run/knowledge.rs",
-        "src/view/state.rs",
+        "src/view/interface.rs",
     ];
     for source in sources(&["web/model", "web/src", "cli/src"]) {
         if owners.iter().any(|it| source.path.contains(it)) {

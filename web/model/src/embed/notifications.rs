@@ -1,6 +1,6 @@
 //! Event notifications for the host page, derived from changes to the view.
 
-use super::{calls, player, state};
+use super::{calls, player, status};
 use crate::view::View;
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::model::protocol::{Claim, value_name};
@@ -129,7 +129,7 @@ impl Notifier {
         let playback_changed = now.playing != before.playing || now.ended != before.ended;
         let state_changed = !same || playback_changed || !now.playing && now.now != before.now;
         if state_changed && self.topics.contains(&Topic::StateChange) {
-            notifications.push(calls::event("stateChange", &state::state(view)));
+            notifications.push(calls::event("stateChange", &status::state(view)));
         }
         let happened = before.events..now.events;
         if same && !happened.is_empty() && !self.topics.is_empty() {
@@ -159,8 +159,8 @@ impl Notifier {
 
     fn player_notifications(&self, view: &View, before: &Snapshot) -> Vec<Value> {
         let now = &self.reported;
-        let at = json!({ "seconds": state::seconds(now.now),
-            "duration": state::seconds(state::duration(view)) });
+        let at = json!({ "seconds": status::seconds(now.now),
+            "duration": status::seconds(status::duration(view)) });
         let seeked = now.now < before.now || !now.playing && !before.playing;
         let happened = [
             ("play", now.playing && !before.playing, Value::Null),

@@ -60,6 +60,15 @@ pub struct Session {
     min_end: Time,
 }
 
+/// The change that has led to the current run.
+#[derive(Clone, Copy)]
+pub(crate) struct LastChange {
+    /// How many changes there were, with this one.
+    pub(crate) depth: usize,
+    /// Whether it opened another run, and did not edit the previous one.
+    pub(crate) is_unrelated: bool,
+}
+
 /// An unfinished seek or step.
 enum PendingMove {
     Seek(SeekTarget),
@@ -168,9 +177,11 @@ impl Session {
         (!self.undo.is_empty(), !self.redo.is_empty())
     }
 
-    /// How many changes lead to this run, and whether the last one opened an unrelated run.
-    pub(crate) const fn last_change(&self) -> (usize, bool) {
-        (self.depth, self.branch.unrelated)
+    pub(crate) const fn last_change(&self) -> LastChange {
+        LastChange {
+            depth: self.depth,
+            is_unrelated: self.branch.unrelated,
+        }
     }
 
     /// Frees what a replay can recompute, while another session is on the stage.
@@ -194,9 +205,10 @@ impl Session {
     pub fn now(&self) -> Time {
         let world = self.branch.world.borrow();
         let idle_until = self.target.min(self.min_end);
-        match idle_until > world.now() && world.ended() {
-            true => idle_until,
-            false => world.now(),
+        if idle_until > world.now() && world.ended() {
+            idle_until
+        } else {
+            world.now()
         }
     }
 
@@ -504,9 +516,10 @@ impl Session {
     /// Switches to the branch before or after the last change.
     fn switch_branch(&mut self, back: bool) -> bool {
         let (now, before) = (self.now(), self.branch.resume_at);
-        let next = match back {
-            true => self.undo.pop(),
-            false => self.redo.pop(),
+        let next = if back {
+            self.undo.pop()
+        } else {
+            self.redo.pop()
         };
         let Some(next) = next else {
             return false;
@@ -514,9 +527,10 @@ impl Session {
         let mut previous = self.swap_branch(next);
         self.depth = if back { self.depth - 1 } else { self.depth + 1 };
         previous.resume_at = if back { now } else { before };
-        match back {
-            true => self.redo.push(previous),
-            false => self.undo.push(previous),
+        if back {
+            self.redo.push(previous)
+        } else {
+            self.undo.push(previous)
         }
         true
     }

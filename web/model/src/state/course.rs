@@ -54,7 +54,11 @@ pub(super) struct Evaluated;
 
 impl Runner for Evaluated {
     fn stage(&self, state: &mut State, step: &Rc<Step>, scenarios: &[Scenario], restarts: bool) {
-        let attempt = state.saved_attempt(step).filter(|_| !restarts);
+        let attempt = if restarts {
+            None
+        } else {
+            state.saved_attempt(step)
+        };
         state.stage_step(step, scenarios);
         state.continue_attempt(step, attempt);
     }
@@ -193,7 +197,9 @@ impl Course<'_> {
     fn assigning_link(&self) -> Rc<str> {
         let state = &self.state;
         let open = state.ui.place.study.as_ref().filter(|it| it.own.is_none());
-        if let Some(open) = open.filter(|_| state.address.followed.is_none()) {
+        if let Some(open) = open
+            && state.address.followed.is_none()
+        {
             return Rc::clone(&open.link);
         }
         let left =

@@ -91,11 +91,10 @@ impl State {
 
 /// The link of the open sweep's scenario, and the view that reopens the sweep.
 pub(super) fn sweep_link(ui: &Ui) -> Option<(Rc<str>, LinkView)> {
-    let request = ui
-        .dialogs
-        .sweep
-        .as_ref()
-        .filter(|_| ui.place.dialog == Some(Dialog::Sweep))?;
+    if ui.place.dialog != Some(Dialog::Sweep) {
+        return None;
+    }
+    let request = ui.dialogs.sweep.as_ref()?;
     let view = LinkView {
         sweep: Some(request.document.clone()),
         ..LinkView::default()

@@ -34,10 +34,7 @@ impl State {
 
     fn handle_pointer(&mut self, pointer: Pointer) -> bool {
         match pointer {
-            Pointer::Finger(picture, phase, id, x, y) => {
-                let scale = self.ui.viewport.scale_of(picture);
-                return self.on_pointer(picture, phase, id, (x / scale, y / scale));
-            }
+            Pointer::Contact(contact) => return self.on_pointer(contact),
             Pointer::Pan(fraction) => {
                 self.pan(fraction);
                 return false;
@@ -151,9 +148,10 @@ impl State {
     fn select(&mut self, target: Option<Target>) {
         self.ui.tools.partitioning &= target.is_some();
         (self.ui.tools.stroke, self.ui.selection.sign) = (None, None);
-        match target.is_none() && self.ui.tools.menu.is_some() {
-            true => self.set_menu(None),
-            false => self.ui.selection.select(target),
+        if target.is_none() && self.ui.tools.menu.is_some() {
+            self.set_menu(None)
+        } else {
+            self.ui.selection.select(target)
         }
         self.leave_empty_inspector();
     }
@@ -191,10 +189,9 @@ impl State {
 
     /// Opens or closes a fault's form.
     fn choose_fault(&mut self, fault: Option<&'static str>, draft: Option<Draft>) {
-        self.ui
-            .tools
-            .picking
-            .take_if(|_| self.ui.tools.fault != fault);
+        if self.ui.tools.fault != fault {
+            self.ui.tools.picking = None;
+        }
         self.ui.tools.fault = fault;
         self.ui.tools.draft = draft;
         self.edits.action_error = None;
@@ -213,10 +210,16 @@ impl State {
         }
         // An edit keeps the comparison and the speed, but each unrelated run has its own.
         let after = self.track.session.last_change();
-        let kept = self.track.kept.get(after.0).cloned();
-        let (comparison, baseline) = kept.filter(|_| before.max(after).1).unzip();
-        if before.max(after).1 {
-            self.ui.comparison = comparison.flatten();
+        let crossed = if before.depth > after.depth {
+            before
+        } else {
+            after
+        };
+        let mut baseline = None;
+        if crossed.is_unrelated {
+            let kept = self.track.kept.get(after.depth);
+            self.ui.comparison = kept.and_then(|it| it.comparison.clone());
+            baseline = kept.map(|it| it.baseline);
         }
         self.address.keeps_entry = true;
         self.continue_seek();
@@ -233,9 +236,10 @@ impl State {
     /// After a change of the run, simulates ahead and adopts the new scenario.
     pub(crate) fn on_run_changed(&mut self) {
         let before = sampled_mean(&self.track.scenario.latency);
-        let stop = match self.paints_first {
-            true => self.background_deadline(),
-            false => self.deadline(LOOK_AHEAD_MS),
+        let stop = if self.paints_first {
+            self.background_deadline()
+        } else {
+            self.deadline(LOOK_AHEAD_MS)
         };
         let system = self.track.scenario.spec.name;
         let panel = BottomPanel::of(&self.track.scenario);

@@ -17,9 +17,10 @@ impl State {
         let is_moving = self.playback.is_advancing() || self.comparison_lags();
         let before = (self.track.session.version(), self.ui.bottom.window);
         // Nothing is animated during a long seek, so it gets a longer slice.
-        let slice = match self.track.session.busy() {
-            true => LOOK_AHEAD_MS,
-            false => SLICE_MS,
+        let slice = if self.track.session.busy() {
+            LOOK_AHEAD_MS
+        } else {
+            SLICE_MS
         };
         let (elapsed, stop) = (self.playback.begin_frame(wall), self.deadline(slice));
         self.sync_notes();
@@ -152,16 +153,15 @@ impl State {
     /// Whether the DOM lags behind the state, or a run is being computed.
     pub fn is_updating(&self) -> bool {
         // During playback, the time in the DOM always lags, and so does the fitted range of the diagram.
-        let lags = match self.playback.is_playing() && self.view.clock.playing {
-            true => {
-                let mut shown = self.view.ui.clone();
-                let (window, now) = (&mut shown.bottom.window, self.ui.bottom.window);
-                if now.follow && now.default_span.is_some() {
-                    (window.from, window.span) = (now.from, now.span);
-                }
-                shown != self.ui
+        let lags = if self.playback.is_playing() && self.view.clock.playing {
+            let mut shown = self.view.ui.clone();
+            let (window, now) = (&mut shown.bottom.window, self.ui.bottom.window);
+            if now.follow && now.default_span.is_some() {
+                (window.from, window.span) = (now.from, now.span);
             }
-            false => self.is_stale() || self.comparison_lags(),
+            shown != self.ui
+        } else {
+            self.is_stale() || self.comparison_lags()
         };
         let session = &self.track.session;
         lags || self.may_jump()

@@ -166,9 +166,10 @@ impl State {
         self.address.url = self.next_address(&now, &link, same_run);
         let entry = self.entry();
         // A frame shares the history of its host page.
-        self.emit(match is_new && !keeps_entry && !self.is_framed() {
-            true => Effect::PushEntry(entry),
-            false => Effect::ReplaceEntry(entry),
+        self.emit(if is_new && !keeps_entry && !self.is_framed() {
+            Effect::PushEntry(entry)
+        } else {
+            Effect::ReplaceEntry(entry)
         });
         self.emit(Effect::SetTitle(now.title.clone()));
         self.address.written = Some(now);
@@ -235,7 +236,11 @@ impl State {
         }
 
         let out = link("", run, &self.link_view().keeping([false; 3]), None).ok();
-        let out = out.filter(|_| self.ui.allows(Fact::Script));
+        let out = if self.ui.allows(Fact::Script) {
+            out
+        } else {
+            None
+        };
         self.address.place_link = out.unwrap_or_default().into();
         self.bookmarks.get(key).unwrap_or_default()
     }

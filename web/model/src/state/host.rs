@@ -17,9 +17,10 @@ impl State {
     #[must_use]
     pub fn scenario_for_host(&self) -> Value {
         let (track, fragment) = (&self.track, self.track.features.link.fragment());
-        let (scenario, link) = match self.has_secret() {
-            true => (&track.visible_scenario, ""),
-            false => (&track.scenario, &*fragment),
+        let (scenario, link) = if self.has_secret() {
+            (&track.visible_scenario, "")
+        } else {
+            (&track.scenario, &*fragment)
         };
         json!({ "scenario": scenario.to_value(), "link": Some(link).filter(|it| !it.is_empty()) })
     }
@@ -27,8 +28,11 @@ impl State {
     /// The scenario and the format of an export; `None` if it is refused.
     #[must_use]
     pub fn export_for_host(&self, format: &'static str) -> Option<(Rc<Scenario>, &'static str)> {
-        let variant = exercise::variant_of(format).filter(|_| !self.ui.allows(Fact::Script));
-        let format = variant.or((!self.has_secret()).then_some(format))?;
+        let format = match exercise::variant_of(format) {
+            Some(variant) if !self.ui.allows(Fact::Script) => variant,
+            _ if self.has_secret() => return None,
+            _ => format,
+        };
         Some((Rc::clone(&self.track.scenario), format))
     }
 }

@@ -13,7 +13,7 @@ use crate::run::delay::sampled_mean;
 use crate::run::exercise::Concealment;
 use crate::scene::spacetime::Window;
 use crate::ui::{BottomPanel, Level, Panel, StepUnit, Theme};
-use crate::view::state::{
+use crate::view::interface::{
     BottomState, Dialogs, FaultTools, Mode, Preferences, Selection, SideState, Timeline, Ui,
     Viewport,
 };

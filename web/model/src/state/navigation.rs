@@ -47,9 +47,9 @@ impl State {
                 // After the last event, only notes are left to step to.
                 let ended =
                     direction == StepDirection::Forward && self.track.session.due().is_none();
-                match self.next_note().filter(|_| ended) {
-                    Some(at) => self.track.session.seek(at),
-                    None => self.track.session.step(unit, direction, count),
+                match self.next_note() {
+                    Some(at) if ended => self.track.session.seek(at),
+                    _ => self.track.session.step(unit, direction, count),
                 }
             }
             Navigation::Seek(at) | Navigation::PauseAt(at) => self.track.session.seek(at),

@@ -33,7 +33,10 @@ impl State {
     }
 
     fn saved_panel<T: Copy>(&self, key: &str, names: &[(&str, T)]) -> Option<T> {
-        let saved = self.stored(key).filter(|_| self.is_user_layout())?;
+        if !self.is_user_layout() {
+            return None;
+        }
+        let saved = self.stored(key)?;
         Some(names.iter().find(|(name, _)| *name == saved)?.1)
     }
 

@@ -60,7 +60,7 @@ impl Pictures {
     /// All targets under a point of a picture.
     pub(super) fn hits(&self, picture: Picture, x: f32, y: f32) -> Vec<Target> {
         let scene = match picture {
-            Picture::Ring => &self.stage,
+            Picture::Stage => &self.stage,
             Picture::Diagram => &self.diagram,
             Picture::Chart => &self.chart,
         };

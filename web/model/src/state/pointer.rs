@@ -2,7 +2,7 @@
 
 use super::pictures::next_target;
 use super::{Effect, State};
-use crate::action::{Action, Change, Edit, Navigation};
+use crate::action::{Action, Change, Contact, Edit, Navigation};
 use crate::edit::setup::regions::moved;
 use crate::geometry::{Point, Stroke, at};
 use crate::gesture::Gesture;
@@ -18,18 +18,16 @@ const MIN_WIDE_WIDTH: f32 = 1_200.0;
 
 impl State {
     /// Handles a pointer event on a picture; returns whether to render at once.
-    pub(crate) fn on_pointer(
-        &mut self,
-        picture: Picture,
-        phase: PointerPhase,
-        (id, is_touch): (i32, bool),
-        to: (f32, f32),
-    ) -> bool {
-        let (x, y) = to;
+    pub(crate) fn on_pointer(&mut self, contact: Contact) -> bool {
+        let Contact {
+            picture, phase, id, ..
+        } = contact;
+        let scale = self.ui.viewport.scale_of(picture);
+        let (x, y) = (contact.position.0 / scale, contact.position.1 / scale);
         let gesture = match phase {
             PointerPhase::Down => {
                 self.pointers.down(id, x, y);
-                self.begin_stroke(picture, is_touch, at(x, y));
+                self.begin_stroke(picture, contact.is_touch, at(x, y));
                 return false;
             }
             PointerPhase::Move => self.pointers.moved(id, x, y),
@@ -41,14 +39,14 @@ impl State {
             }
         };
         match (picture, gesture) {
-            (Picture::Ring, Gesture::Tap(x, y)) => {
+            (Picture::Stage, Gesture::Tap(x, y)) => {
                 self.click(&self.pictures.hits(picture, x, y));
                 self.ui.selection.sign = self.pictures.stage.sign_at(at(x, y));
             }
             (Picture::Diagram, Gesture::Tap(x, y)) => self.click_diagram(x, y),
             (Picture::Chart, Gesture::Tap(x, y)) => self.click_chart(x, y),
             (Picture::Chart, _) => return false,
-            (Picture::Ring, _) => return self.continue_stroke(phase, x, y),
+            (Picture::Stage, _) => return self.continue_stroke(phase, x, y),
             (Picture::Diagram, gesture) => {
                 self.pan_or_zoom(gesture);
                 return false;
@@ -67,7 +65,7 @@ impl State {
         let scrolls =
             is_touch && !(self.ui.tools.partitioning || grabbed.is_some() && layout.has_pins());
         let allowed = !(self.ui.mode.embed || self.ui.mode.locked || scrolls);
-        let draws = allowed && picture == Picture::Ring;
+        let draws = allowed && picture == Picture::Stage;
         self.ui.tools.stroke = draws.then_some(Stroke {
             from: grabbed.unwrap_or(point),
             to: point,
@@ -111,9 +109,10 @@ impl State {
         let (from, to) = (atlas.region_at(stroke.from)?, atlas.region_at(stroke.to)?);
         let may_link = self.ui.tools.partitioning || !layout.has_pins();
         let links = may_link && layout.node_at(stroke.to).is_some();
-        let node = layout
-            .node_at(stroke.from)
-            .filter(|_| from != to && !links)?;
+        if from == to || links {
+            return None;
+        }
+        let node = layout.node_at(stroke.from)?;
         self.dispatch(Action::Edit(Edit::standalone(move |it| {
             moved(it, node, to)
         })));
@@ -153,11 +152,7 @@ impl State {
             self.update_focus();
         }
         let layout = self.view.layout();
-        let node = self
-            .track
-            .focus
-            .node
-            .filter(|_| self.ui.selection.current.is_some());
+        let node = self.ui.selection.current.and(self.track.focus.node);
         let position = node.and_then(|node| layout.nodes.get(node.index()));
         let corner = at(12.0, layout.size.1 - 48.0);
         self.set_menu(Some(position.map_or(corner, |position| position.at)));
@@ -172,7 +167,7 @@ impl State {
         let target = self.pictures.target_at(picture, x, y, None);
         self.ui.selection.select(target);
         let position = match picture {
-            Picture::Ring => at(x, y),
+            Picture::Stage => at(x, y),
             // The stage lies above the diagram.
             Picture::Diagram | Picture::Chart => {
                 at(x * scale / self.ui.viewport.scale, self.ui.viewport.stage.1)
@@ -188,9 +183,10 @@ impl State {
             let position = position.map(|(x, y)| (x / scale, y / scale));
             self.ui.bottom.cursor = position.and_then(|(x, y)| self.pictures.chart_position(x, y));
         }
-        let on_stage = position.filter(|_| picture == Picture::Ring);
-        self.ui.selection.sign =
-            on_stage.and_then(|(x, y)| self.pictures.stage.sign_at(at(x / scale, y / scale)));
+        self.ui.selection.sign = match (picture, position) {
+            (Picture::Stage, Some((x, y))) => self.pictures.stage.sign_at(at(x / scale, y / scale)),
+            _ => None,
+        };
         let hovered = position
             .and_then(|(x, y)| self.pictures.target_at(picture, x / scale, y / scale, None));
         if hovered == self.ui.selection.hovered {

@@ -203,7 +203,7 @@ fn set_limit(state: &mut State, until: Time) -> bool {
     }
     let session = &mut state.track.session;
     let now = session.destination();
-    let (_, is_unrelated) = session.last_change();
+    let is_unrelated = session.last_change().is_unrelated;
     session.amend(&run);
     if is_unrelated {
         session.mark_unrelated();

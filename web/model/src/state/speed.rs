@@ -135,7 +135,9 @@ impl State {
         // A slider that only passes through the opening run changes nothing.
         let baseline = self.track.baseline;
         let applies = is_opening_run && self.ui.place.study.is_none() && baseline.fits(scenario);
-        if let Some(speed) = opening.speed.filter(|_| applies) {
+        if let Some(speed) = opening.speed
+            && applies
+        {
             self.set_baseline(Baseline { speed, ..baseline });
         }
     }

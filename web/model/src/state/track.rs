@@ -48,8 +48,14 @@ pub struct Track {
     /// The last message from each node that the viewpoint node has received.
     pub(crate) last_received: Option<Rc<[Option<LastReceived>]>>,
     pub(super) features: Features,
-    /// The comparison and the baseline that the run had after each change.
-    pub(crate) kept: Vec<(Option<Variation>, Baseline)>,
+    /// How the run was shown after each change.
+    pub(super) kept: Vec<Kept>,
+}
+
+/// What an undo or a redo restores with a run.
+pub(super) struct Kept {
+    pub(super) comparison: Option<Variation>,
+    pub(super) baseline: Baseline,
 }
 
 impl Track {
@@ -85,11 +91,15 @@ impl Track {
 
     /// Keeps this run's comparison and baseline, for an undo or a redo that returns to it.
     pub(crate) fn note_comparison(&mut self, comparison: Option<&Variation>) {
-        let (depth, _) = self.session.last_change();
+        let (depth, baseline) = (self.session.last_change().depth, self.baseline);
+        let kept = |comparison| Kept {
+            comparison,
+            baseline,
+        };
         while self.kept.len() <= depth {
-            self.kept.push((None, self.baseline));
+            self.kept.push(kept(None));
         }
-        self.kept[depth] = (comparison.cloned(), self.baseline);
+        self.kept[depth] = kept(comparison.cloned());
     }
 
     /// Whether the DOM is outdated.
@@ -149,12 +159,15 @@ impl Track {
         // A violation without an event may show only when the run is over.
         let mut violations = self.session.final_violations().iter();
         let complete = self.session.horizon().1 && !violations.any(|it| self.marks.lacks_event(it));
-        let steady_since = self
-            .marks
-            .repeats
-            .steady_from()
-            .filter(|_| complete && !self.has_goal);
-        steady_since.map(|steady_since| steady_since.max(self.session.min_end()))
+        if !complete || self.has_goal {
+            return None;
+        }
+        Some(
+            self.marks
+                .repeats
+                .steady_from()?
+                .max(self.session.min_end()),
+        )
     }
 
     /// Recomputes the highlights for a target.
@@ -183,8 +196,9 @@ impl Track {
 
 /// The scenario without its script if the faults are hidden.
 fn visible_scenario(session: &Session, scenario: &Rc<Scenario>) -> Rc<Scenario> {
-    match session.concealment() == Concealment::Secret {
-        true => Rc::new(unscripted(scenario.as_ref().clone())),
-        false => Rc::clone(scenario),
+    if session.concealment() == Concealment::Secret {
+        Rc::new(unscripted(scenario.as_ref().clone()))
+    } else {
+        Rc::clone(scenario)
     }
 }

@@ -18,7 +18,7 @@ use crate::run::session::Session;
 use crate::scene::spacetime::Window;
 use crate::study::{CourseAction, Phase, Section, Study};
 use crate::ui::{PageRegion, Panel};
-use crate::view::state::{BottomState, Selection};
+use crate::view::interface::{BottomState, Selection};
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::network::latency::Latency;
 use quorumscope_core::engine::scenario::Scenario;

@@ -3,7 +3,7 @@
 mod diagrams;
 mod panel;
 
-use crate::browser::ring_painter::RingPainter;
+use crate::browser::stage_painter::StagePainter;
 use crate::browser::theme::Theme;
 use crate::features::{Feature, Slot};
 use crate::widgets::PageContext;
@@ -25,7 +25,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 thread_local! {
-    static STAGES: RefCell<[RingPainter; 2]> = RefCell::default();
+    static STAGES: RefCell<[StagePainter; 2]> = RefCell::default();
 }
 
 pub(super) struct Entry;

@@ -12,7 +12,7 @@ use quorumscope_core::export::Stretch;
 use quorumscope_core::t;
 use quorumscope_model::action::{Action, Change, Navigation};
 use quorumscope_model::embed::calls::{self, Call, CallError};
-use quorumscope_model::embed::{HostMessage, player, state};
+use quorumscope_model::embed::{HostMessage, player, status};
 use quorumscope_model::playback::Command;
 use quorumscope_model::state::State;
 use quorumscope_model::ui::Picture;
@@ -100,7 +100,7 @@ impl Calling<'_> {
 
     fn state(&mut self) -> Value {
         self.page.refresh();
-        state::state(&self.page.view)
+        status::state(&self.page.view)
     }
 
     /// Exports in time slices, and replies with the file.
@@ -127,7 +127,7 @@ impl Calling<'_> {
     }
 
     fn screenshot() -> Result<Value, Problem> {
-        let canvas = window::canvas(Picture::Ring);
+        let canvas = window::canvas(Picture::Stage);
         let url = canvas.and_then(|canvas| canvas.to_data_url().ok());
         let url = url.ok_or_else(|| Problem::new("", t!("there is no picture yet")))?;
         Ok(json!({ "mime": "image/png", "url": url }))
@@ -138,7 +138,7 @@ impl Calling<'_> {
         &mut self,
         host_message: &player::HostMessage,
     ) -> Option<(&'static str, Value)> {
-        let seconds = |at: Time| Value::from(state::seconds(at));
+        let seconds = |at: Time| Value::from(status::seconds(at));
         match host_message.call {
             player::Call::Play(on) => {
                 if on != self.page.playback.is_playing() {
@@ -169,7 +169,7 @@ impl Calling<'_> {
                 return Some(("getLoop", self.page.playback.is_looping().into()));
             }
             player::Call::GetDuration => {
-                return Some(("getDuration", seconds(state::duration(&self.page.view))));
+                return Some(("getDuration", seconds(status::duration(&self.page.view))));
             }
             player::Call::GetCurrentTime => {
                 return Some(("getCurrentTime", seconds(self.page.track.session.now())));

@@ -8,7 +8,7 @@ use crate::browser::theme::{self, Theme};
 use crate::browser::{app, transfer, window};
 use gloo_events::{EventListener, EventListenerOptions};
 use gloo_render::{AnimationFrame, request_animation_frame};
-use quorumscope_model::action::{Action, Change, External, Pointer, UiAction};
+use quorumscope_model::action::{Action, Change, Contact, External, Pointer, UiAction};
 use quorumscope_model::ui::{PageRegion, Picture, PointerPhase};
 use std::cell::Cell;
 use std::rc::Rc;
@@ -49,7 +49,7 @@ fn picture_of(event: &Event) -> Option<(Element, HtmlCanvasElement, Picture)> {
         }
     };
     let picture = match &*canvas.get_attribute("data-picture")? {
-        "ring" => Picture::Ring,
+        "ring" => Picture::Stage,
         "chart" => Picture::Chart,
         // The comparison run is read-only.
         "beside" => return None,
@@ -84,10 +84,13 @@ fn pointer_action(event: &Event, phase: PointerPhase) -> Option<Action> {
         }
         _ => {}
     }
-    let pointer = (id, event.pointer_type() == "touch");
-    Some(Action::Pointer(Pointer::Finger(
-        picture, phase, pointer, x, y,
-    )))
+    Some(Action::Pointer(Pointer::Contact(Contact {
+        picture,
+        phase,
+        id,
+        is_touch: event.pointer_type() == "touch",
+        position: (x, y),
+    })))
 }
 
 /// The action for a right click, a long press or the menu key on a picture.
@@ -204,7 +207,7 @@ impl Browser {
                     let left =
                         action.is_none() && phase == PointerPhase::Move && over.replace(false);
                     if left {
-                        app::send(Action::Pointer(Pointer::Over(Picture::Ring, None)));
+                        app::send(Action::Pointer(Pointer::Over(Picture::Stage, None)));
                     }
                     if let Some(action) = action {
                         over.set(

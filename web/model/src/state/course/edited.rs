@@ -44,7 +44,10 @@ impl State {
     /// The fingerprint of the open step, if it is an instructor's own. A lab has none, since
     /// marking tests its program again.
     pub(crate) fn fingerprint(&self, step: &Step) -> Option<String> {
-        let study = self.ui.place.study.as_ref().filter(|_| !step.is_lab())?;
+        if step.is_lab() {
+            return None;
+        }
+        let study = self.ui.place.study.as_ref()?;
         study.curriculum.lessons[study.page.lesson()?]
             .file
             .as_ref()?;

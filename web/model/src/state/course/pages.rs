@@ -73,7 +73,7 @@ impl Course<'_> {
                 .load_then(absent, Change::Study(CourseAction::Retry).into());
         }
         study.asks_name = asks_name;
-        let step = step.filter(|_| !asks_name);
+        let step = if asks_name { None } else { step };
         if let (Some(step), Ok([run, ..])) = (&step, scenarios.as_deref())
             && step.screen().is_some_and(Screen::leaves_at_once)
             && !self.state.ui.mode.embed

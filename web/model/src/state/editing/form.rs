@@ -47,7 +47,9 @@ impl State {
         };
         let editing = edit.field.clone().map(|field| (field, started_at));
         if changed == *self.track.scenario {
-            self.edits.field = editing.filter(|_| amends);
+            if amends {
+                self.edits.field = editing;
+            }
             return;
         }
         let mut seek_to = self.time_after_edit(&before, &changed, now, started_at);
@@ -70,7 +72,10 @@ impl State {
         if changed != before && changed.unannotated() == before.unannotated() {
             self.track.session.mark_unrelated();
         }
-        self.edits.field = editing.filter(|_| changed != before);
+        // Edits that cancel out leave no undo step for the next one to amend.
+        if changed != before {
+            self.edits.field = editing;
+        }
         self.notice = self.dropped_actions_notice(&before, &changed);
         self.keep_selection(seek_to.is_some());
         if let Some(at) = seek_to {

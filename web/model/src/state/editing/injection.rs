@@ -67,7 +67,7 @@ impl State {
             return;
         };
         let scale = self.ui.viewport.scale;
-        let hits = self.pictures.hits(Picture::Ring, x / scale, y / scale);
+        let hits = self.pictures.hits(Picture::Stage, x / scale, y / scale);
         let scenario = Rc::clone(&self.track.scenario);
         let mut hits = hits.into_iter();
         let target = hits.find(|hit| fits(fault, Some(*hit), &scenario));
@@ -121,8 +121,10 @@ impl State {
         }
         // An edit may have moved or removed a hidden action.
         let describe = |one, other| {
+            if !self.ui.allows(Fact::Script) {
+                return None;
+            }
             self.describe_added_actions(one, other)
-                .filter(|_| self.ui.allows(Fact::Script))
         };
         let (removed, added) = (describe(previous, &current), describe(&current, previous));
         let text = match (is_undo, removed, added) {

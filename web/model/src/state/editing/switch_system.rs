@@ -7,7 +7,7 @@ use crate::playback::{Command, Pace};
 use crate::state::follow::Cue;
 use crate::state::{State, settings};
 use crate::ui::{Notice, Panel};
-use crate::view::state::{BottomState, Selection};
+use crate::view::interface::{BottomState, Selection};
 use crate::visibility::Fact;
 use quorumscope_core::analysis::comparable::family;
 use quorumscope_core::analysis::opening::Opening;
@@ -36,9 +36,10 @@ impl State {
             && self.ui.allows(Fact::Script)
             && (self.track.preset.is_none() || !byzantine_nodes(from).is_empty());
         let is_related = from.spec != spec && family(name).contains(&from.spec.name);
-        let (scenario, left) = match is_own && is_related {
-            true => transferred(from, spec),
-            false => (opening_run(spec), Vec::new()),
+        let (scenario, left) = if is_own && is_related {
+            transferred(from, spec)
+        } else {
+            (opening_run(spec), Vec::new())
         };
         self.leave_system();
         settings::reset(self, preset);
@@ -54,9 +55,10 @@ impl State {
             )));
         }
         // An opening run answers no question, so reduced motion shows its start, as its link does.
-        self.follow(match scenario == opening_run(spec) {
-            true => Cue::Passage(Time::ZERO, Time::ZERO),
-            false => Cue::Story,
+        self.follow(if scenario == opening_run(spec) {
+            Cue::Passage(Time::ZERO, Time::ZERO)
+        } else {
+            Cue::Story
         });
         self.restore_bottom_panel();
     }

@@ -120,9 +120,10 @@ impl State {
             if self.playback.is_playing() {
                 let run = (world, &*track.present, &track.marks.phases);
                 let caption = captioner.steps.caption(narrator, run, viewer);
-                captioner.playing = Some(match self.skips(&caption, previous.as_ref()) {
-                    true => captioner.steps.skip(run.1, run.2),
-                    false => caption,
+                captioner.playing = Some(if self.skips(&caption, previous.as_ref()) {
+                    captioner.steps.skip(run.1, run.2)
+                } else {
+                    caption
                 });
             } else {
                 captioner.paused = self.full_caption(narrator, viewer, &violated);

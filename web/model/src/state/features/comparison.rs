@@ -204,9 +204,10 @@ impl Comparison {
         if !self.session.busy() && now < self.session.now() {
             self.session.seek(now);
         }
-        match self.session.busy() {
-            true => self.session.continue_move(more),
-            false => drop(self.session.advance(now, more)),
+        if self.session.busy() {
+            self.session.continue_move(more)
+        } else {
+            self.session.advance(now, more);
         }
         if self.present_version != Some(self.session.version())
             || self.present.is_outdated(self.session.now())
@@ -244,9 +245,10 @@ impl Comparison {
             requests.peek().is_some() && requests.all(|it| it.answered.is_some())
         };
         let is_endless = horizon >= self.scenario.until;
-        let last = self.last_response_time();
-        last.filter(|_| is_endless && self.session.reader().event_log(is_served))
-            .unwrap_or(horizon)
+        match self.last_response_time() {
+            Some(last) if is_endless && self.session.reader().event_log(is_served) => last,
+            _ => horizon,
+        }
     }
 
     /// Whether this run has yet to reach `now`, or is being simulated ahead.
@@ -333,9 +335,11 @@ pub(crate) fn paired_variation(preset: Option<&Preset>) -> Option<Variation> {
 impl State {
     /// After another run is opened, opens or closes the comparison that its preset defines.
     pub(crate) fn apply_preset_comparison(&mut self, previous: Option<&Preset>) {
-        let previous = paired_variation(previous);
-        let chosen = self.ui.comparison.take().filter(|_| previous.is_none());
-        self.ui.comparison = paired_variation(self.track.preset).or(chosen);
+        let paired = paired_variation(self.track.preset);
+        // The user's own comparison stays, but that of the previous preset goes with it.
+        if paired.is_some() || paired_variation(previous).is_some() {
+            self.ui.comparison = paired;
+        }
     }
 
     /// Brings the comparison runs to the main run's time.
@@ -425,11 +429,12 @@ impl State {
         let is_steady = self.track.steady_since().is_some_and(|since| now >= since);
         let is_over =
             self.track.session.due().is_none() || is_steady && comparison.scenario.clients() > 0;
-        match !is_over || self.ui.place.study.is_some() || self.has_three_runs() {
-            true => now,
-            false => comparison
+        if !is_over || self.ui.place.study.is_some() || self.has_three_runs() {
+            now
+        } else {
+            comparison
                 .last_response_time()
-                .map_or(comparison.scenario.until, |last| last.max(now)),
+                .map_or(comparison.scenario.until, |last| last.max(now))
         }
     }
 

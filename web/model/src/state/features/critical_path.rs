@@ -151,7 +151,11 @@ fn panel(state: &State, world: &dyn World) -> PathPanel {
         next: keys.filter(|it| Some(*it) > chosen).min(),
         slowest: slowest.map(|it| it.0).filter(|it| Some(*it) != chosen),
         unanswered: issued_requests(world).filter(is_lost).count(),
-        placement: kept.placement.clone().filter(|_| may_compare),
+        placement: if may_compare {
+            kept.placement.clone()
+        } else {
+            None
+        },
         is_measuring: kept.is_measuring,
     }
 }

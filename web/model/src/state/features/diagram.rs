@@ -51,29 +51,30 @@ fn fit_window(state: &mut State) {
         ui.bottom.window = window;
         return;
     }
-    let stop = ui
-        .place
-        .study
-        .as_ref()
-        .and_then(Study::rests_at)
-        .filter(|_| !state.playback.is_playing());
+    let stop = ui.place.study.as_ref().and_then(Study::rests_at);
     let around = |stop| {
         ui.bottom
             .window
             .around(&ui.exhibits().concat(), track.session.now(), stop)
     };
-    if let Some(window) = stop.and_then(around) {
+    if !state.playback.is_playing()
+        && let Some(window) = stop.and_then(around)
+    {
         ui.bottom.window = window.on(&track.marks.scale);
         return;
     }
     let (hidden, scale) = (!ui.allows(Fact::Outcome), &track.marks.scale);
     let first = Extent::of(&track.session, &track.present, hidden).on(scale);
-    let first = match hidden {
-        true => first,
-        false => track.baseline.keep_axis(first, &track.scenario),
+    let first = if hidden {
+        first
+    } else {
+        track.baseline.keep_axis(first, &track.scenario)
     };
-    let second = state.compared.second().filter(|_| ui.place.study.is_some());
-    let second = second.map_or(first, |run| Extent::of(&run.session, &run.present, hidden));
+    let second = match state.compared.second() {
+        // Only a lesson draws its second run on this axis.
+        Some(run) if ui.place.study.is_some() => Extent::of(&run.session, &run.present, hidden),
+        _ => first,
+    };
     ui.bottom.window = ui.bottom.window.fitted(
         &[first, second],
         Time(scale.position(track.session.now().0 as f64) as u64),
@@ -90,7 +91,9 @@ fn include_named_events(state: &mut State) {
         .as_ref()
         .filter(|it| it.rests_at().is_some_and(|at| now <= at));
     let outcome = study.and_then(|it| it.explained_outcome());
-    if let Some(outcome) = outcome.filter(|_| !state.playback.is_playing()) {
+    if let Some(outcome) = outcome
+        && !state.playback.is_playing()
+    {
         let scale = &state.track.marks.scale;
         let positions = outcome
             .named_times

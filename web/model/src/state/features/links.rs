@@ -232,7 +232,9 @@ impl State {
         self.loading.queued.retain(|it| !it.is_for_course());
         let page = Bookmarks::read(entry).get(Bookmarks::PAGE);
         let page = page.or_else(|| address::is_lesson(&address).then(|| address.as_str().into()));
-        if let Some(page) = page.filter(|_| !self.ui.mode.locked) {
+        if let Some(page) = page
+            && !self.ui.mode.locked
+        {
             self.ui.place.dialog = None;
             return self.follow_lesson(page);
         }

@@ -94,7 +94,10 @@ impl State {
         };
         let outcome = study.runs.outcome.as_deref();
         let stop = outcome.map_or(Time::ZERO, |outcome| outcome.stop);
-        let evidence = outcome.and_then(|it| it.evidence.filter(|_| !study.runs.changed));
+        let evidence = match outcome {
+            Some(outcome) if !study.runs.changed => outcome.evidence,
+            _ => None,
+        };
         let arrived = study.runs.given.is_none() || self.has_reached(stop);
         match (study.phase, &step.task) {
             (Phase::Evaluating(answer), _) => self.grade(&step, &study, answer),
@@ -321,13 +324,11 @@ impl State {
                 .map(|it| json!({ fingerprint::KEY: it })),
             ..LinkExtras::default()
         };
-        let study = self
-            .ui
-            .place
-            .study
-            .as_ref()
-            .filter(|_| matches!(stars, Some(..3)));
-        let best = study.and_then(|study| recorded_stars(study, step));
+        // Nothing is better than three stars, which saves the replay of the recorded solution.
+        let best = match (&self.ui.place.study, stars) {
+            (Some(study), Some(..3)) => recorded_stars(study, step),
+            _ => None,
+        };
         let program = self.submitted_program(step);
         let solution = program.as_ref().unwrap_or(&self.track.scenario);
         let run = (stars >= best).then(|| encode(solution, &extras));
@@ -339,7 +340,11 @@ impl State {
         });
         self.show_result(
             Phase::Reached(stars),
-            attempt.evidence.filter(|_| !step.is_lab()),
+            if step.is_lab() {
+                None
+            } else {
+                attempt.evidence
+            },
         );
         self.save_attempt(step);
         self.ui.side.panel = Panel::Lesson;
@@ -355,9 +360,10 @@ impl State {
             (study.phase, study.runs.attempt, study.runs.rejection) = (Phase::Testing, None, None);
             study.runs.tested = 0;
         });
-        match step.is_lab() {
-            true => self.lesson.evaluation = Some(Box::new(TestRequest)),
-            false => self.evaluate_attempt(&step),
+        if step.is_lab() {
+            self.lesson.evaluation = Some(Box::new(TestRequest))
+        } else {
+            self.evaluate_attempt(&step)
         }
     }
 
@@ -419,9 +425,10 @@ impl State {
         self.record_answer(&step, &|progress| {
             progress.record_attempt(&step.name, right, None);
         });
-        match right {
-            true => self.show_result(Phase::Reached(None), None),
-            false => self.set_phase(Phase::Missed),
+        if right {
+            self.show_result(Phase::Reached(None), None)
+        } else {
+            self.set_phase(Phase::Missed)
         }
     }
 }

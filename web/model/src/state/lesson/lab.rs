@@ -111,11 +111,11 @@ impl State {
 
     /// In a lab, the step's first run with the program that is on stage.
     pub(crate) fn submitted_program(&self, step: &Step) -> Option<Scenario> {
-        let given = self.ui.place.study.as_ref()?.runs.given.as_ref();
-        given
-            .filter(|_| step.is_lab())?
-            .with_code(&self.track.scenario.code()?)
-            .ok()
+        if !step.is_lab() {
+            return None;
+        }
+        let given = self.ui.place.study.as_ref()?.runs.given.as_ref()?;
+        given.with_code(&self.track.scenario.code()?).ok()
     }
 
     /// Tells the learner, and returns true, if their result code would be unreadable with this run.

@@ -41,7 +41,9 @@ impl State {
         let choice = choice % screen.choice_count(given);
         self.update_study(|it| (it.phase, it.runs.choice) = (Phase::Open, choice));
         // Until the step's own runs have finished, they are the ones in the background.
-        if let Some(outcome) = study.runs.outcome.filter(|_| study.phase != Phase::Open) {
+        if let Some(outcome) = study.runs.outcome
+            && study.phase != Phase::Open
+        {
             self.lesson.evaluation = None;
             self.update_study(|it| it.runs.attempt = None);
             match step

@@ -108,9 +108,10 @@ impl Announcer {
     /// Announces a caption, throttled, unless the last announcement contained it.
     pub(crate) fn announce_caption(&mut self, wall: f64, playing: bool, text: String) {
         self.is_pending = !self.text.contains(&text) || text.is_empty() != self.text.is_empty();
-        let interval = match playing || self.is_pinned {
-            true => PLAYING_INTERVAL_MS,
-            false => PAUSED_INTERVAL_MS,
+        let interval = if playing || self.is_pinned {
+            PLAYING_INTERVAL_MS
+        } else {
+            PAUSED_INTERVAL_MS
         };
         let is_due = self.at.is_none_or(|at| wall - at >= interval || wall < at);
         if self.is_pending && is_due {
@@ -163,9 +164,11 @@ impl State {
 
     /// Whether the bound on the main settings holds, as a sentence; empty if there is none to tell.
     pub(crate) fn spoken_bound(&self) -> String {
+        if !self.ui.allows(Fact::Faults) || !self.ui.allows(Fact::Future) {
+            return String::new();
+        }
         let scenario = &self.track.visible_scenario;
         let bound = (systems::overview(scenario.spec.name).bound)(scenario);
-        let bound = bound.filter(|_| self.ui.allows(Fact::Faults) && self.ui.allows(Fact::Future));
         bound.map_or_else(String::new, |it| {
             format!("{}.", it.description.trim_end_matches('.'))
         })

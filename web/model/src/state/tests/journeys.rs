@@ -79,7 +79,7 @@ impl Journey {
         let (before, run, entry) = (page.sight(), page.run(), page.browser.current.get());
         let (section, depth) = (
             page.state.ui.place.section(),
-            page.state.track.session.last_change().0,
+            page.state.track.session.last_change().depth,
         );
         let draft = match next {
             Move::Stay(Action::Ui(UiAction::SaveDraft(text))) => Rc::clone(text),
@@ -133,7 +133,7 @@ impl Journey {
             matches!(next, Move::Open(it) | Move::Stay(it) if !matches!(it, Action::History(_)));
         if is_edit
             && after.page == before.page
-            && page.state.track.session.last_change().0 == depth + 1
+            && page.state.track.session.last_change().depth == depth + 1
         {
             self.check_undo(&run);
         }

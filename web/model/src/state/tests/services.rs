@@ -33,7 +33,13 @@ fn a_drawn_partition_leaves_the_service_out() {
         (PointerPhase::Move, 300.0),
         (PointerPhase::Up, 600.0),
     ] {
-        page.act(Pointer::Finger(Picture::Ring, phase, (1, false), x, y));
+        page.act(Pointer::Contact(crate::action::Contact {
+            picture: Picture::Stage,
+            phase,
+            id: 1,
+            is_touch: false,
+            position: (x, y),
+        }));
     }
     assert_eq!(page.faults(), 1, "{}", page.notice());
     page.settle();

@@ -38,9 +38,9 @@ fn a_symbol_that_is_pointed_at_is_explained() {
         .find(|it| it.1 == crown)
         .unwrap();
     let [x, y] = [area.center().x, area.center().y].map(|it| it * page.state.ui.viewport.scale);
-    page.finish(Action::Pointer(Pointer::Over(Picture::Ring, Some((x, y)))));
+    page.finish(Action::Pointer(Pointer::Over(Picture::Stage, Some((x, y)))));
     assert_eq!(page.state.view.ui.selection.sign, Some((area, crown)));
-    page.finish(Action::Pointer(Pointer::Over(Picture::Ring, None)));
+    page.finish(Action::Pointer(Pointer::Over(Picture::Stage, None)));
     assert_eq!(page.state.view.ui.selection.sign, None);
 }
 

@@ -14,7 +14,7 @@ use std::rc::Rc;
 
 /// The stage's canvas and the cached node layout.
 #[derive(Default)]
-pub(crate) struct RingPainter {
+pub(crate) struct StagePainter {
     pub(crate) surface: Surface,
     layout: Option<CachedLayout>,
 }
@@ -33,13 +33,13 @@ type CachedLayout = (
     Layout,
 );
 
-impl RingPainter {
+impl StagePainter {
     /// Shows a snapshot of the run, as [`Surface::show`] does.
     pub(crate) fn paint(
         &mut self,
         version: u64,
         present: &Present,
-        ring_view: &StageView<'_>,
+        stage_view: &StageView<'_>,
         theme: &Rc<Theme>,
     ) -> Option<Rc<Scene>> {
         let zoom = |size| zoom(size, &present.membership);
@@ -58,7 +58,7 @@ impl RingPainter {
                 draw_stage(
                     present,
                     &self.layout.get_or_insert_with(lay_out).2,
-                    ring_view,
+                    stage_view,
                 )
             })
     }

@@ -295,7 +295,7 @@ impl Viewport {
     /// CSS pixels per scene unit on a canvas.
     pub const fn scale_of(&self, picture: Picture) -> f32 {
         match picture {
-            Picture::Ring => self.scale,
+            Picture::Stage => self.scale,
             Picture::Diagram | Picture::Chart => self.text_scale,
         }
     }
