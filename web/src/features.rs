@@ -54,6 +54,9 @@ use quorumscope_core::engine::model::removable::removed;
 use quorumscope_core::systems::LISTED;
 use quorumscope_model::action::{Action, External};
 use quorumscope_model::state::State;
+use quorumscope_model::state::features::conflicts::may_show_conflict;
+use quorumscope_model::state::features::outcome::needs_outcome;
+use quorumscope_model::state::features::tally::has_votes;
 use quorumscope_model::ui::{BottomPanel, Dialog, EditorStart, Panel};
 use quorumscope_model::view::View;
 
@@ -83,9 +86,9 @@ loader::table! {
     charts:         GLOSSARY, [If(|it| matches!(it.ui.bottom.panel, BottomPanel::Chart(_)))];
     logs:           MAIN,     [If(|it| it.ui.bottom.panel.has(BottomPanel::Table))];
     critical_path:  MAIN,     [If(|it| it.ui.bottom.panel == BottomPanel::Path)];
-    outcome:        MAIN,     [If(State::needs_outcome), If(draws_other_instants)];
-    conflicts:      MAIN,     [If(State::may_show_conflict), If(draws_other_instants)];
-    tally:          MAIN,     [If(State::has_votes)];
+    outcome:        MAIN,     [If(needs_outcome), If(draws_other_instants)];
+    conflicts:      MAIN,     [If(may_show_conflict), If(draws_other_instants)];
+    tally:          MAIN,     [If(has_votes)];
     atlas:          MAIN,     [If(State::has_regions)];
     compare:        GLOSSARY, [Panel(Panel::Comparison), If(State::has_comparison)];
     editing:        MAIN,     [Action(Action::edits_run), If(State::shows_editing_tools)];

@@ -6,12 +6,13 @@
 //!    `Branch`; the old branch stays for undo and comparison. The new scenario is written to the
 //!    address.
 //!    The `Place` says where the visitor is, and so whose session is on the stage.
-//! 3. The `View` is plain values, rebuilt at most ten times a second during playback.
+//! 3. The `View` is rebuilt at most ten times a second during playback. It holds values, and reads
+//!    the run's events on request; the `Visibility` restricts both.
 //! 4. In each frame, `Playback` converts wall time to simulated time, and the session advances
 //!    within a time limit. An author's note counts as an event for playback
 //!    (`Limits::note`), and `NoteCursor` chooses the one to show.
-//! 5. A `Scene` is a pure function of the `Present`. The canvas, the screen-reader text and image
-//!    exports share the same cards (`Board`).
+//! 5. A `Scene` is a function of the `Present`, and of the painters that have loaded (`hooks`). The
+//!    canvas, the screen-reader text and image exports share the same cards (`Board`).
 //!
 //! The modules are listed in dependency order: each imports only from those before it.
 

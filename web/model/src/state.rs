@@ -1,7 +1,25 @@
 //! The state of the page, and [`update`], the one function that applies actions to it.
 //!
+//! Each piece of the state has one owner, and what the screen shows depends on that state alone,
+//! never on the way to it.
+//!
+//! | Owner | Of |
+//! |---|---|
+//! | [`Playback`] | whether the run plays, how fast, and why it is paused |
+//! | [`Visibility`](crate::visibility::Visibility) | what may be shown |
+//! | [`features`] | each its own results, such as the chart, the caption and the outcome |
+//! | `settings` | the values of the main settings |
+//! | `workspace` | whose run is on the stage, with all that leaves the stage with it |
+//! | `history` | the address and the bookmarks |
+//!
+//! `State` has methods only for what all of them need: dispatch, frames, deadlines, effects and the
+//! view. Everything else is a function of its module, so a file's imports show whom it depends on.
+//!
 //! Playback, the selection and the main settings are always handled. Every other concern has a
 //! [`Controller`], whose code is downloaded with its feature.
+//!
+//! Whatever a lesson's step changes must lie in its workspace or in its `StepRuns`, since both end
+//! with the step. `tests/arrivals.rs` checks that for every step of the course.
 
 mod controller;
 pub mod course;
@@ -14,14 +32,14 @@ pub mod features;
 mod follow;
 mod frame;
 mod history;
-mod host;
+pub mod host;
 mod initial;
-mod lesson;
+pub mod lesson;
 mod narration;
 mod navigation;
 mod need;
 mod panels;
-mod pictures;
+pub mod pictures;
 mod pointer;
 mod settings;
 mod speed;
@@ -36,7 +54,7 @@ mod workspace;
 pub use controller::{Controller, Signal};
 pub use effect::Effect;
 pub use environment::Environment;
-pub use history::HistoryEntry;
+pub use history::{HistoryEntry, hold_address};
 pub use lesson::lab::{TestInbox, TestOrder};
 pub use need::Need;
 

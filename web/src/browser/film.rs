@@ -16,6 +16,7 @@ use quorumscope_model::geometry;
 use quorumscope_model::scene::phase_bar::PhaseBar;
 use quorumscope_model::scene::{Ink, Scene};
 use quorumscope_model::state::State;
+use quorumscope_model::state::still;
 use quorumscope_model::view::View;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -93,7 +94,7 @@ thread_local! {
 /// Notes what the page has painted. Films are made only from dialogs.
 pub(crate) fn note_paint(state: &State) {
     let view = state.ui.place.dialog.map(|_| Rc::clone(&state.view));
-    PAINTED.set((view, state.is_view_final()));
+    PAINTED.set((view, still::is_view_final(state)));
 }
 
 fn painted_bars() -> Vec<PhaseBar> {

@@ -3,6 +3,7 @@
 //! A controller's code stays in its feature's download only while `update` reaches it solely
 //! through this trait. A direct call moves the code into the player.
 
+use super::pointer;
 use super::{State, settings};
 use crate::action::{Action, External};
 use crate::address::RequestedRun;
@@ -123,7 +124,7 @@ impl State {
         if !is_applied {
             self.loading.queued.push(action);
         }
-        self.set_menu(None);
+        pointer::set_menu(self, None);
     }
 
     pub(super) fn retry_queued(&mut self) {

@@ -1,13 +1,18 @@
 //! Applies the actions that move through the course, or answer its steps.
 
-mod attempts;
-mod edited;
+pub(super) mod attempts;
+pub(super) mod edited;
 mod pages;
-mod tour;
+pub mod tour;
 
 use super::State;
 use super::history::Bookmarks;
 use super::lesson::Runner;
+use super::lesson::grading;
+use super::lesson::lab;
+use super::lesson::screen;
+use super::lesson::staging;
+use super::workspace;
 use crate::action::Change;
 use crate::address::{self, options::options};
 use crate::study::work::{Assignment, Ownership};
@@ -57,10 +62,10 @@ impl Runner for Evaluated {
         let attempt = if restarts {
             None
         } else {
-            state.saved_attempt(step)
+            attempts::saved_attempt(state, step)
         };
-        state.stage_step(step, scenarios);
-        state.continue_attempt(step, attempt);
+        staging::stage_step(state, step, scenarios);
+        attempts::continue_attempt(state, step, attempt);
     }
 
     fn scenarios(&self, step: &Step, choice: usize) -> Result<Vec<Scenario>, SourceError> {
@@ -69,66 +74,64 @@ impl Runner for Evaluated {
 
     fn evaluate(&self, state: &mut State, step: &Rc<Step>) {
         let stop = state.background_deadline();
-        state.evaluate(step, &mut || !stop.passed());
+        grading::evaluate(state, step, &mut || !stop.passed());
     }
 }
 
-impl State {
-    /// Applies an action; false if it is about the tour, files, or whose progress is open.
-    pub fn apply_in_course(&mut self, action: &CourseAction, library: &dyn Library) -> bool {
-        match action {
-            _ if self.is_for_tour(action) => return false,
-            CourseAction::GoTo(Section::Explore)
-            | CourseAction::Prepare(_)
-            | CourseAction::Try(_)
-            | CourseAction::OpenFullPage => self.apply_in_screen(action, &Evaluated),
-            CourseAction::Leave => {
-                if let Some(study) = &self.ui.place.study {
-                    self.bookmarks.set(Bookmarks::key(study.section()), "");
-                }
-                self.explore();
+/// Applies an action; false if it is about the tour, files, or whose progress is open.
+pub fn apply_in_course(state: &mut State, action: &CourseAction, library: &dyn Library) -> bool {
+    match action {
+        _ if tour::is_for_tour(state, action) => return false,
+        CourseAction::GoTo(Section::Explore)
+        | CourseAction::Prepare(_)
+        | CourseAction::Try(_)
+        | CourseAction::OpenFullPage => screen::apply_in_screen(state, action, &Evaluated),
+        CourseAction::Leave => {
+            if let Some(study) = &state.ui.place.study {
+                state.bookmarks.set(Bookmarks::key(study.section()), "");
             }
-            CourseAction::Open(_)
-            | CourseAction::Find(..)
-            | CourseAction::Load(_)
-            | CourseAction::GoTo(_)
-            | CourseAction::Follow(_) => {
-                self.workspaces.wanted = Some(action.clone());
-                self.open_wanted(library);
-            }
-            CourseAction::Retry => self.open_wanted(library),
-            CourseAction::Choose(option) => self.answer(Answer::Option(*option)),
-            CourseAction::EnterNumber(typed) => self.enter_number(typed),
-            CourseAction::Accuse(written) => self.accuse(written),
-            CourseAction::Reveal => self.answer(Answer::Ungraded),
-            CourseAction::SkipToAnswer => self.skip_to_result(),
-            CourseAction::Evidence => self.go_to_evidence(),
-            CourseAction::SubmitEvent => self.submit_event(),
-            CourseAction::TestSetup => self.test_setup(),
-            CourseAction::StopTests => self.stop_lab_tests(),
-            CourseAction::SetEdited(is_edited) => {
-                self.update_study(|it| it.runs.is_edited = *is_edited);
-            }
-            _ => return false,
+            workspace::explore(state);
         }
-        true
+        CourseAction::Open(_)
+        | CourseAction::Find(..)
+        | CourseAction::Load(_)
+        | CourseAction::GoTo(_)
+        | CourseAction::Follow(_) => {
+            state.workspaces.wanted = Some(action.clone());
+            open_wanted(state, library);
+        }
+        CourseAction::Retry => open_wanted(state, library),
+        CourseAction::Choose(option) => grading::answer(state, Answer::Option(*option)),
+        CourseAction::EnterNumber(typed) => grading::enter_number(state, typed),
+        CourseAction::Accuse(written) => grading::accuse(state, written),
+        CourseAction::Reveal => grading::answer(state, Answer::Ungraded),
+        CourseAction::SkipToAnswer => staging::skip_to_result(state),
+        CourseAction::Evidence => staging::go_to_evidence(state),
+        CourseAction::SubmitEvent => grading::submit_event(state),
+        CourseAction::TestSetup => grading::test_setup(state),
+        CourseAction::StopTests => lab::stop_lab_tests(state),
+        CourseAction::SetEdited(is_edited) => {
+            state.update_study(|it| it.runs.is_edited = *is_edited);
+        }
+        _ => return false,
     }
+    true
+}
 
-    /// Opens the page that was asked for last, unless it still waits for a download.
-    fn open_wanted(&mut self, library: &dyn Library) {
-        let mut course = Course {
-            state: self,
-            library,
-            is_return: false,
-        };
-        match course.state.workspaces.wanted.clone() {
-            Some(CourseAction::Open(page)) => course.open(page),
-            Some(CourseAction::Find(lesson, step)) => course.find(&lesson, step),
-            Some(CourseAction::Load(parsed)) => course.load(&parsed),
-            Some(CourseAction::GoTo(section)) => course.go_to(section),
-            Some(CourseAction::Follow(link)) => course.follow(link),
-            _ => {}
-        }
+/// Opens the page that was asked for last, unless it still waits for a download.
+fn open_wanted(state: &mut State, library: &dyn Library) {
+    let mut course = Course {
+        state: state,
+        library,
+        is_return: false,
+    };
+    match course.state.workspaces.wanted.clone() {
+        Some(CourseAction::Open(page)) => course.open(page),
+        Some(CourseAction::Find(lesson, step)) => course.find(&lesson, step),
+        Some(CourseAction::Load(parsed)) => course.load(&parsed),
+        Some(CourseAction::GoTo(section)) => course.go_to(section),
+        Some(CourseAction::Follow(link)) => course.follow(link),
+        _ => {}
     }
 }
 

@@ -9,84 +9,86 @@ use quorumscope_core::export::link::query_of;
 use serde_json::{Value, json};
 use std::rc::Rc;
 
-impl State {
-    /// Opens the tool that the address names, if the place offers it.
-    pub(super) fn restore_tool(&mut self) {
-        for (name, value) in query_of(&self.address.url) {
-            match TOOLS
-                .iter()
-                .find(|it| it.1.eq_ignore_ascii_case(&name))
-                .map(|it| it.0)
-            {
-                // Their runs depend on the lesson, and it may not allow them.
-                Some(Dialog::Game | Dialog::Editor(_)) if self.address.followed.is_some() => {}
-                Some(Dialog::Game) => {
-                    self.open_case(value.trim().parse().unwrap_or(u64::from(value.is_empty())));
-                }
-                Some(tool) if self.ui.may_open(tool) => {
-                    // The lesson editor continues its draft.
-                    self.ui.dialogs.lesson_to_edit = None;
-                    self.show_dialog(Some(tool));
-                }
-                _ => {}
-            }
-        }
-    }
-
-    /// Opens the dialog that the address asks for.
-    pub(super) fn restore_dialog(&mut self, requested: &RequestedRun) {
-        self.ui
-            .place
-            .dialog
-            .take_if(|open| matches!(open, Dialog::Sweep | Dialog::Game));
-        if let Some(number) = requested.view.case {
-            self.open_case(number);
-        }
-        self.restore_tool();
-        for (name, value) in query_of(&self.address.url) {
-            if name.eq_ignore_ascii_case("term") {
-                self.define(value);
-            }
-        }
-        if let Some(document) = (requested.view.sweep.clone()).or_else(|| self.sweep_parameters())
-            && self.ui.may_open(Dialog::Sweep)
+/// Opens the tool that the address names, if the place offers it.
+pub(super) fn restore_tool(state: &mut State) {
+    for (name, value) in query_of(&state.address.url) {
+        match TOOLS
+            .iter()
+            .find(|it| it.1.eq_ignore_ascii_case(&name))
+            .map(|it| it.0)
         {
-            self.ui.dialogs.sweep = Some(SweepRequest::new(
-                Rc::new(requested.scenario.clone()),
-                document,
-            ));
-            self.show_dialog(Some(Dialog::Sweep));
-        }
-    }
-
-    /// Opens the game at a case, if there is one of this number.
-    fn open_case(&mut self, number: u64) {
-        if (1..=MAX_CASE.into()).contains(&number) {
-            self.ui.place.case = number as u32;
-            self.show_dialog(Some(Dialog::Game));
-        }
-    }
-
-    /// Builds a sweep from the URL parameters `vary`, `seeds` and `metric`. The
-    /// fragment holds the sweep from then on.
-    fn sweep_parameters(&self) -> Option<Value> {
-        let (mut document, mut vary) = (json!({}), Vec::new());
-        for (name, text) in query_of(&self.environment.address()) {
-            match &*name.to_ascii_lowercase() {
-                "vary" => vary.push(match text.split_once('=') {
-                    Some((field, values)) => json!({ "field": field, "values": values }),
-                    None => json!({ "field": text }),
-                }),
-                "seeds" => document["seeds"] = text.parse::<u64>().map_or(text.into(), Value::from),
-                "metric" => document["metrics"] = json!([text]),
-                _ => {}
+            // Their runs depend on the lesson, and it may not allow them.
+            Some(Dialog::Game | Dialog::Editor(_)) if state.address.followed.is_some() => {}
+            Some(Dialog::Game) => {
+                open_case(
+                    state,
+                    value.trim().parse().unwrap_or(u64::from(value.is_empty())),
+                );
             }
+            Some(tool) if state.ui.may_open(tool) => {
+                // The lesson editor continues its draft.
+                state.ui.dialogs.lesson_to_edit = None;
+                state.show_dialog(Some(tool));
+            }
+            _ => {}
         }
-        (!vary.is_empty()).then(|| {
-            document["vary"] = vary.into();
-            document
-        })
     }
+}
+
+/// Opens the dialog that the address asks for.
+pub(super) fn restore_dialog(state: &mut State, requested: &RequestedRun) {
+    state
+        .ui
+        .place
+        .dialog
+        .take_if(|open| matches!(open, Dialog::Sweep | Dialog::Game));
+    if let Some(number) = requested.view.case {
+        open_case(state, number);
+    }
+    restore_tool(state);
+    for (name, value) in query_of(&state.address.url) {
+        if name.eq_ignore_ascii_case("term") {
+            state.define(value);
+        }
+    }
+    if let Some(document) = (requested.view.sweep.clone()).or_else(|| sweep_parameters(state))
+        && state.ui.may_open(Dialog::Sweep)
+    {
+        state.ui.dialogs.sweep = Some(SweepRequest::new(
+            Rc::new(requested.scenario.clone()),
+            document,
+        ));
+        state.show_dialog(Some(Dialog::Sweep));
+    }
+}
+
+/// Opens the game at a case, if there is one of this number.
+fn open_case(state: &mut State, number: u64) {
+    if (1..=MAX_CASE.into()).contains(&number) {
+        state.ui.place.case = number as u32;
+        state.show_dialog(Some(Dialog::Game));
+    }
+}
+
+/// Builds a sweep from the URL parameters `vary`, `seeds` and `metric`. The
+/// fragment holds the sweep from then on.
+fn sweep_parameters(state: &State) -> Option<Value> {
+    let (mut document, mut vary) = (json!({}), Vec::new());
+    for (name, text) in query_of(&state.environment.address()) {
+        match &*name.to_ascii_lowercase() {
+            "vary" => vary.push(match text.split_once('=') {
+                Some((field, values)) => json!({ "field": field, "values": values }),
+                None => json!({ "field": text }),
+            }),
+            "seeds" => document["seeds"] = text.parse::<u64>().map_or(text.into(), Value::from),
+            "metric" => document["metrics"] = json!([text]),
+            _ => {}
+        }
+    }
+    (!vary.is_empty()).then(|| {
+        document["vary"] = vary.into();
+        document
+    })
 }
 
 /// The link of the open sweep's scenario, and the view that reopens the sweep.

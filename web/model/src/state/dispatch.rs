@@ -1,6 +1,12 @@
 //! Dispatches each action to its handler.
 
-use super::follow::Cue;
+use super::editing::form;
+use super::editing::switch_system;
+use super::follow::{Cue, follow};
+use super::narration::notes;
+use super::panels;
+use super::pointer;
+use super::speed;
 use super::{Effect, LOOK_AHEAD_MS, SLICE_MS, Signal, State, settings};
 use crate::action::{Action, External, History, Navigation, Pointer, UiAction};
 use crate::edit::forms::Draft;
@@ -20,8 +26,8 @@ impl State {
             Action::Navigation(navigation) => self.navigate(&navigation),
             Action::Pacing(pacing) => self.playback.apply(Command::Choose(pacing)),
             Action::Edit(edit) => {
-                self.edit(&edit);
-                self.set_menu(None);
+                form::edit(self, &edit);
+                pointer::set_menu(self, None);
             }
             Action::History(step) => self.move_in_history(step),
             Action::Change(_) => self.delegate(action),
@@ -34,18 +40,18 @@ impl State {
 
     fn handle_pointer(&mut self, pointer: Pointer) -> bool {
         match pointer {
-            Pointer::Contact(contact) => return self.on_pointer(contact),
+            Pointer::Contact(contact) => return pointer::on_pointer(self, contact),
             Pointer::Pan(fraction) => {
-                self.pan(fraction);
+                pointer::pan(self, fraction);
                 return false;
             }
             Pointer::Zoom(factor, around) => {
-                self.zoom(factor, around);
+                pointer::zoom(self, factor, around);
                 return false;
             }
-            Pointer::Over(picture, position) => return self.hover(picture, position),
-            Pointer::Press(node) => self.click(&[Target::Node(node)]),
-            Pointer::ContextMenu(picture, x, y) => self.open_context_menu(picture, x, y),
+            Pointer::Over(picture, position) => return pointer::hover(self, picture, position),
+            Pointer::Press(node) => pointer::click(self, &[Target::Node(node)]),
+            Pointer::ContextMenu(picture, x, y) => pointer::open_context_menu(self, picture, x, y),
             Pointer::Hover(hovered) => {
                 self.ui.timeline.hovered = hovered;
                 return !self.playback.is_playing();
@@ -61,7 +67,7 @@ impl State {
                 size,
                 text_scale,
                 narrow,
-            } => self.on_resize(size, text_scale, narrow),
+            } => pointer::on_resize(self, size, text_scale, narrow),
             External::HostMessage(..) | External::Address | External::Transfer => {
                 self.delegate(input.into());
             }
@@ -83,10 +89,10 @@ impl State {
                 self.update_focus();
             }
             UiAction::Back => self.ui.selection.current = self.ui.selection.history.pop(),
-            UiAction::OpenPanel(panel) => self.open_panel(panel),
+            UiAction::OpenPanel(panel) => panels::open_panel(self, panel),
             UiAction::ChooseFault(fault) => self.choose_fault(fault, None),
             UiAction::FillFault(fault, draft) => {
-                self.set_menu(None);
+                pointer::set_menu(self, None);
                 self.ui.side.panel = Panel::Faults;
                 self.choose_fault(Some(fault), Some(draft));
             }
@@ -98,8 +104,8 @@ impl State {
             UiAction::DragFault(dragged) => {
                 self.ui.tools.dragged = dragged.map(|(fault, x, y)| (fault, at(x, y)));
             }
-            UiAction::ShowBottomPanel(panel) => self.open_bottom_panel(panel),
-            UiAction::SuggestBottomPanel(panel) => self.show_bottom_panel(panel),
+            UiAction::ShowBottomPanel(panel) => panels::open_bottom_panel(self, panel),
+            UiAction::SuggestBottomPanel(panel) => panels::show_bottom_panel(self, panel),
             UiAction::ShowReason(true) => self.ui.bottom.reason = ReasonMode::Asked,
             UiAction::ShowReason(false) => self.ui.bottom.reason = ReasonMode::Dismissed,
             UiAction::Expand(name, open) => self.ui.expand(name, open),
@@ -124,18 +130,18 @@ impl State {
             UiAction::Accuse(nodes) => self.ui.selection.accused = nodes,
             UiAction::Case(number) => self.ui.place.case = number,
             UiAction::Follow(follow) => {
-                let window = self.window();
+                let window = pointer::window(self);
                 self.ui.bottom.window = Window { follow, ..window };
             }
-            UiAction::PartitionTool(on) => self.set_partition_tool(on),
+            UiAction::PartitionTool(on) => pointer::set_partition_tool(self, on),
             UiAction::Loop(mark) => self.ui.timeline.mark(mark, self.track.session.now()),
             UiAction::Projector(on) => {
                 self.ui.preferences.projector = on;
                 self.emit(Effect::Projector(on));
             }
             UiAction::LeaveField => self.edits.field = None,
-            UiAction::Menu(position) => self.set_menu(position.map(|(x, y)| at(x, y))),
-            UiAction::MenuHere(node) => self.open_menu_at_node(node),
+            UiAction::Menu(position) => pointer::set_menu(self, position.map(|(x, y)| at(x, y))),
+            UiAction::MenuHere(node) => pointer::open_menu_at_node(self, node),
             UiAction::Notify(notice) => self.notice = notice,
             UiAction::SaveDraft(text) => self.ui.dialogs.draft = text,
             UiAction::ShowGhost(shown) => self.track.session.show_ghost(shown),
@@ -149,11 +155,11 @@ impl State {
         self.ui.tools.partitioning &= target.is_some();
         (self.ui.tools.stroke, self.ui.selection.sign) = (None, None);
         if target.is_none() && self.ui.tools.menu.is_some() {
-            self.set_menu(None)
+            pointer::set_menu(self, None)
         } else {
             self.ui.selection.select(target)
         }
-        self.leave_empty_inspector();
+        panels::leave_empty_inspector(self);
     }
 
     /// Opens a dialog if the page offers it, or closes the open one.
@@ -225,7 +231,7 @@ impl State {
         self.continue_seek();
         self.on_run_changed();
         if let Some(baseline) = baseline {
-            self.set_baseline(baseline);
+            speed::set_baseline(self, baseline);
         }
         self.signal(Signal::HistoryMoved(
             &previous,
@@ -245,22 +251,22 @@ impl State {
         let panel = BottomPanel::of(&self.track.scenario);
         self.track.on_run_changed(&mut || !stop.passed());
         if self.track.scenario.spec.name != system {
-            self.show_default_bottom_panel();
-            self.on_system_changed();
+            panels::show_default_bottom_panel(self);
+            switch_system::on_system_changed(self);
         } else if BottomPanel::of(&self.track.scenario) != panel {
-            self.show_default_bottom_panel();
+            panels::show_default_bottom_panel(self);
         }
         let latency = sampled_mean(&self.track.scenario.latency);
         if self.track.scenario.spec.name != system {
             self.ui.bottom.window = Window::initial(&self.track.scenario, latency);
         } else if latency != before {
-            self.set_baseline(self.track.baseline);
+            speed::set_baseline(self, self.track.baseline);
         }
         (self.edits.injected_at, self.ui.selection.sign) = (None, None);
         self.ui.bottom.reason = ReasonMode::Automatic;
-        self.load_notes();
+        notes::load_notes(self);
         self.ui.viewport.fit(&self.track.scenario.cast);
-        self.follow(Cue::Unasked);
+        follow(self, Cue::Unasked);
         self.signal(Signal::RunChanged);
     }
 

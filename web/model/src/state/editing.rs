@@ -6,8 +6,11 @@ pub(crate) mod injection;
 pub(crate) mod no_effect;
 pub(crate) mod switch_system;
 
-use super::follow::Cue;
+use super::features::comparison;
+use super::follow::{Cue, follow};
 use super::settings::Settings;
+use super::speed;
+use super::workspace;
 use super::{Controller, Signal, State};
 use crate::action::{Action, Change, Navigation};
 use crate::edit::setup::{add_message_signature, check, parse_actions};
@@ -46,182 +49,183 @@ pub struct Editing;
 
 impl Controller for Editing {
     fn apply(&self, state: &mut State, action: &Action) -> bool {
-        matches!(action, Action::Change(change) if state.change(change.clone()))
+        matches!(action, Action::Change(change) if apply_change(state, change.clone()))
     }
 
     fn on(&self, state: &mut State, signal: Signal<'_>) {
         if let Signal::HistoryMoved(previous, is_undo) = signal {
-            state.announce_undo(previous, is_undo);
+            injection::announce_undo(state, previous, is_undo);
         }
     }
 }
 
-impl State {
-    /// Applies a change; false if it is the audit's or the course's.
-    fn change(&mut self, change: Change) -> bool {
-        match change {
-            Change::Propose(scenario) => self.open_scenario(&scenario),
-            Change::Watch(scenario) => self.watch(&scenario),
-            Change::OpenAt(scenario, moment) => self.open_at(&scenario, moment),
-            Change::Revise(scenario) => match polyfills::absent_for(&scenario) {
-                Some(absent) => self.load_then(absent, Change::Revise(scenario).into()),
-                None => self.apply_revision(&scenario),
-            },
-            Change::System(name) => self.change_system(&name),
-            Change::Inject(entry) => {
-                self.ui.tools.partitioning = false;
-                self.inject(&[entry]);
-            }
-            Change::InjectAll(entries) => self.inject(&entries),
-            Change::Experiment(experiment) => self.run_experiment(experiment),
-            Change::DropFault(fault, position) => self.drop_fault(fault, position),
-            Change::Partition(sides) => self.inject(&[cut::partition_action(&sides)]),
-            Change::Dictate(entries) => self.inject_byzantine_choice(&entries),
-            Change::ApplyFault(hits) => self.apply_fault(&hits),
-            Change::Audit(_) | Change::Study(_) => return false,
+/// Applies a change; false if it is the audit's or the course's.
+fn apply_change(state: &mut State, change: Change) -> bool {
+    match change {
+        Change::Propose(scenario) => open_scenario(state, &scenario),
+        Change::Watch(scenario) => watch(state, &scenario),
+        Change::OpenAt(scenario, moment) => open_at(state, &scenario, moment),
+        Change::Revise(scenario) => match polyfills::absent_for(&scenario) {
+            Some(absent) => state.load_then(absent, Change::Revise(scenario).into()),
+            None => apply_revision(state, &scenario),
+        },
+        Change::System(name) => switch_system::change_system(state, &name),
+        Change::Inject(entry) => {
+            state.ui.tools.partitioning = false;
+            inject(state, &[entry]);
         }
-        true
+        Change::InjectAll(entries) => inject(state, &entries),
+        Change::Experiment(experiment) => experiments::run_experiment(state, experiment),
+        Change::DropFault(fault, position) => injection::drop_fault(state, fault, position),
+        Change::Partition(sides) => inject(state, &[cut::partition_action(&sides)]),
+        Change::Dictate(entries) => inject_byzantine_choice(state, &entries),
+        Change::ApplyFault(hits) => injection::apply_fault(state, &hits),
+        Change::Audit(_) | Change::Study(_) => return false,
     }
+    true
+}
 
-    /// Plays a scenario from its start. Beside the run without its causes, the open one plays on from
-    /// the present instant.
-    fn watch(&mut self, scenario: &Scenario) {
-        let is_contrasted = matches!(
-            self.ui.comparison,
-            Some(Variation::Without(_) | Variation::WithoutCauses(_))
+/// Plays a scenario from its start. Beside the run without its causes, the open one plays on from
+/// the present instant.
+fn watch(state: &mut State, scenario: &Scenario) {
+    let is_contrasted = matches!(
+        state.ui.comparison,
+        Some(Variation::Without(_) | Variation::WithoutCauses(_))
+    );
+    if is_contrasted && *scenario == *state.track.scenario {
+        let from = state.track.session.destination();
+        return follow(state, Cue::Passage(from, state.timeline().end()));
+    }
+    // A run with notes has no deciding event, so the instant at which it is open is its point.
+    if *scenario == *state.track.scenario && scenario.note_times().next().is_some() {
+        return follow(
+            state,
+            Cue::Passage(Time::ZERO, state.track.session.destination()),
         );
-        if is_contrasted && *scenario == *self.track.scenario {
-            let from = self.track.session.destination();
-            return self.follow(Cue::Passage(from, self.timeline().end()));
-        }
-        // A run with notes has no deciding event, so the instant at which it is open is its point.
-        if *scenario == *self.track.scenario && scenario.note_times().next().is_some() {
-            return self.follow(Cue::Passage(Time::ZERO, self.track.session.destination()));
-        }
-        self.open_chosen(scenario);
-        self.follow(self.track.preset.map_or(Cue::Run, |_| Cue::Story));
     }
+    open_chosen(state, scenario);
+    follow(state, state.track.preset.map_or(Cue::Run, |_| Cue::Story));
+}
 
-    /// Opens a scenario that the user has chosen.
-    fn open_chosen(&mut self, scenario: &Scenario) {
-        // A speed that was chosen for one system means nothing in another.
-        if scenario.spec != self.track.scenario.spec {
-            self.playback.apply(Command::ForgetSpeed);
-        }
-        self.ui.side.scenario_chosen = true;
-        self.open_scenario(scenario);
+/// Opens a scenario that the user has chosen.
+fn open_chosen(state: &mut State, scenario: &Scenario) {
+    // A speed that was chosen for one system means nothing in another.
+    if scenario.spec != state.track.scenario.spec {
+        state.playback.apply(Command::ForgetSpeed);
     }
+    state.ui.side.scenario_chosen = true;
+    open_scenario(state, scenario);
+}
 
-    /// Opens another scenario, paused at a moment.
-    fn open_at(&mut self, scenario: &Scenario, moment: Time) {
-        self.explore();
-        self.open_scenario(scenario);
-        self.navigate(&Navigation::PauseAt(moment));
-    }
+/// Opens another scenario, paused at a moment.
+fn open_at(state: &mut State, scenario: &Scenario, moment: Time) {
+    workspace::explore(state);
+    open_scenario(state, scenario);
+    state.navigate(&Navigation::PauseAt(moment));
+}
 
-    /// Applies the editor's scenario as one undo step. If only annotations changed, the playback
-    /// position is kept.
-    pub(super) fn apply_revision(&mut self, scenario: &Scenario) {
-        if *scenario == *self.track.scenario {
-            return;
-        }
-        if scenario.spec != self.track.scenario.spec {
-            self.leave_system();
-        }
-        if scenario.unannotated() != self.track.scenario.unannotated() {
-            self.open_chosen(scenario);
-            return self.follow(Cue::Story);
-        }
-        let now = self.track.session.now();
-        self.track.session.replace(scenario);
-        self.track.session.seek(now);
-        self.notice = None;
-        self.continue_seek();
-        self.on_run_changed();
+/// Applies the editor's scenario as one undo step. If only annotations changed, the playback
+/// position is kept.
+pub(super) fn apply_revision(state: &mut State, scenario: &Scenario) {
+    if *scenario == *state.track.scenario {
+        return;
     }
+    if scenario.spec != state.track.scenario.spec {
+        switch_system::leave_system(state);
+    }
+    if scenario.unannotated() != state.track.scenario.unannotated() {
+        open_chosen(state, scenario);
+        return follow(state, Cue::Story);
+    }
+    let now = state.track.session.now();
+    state.track.session.replace(scenario);
+    state.track.session.seek(now);
+    state.notice = None;
+    state.continue_seek();
+    state.on_run_changed();
+}
 
-    /// Reveals the faults that an exercise had hidden.
-    pub(crate) fn reveal_faults(&mut self) {
-        if !self.ui.allows(Fact::Faults) {
-            self.ui.selection.viewpoint = None;
-            self.conceal(Concealment::None);
-            self.on_run_changed();
-        }
+/// Reveals the faults that an exercise had hidden.
+pub(crate) fn reveal_faults(state: &mut State) {
+    if !state.ui.allows(Fact::Faults) {
+        state.ui.selection.viewpoint = None;
+        workspace::conceal(state, Concealment::None);
+        state.on_run_changed();
     }
+}
 
-    /// Opens another scenario at its start, if it is valid.
-    pub(crate) fn open_scenario(&mut self, scenario: &Scenario) {
-        let preset = self.track.preset;
-        self.ui.side.original = None;
-        if *scenario == *self.track.scenario {
-            return self.apply_preset_comparison(preset);
-        }
-        if let Err(problem) = check(scenario) {
-            return self.show_problem(&problem);
-        }
-        // A variant of a run keeps the look of the latency that the user has set.
-        let before = &self.track.scenario;
-        let keeps_speed = scenario.spec == before.spec
-            && scenario.latency == before.latency
-            && !self.track.baseline.fits(before);
-        self.track.session.replace(scenario);
-        self.notice = None;
-        self.ui.selection.current = None;
-        self.ui.selection.viewpoint = None;
-        self.ui.side.latencies.clear();
-        self.on_run_changed();
-        if !keeps_speed || self.track.preset.is_some() {
-            self.fit_speed();
-        }
-        self.apply_opening_speed();
-        self.apply_preset_comparison(preset);
-        if self.track.preset.is_some() {
-            self.follow(Cue::Passage(Time::ZERO, Time::ZERO));
-        }
+/// Opens another scenario at its start, if it is valid.
+pub(crate) fn open_scenario(state: &mut State, scenario: &Scenario) {
+    let preset = state.track.preset;
+    state.ui.side.original = None;
+    if *scenario == *state.track.scenario {
+        return comparison::apply_preset_comparison(state, preset);
     }
+    if let Err(problem) = check(scenario) {
+        return show_problem(state, &problem);
+    }
+    // A variant of a run keeps the look of the latency that the user has set.
+    let before = &state.track.scenario;
+    let keeps_speed = scenario.spec == before.spec
+        && scenario.latency == before.latency
+        && !state.track.baseline.fits(before);
+    state.track.session.replace(scenario);
+    state.notice = None;
+    state.ui.selection.current = None;
+    state.ui.selection.viewpoint = None;
+    state.ui.side.latencies.clear();
+    state.on_run_changed();
+    if !keeps_speed || state.track.preset.is_some() {
+        speed::fit_speed(state);
+    }
+    speed::apply_opening_speed(state);
+    comparison::apply_preset_comparison(state, preset);
+    if state.track.preset.is_some() {
+        follow(state, Cue::Passage(Time::ZERO, Time::ZERO));
+    }
+}
 
-    /// Sets what a Byzantine node sends, and resumes if the run had paused for that.
-    fn inject_byzantine_choice(&mut self, entries: &[Value]) {
-        self.inject(entries);
-        let answered = self.track.session.present(Span::ZERO).awaited.is_empty();
-        if answered {
-            self.playback.apply(Command::Resume(Pause::Choice));
-        }
+/// Sets what a Byzantine node sends, and resumes if the run had paused for that.
+fn inject_byzantine_choice(state: &mut State, entries: &[Value]) {
+    inject(state, entries);
+    let answered = state.track.session.present(Span::ZERO).awaited.is_empty();
+    if answered {
+        state.playback.apply(Command::Resume(Pause::Choice));
     }
+}
 
-    /// Adds actions to the script at the current instant.
-    pub(crate) fn inject(&mut self, entries: &[Value]) {
-        let entries = self.with_message_signatures(entries);
-        match parse_actions(&entries, &self.track.scenario) {
-            Ok(actions) => {
-                let before = Rc::clone(&self.track.scenario);
-                self.track.session.inject(actions);
-                self.edits.action_error = None;
-                self.continue_seek();
-                self.on_run_changed();
-                self.confirm_injection(&before, &entries);
-            }
-            Err(problem) => self.edits.action_error = Some(problem),
+/// Adds actions to the script at the current instant.
+pub(crate) fn inject(state: &mut State, entries: &[Value]) {
+    let entries = with_message_signatures(state, entries);
+    match parse_actions(&entries, &state.track.scenario) {
+        Ok(actions) => {
+            let before = Rc::clone(&state.track.scenario);
+            state.track.session.inject(actions);
+            state.edits.action_error = None;
+            state.continue_seek();
+            state.on_run_changed();
+            injection::confirm_injection(state, &before, &entries);
         }
+        Err(problem) => state.edits.action_error = Some(problem),
     }
+}
 
-    /// Adds the sender, kind and label to each script entry that refers to a message by id.
-    fn with_message_signatures(&self, entries: &[Value]) -> Vec<Value> {
-        let present = self.track.session.present(Span::ZERO);
-        let mut entries = entries.to_vec();
-        for entry in &mut entries {
-            let flights = present.flights.iter().map(|flight| flight.transit);
-            let awaited = present.awaited.iter().map(|held| held.transit);
-            add_message_signature(entry, flights.chain(awaited), present.kinds);
-        }
-        entries
+/// Adds the sender, kind and label to each script entry that refers to a message by id.
+fn with_message_signatures(state: &State, entries: &[Value]) -> Vec<Value> {
+    let present = state.track.session.present(Span::ZERO);
+    let mut entries = entries.to_vec();
+    for entry in &mut entries {
+        let flights = present.flights.iter().map(|flight| flight.transit);
+        let awaited = present.awaited.iter().map(|held| held.transit);
+        add_message_signature(entry, flights.chain(awaited), present.kinds);
     }
+    entries
+}
 
-    /// Shows why a scenario cannot be run.
-    pub(crate) fn show_problem(&mut self, problem: &Problem) {
-        self.notice = Some(Notice::error(t!(
-            "That cannot be run: {problem}. The run below is unchanged.",
-            problem
-        )));
-    }
+/// Shows why a scenario cannot be run.
+pub(crate) fn show_problem(state: &mut State, problem: &Problem) {
+    state.notice = Some(Notice::error(t!(
+        "That cannot be run: {problem}. The run below is unchanged.",
+        problem
+    )));
 }

@@ -8,6 +8,7 @@
 //! user's cancels that jump.
 
 use super::features::outcome::DecidingEvent;
+use super::narration::announcer;
 use super::{LOOK_AHEAD_MS, State};
 use crate::action::Navigation;
 use crate::playback::{Approach, Command, Pause, Rest};
@@ -32,179 +33,177 @@ pub(crate) enum Cue {
     Passage(Time, Time),
 }
 
-impl State {
-    /// Whether a main setting replays the run: unless the user has paused, or a lesson has.
-    pub(crate) fn replays_settings(&self) -> bool {
-        self.playback.is_playing() || !self.playback.is_held() && self.lesson_limits().is_none()
-    }
+/// Whether a main setting replays the run: unless the user has paused, or a lesson has.
+pub(crate) fn replays_settings(state: &State) -> bool {
+    state.playback.is_playing() || !state.playback.is_held() && state.lesson_limits().is_none()
+}
 
-    /// Follows a change: plays up to the deciding event, or with reduced motion jumps there.
-    pub(crate) fn follow(&mut self, cue: Cue) {
-        let goes_on = cue == Cue::Setting && self.playback.is_playing();
-        let is_still = self.ui.preferences.reduced_motion && !goes_on;
-        let now = self.track.session.destination();
-        let start = match cue {
-            Cue::Unasked => None,
-            Cue::Setting => self.replays_settings().then_some(Time::ZERO),
-            Cue::Run | Cue::Story => Some(Time::ZERO),
-            Cue::Action(_) => Some(now),
-            Cue::Passage(from, point) => Some(if is_still { point } else { from }),
-        };
-        if let Some(start) = start {
-            // A seek also starts the nodes.
-            if start != now || matches!(cue, Cue::Story | Cue::Passage(..)) {
-                self.navigate(&Navigation::Seek(start));
-            }
-            self.playback.apply(Command::Moved { is_step: false });
-            self.playback.apply(if is_still {
-                Command::Pause(Pause::Moment)
-            } else {
-                Command::Play
-            });
+/// Follows a change: plays up to the deciding event, or with reduced motion jumps there.
+pub(crate) fn follow(state: &mut State, cue: Cue) {
+    let goes_on = cue == Cue::Setting && state.playback.is_playing();
+    let is_still = state.ui.preferences.reduced_motion && !goes_on;
+    let now = state.track.session.destination();
+    let start = match cue {
+        Cue::Unasked => None,
+        Cue::Setting => replays_settings(state).then_some(Time::ZERO),
+        Cue::Run | Cue::Story => Some(Time::ZERO),
+        Cue::Action(_) => Some(now),
+        Cue::Passage(from, point) => Some(if is_still { point } else { from }),
+    };
+    if let Some(start) = start {
+        // A seek also starts the nodes.
+        if start != now || matches!(cue, Cue::Story | Cue::Passage(..)) {
+            state.navigate(&Navigation::Seek(start));
         }
-        let (approach, action) = match cue {
-            Cue::Unasked | Cue::Story | Cue::Passage(..) => (Approach::Unasked, None),
-            Cue::Setting | Cue::Run => (Approach::Play, None),
-            Cue::Action(index) => (Approach::Play, Some(index)),
-        };
-        // A passage names its own point, so reduced motion has gone there already.
-        let jumps = is_still && start.is_some() && !matches!(cue, Cue::Passage(..));
-        let approach = if jumps { Approach::Jump } else { approach };
-        let departure = (jumps || self.playback.is_playing()).then_some(start.unwrap_or(now));
-        self.expect_rest(
-            self.may_rest()
-                .then_some(Rest::ahead(approach, action, departure)),
+        state.playback.apply(Command::Moved { is_step: false });
+        state.playback.apply(if is_still {
+            Command::Pause(Pause::Moment)
+        } else {
+            Command::Play
+        });
+    }
+    let (approach, action) = match cue {
+        Cue::Unasked | Cue::Story | Cue::Passage(..) => (Approach::Unasked, None),
+        Cue::Setting | Cue::Run => (Approach::Play, None),
+        Cue::Action(index) => (Approach::Play, Some(index)),
+    };
+    // A passage names its own point, so reduced motion has gone there already.
+    let jumps = is_still && start.is_some() && !matches!(cue, Cue::Passage(..));
+    let approach = if jumps { Approach::Jump } else { approach };
+    let departure = (jumps || state.playback.is_playing()).then_some(start.unwrap_or(now));
+    expect_rest(
+        state,
+        may_rest(state).then_some(Rest::ahead(approach, action, departure)),
+    );
+    state.narration.announcer.forget_result();
+    if cue != Cue::Unasked {
+        state.narration.announcer.await_result();
+    }
+    let has_result = start.is_some() && state.playback.rest().is_some() && !state.has_comparison();
+    if cue == Cue::Setting && !has_result {
+        let bound = announcer::spoken_bound(state);
+        state.narration.announcer.queue_user_action(bound);
+    }
+}
+
+/// Replaces the rest. Its deciding event is searched for anew.
+fn expect_rest(state: &mut State, rest: Option<Rest>) {
+    state.playback.apply(Command::ExpectRest(rest));
+    state.track.features.outcomes.forget_search();
+}
+
+/// A lesson, an author's notes and a loop set their own pace, and a run that hides something has
+/// no outcome to show.
+fn may_rest(state: &State) -> bool {
+    let ui = &state.ui;
+    let is_paced = state.lesson_limits().is_some()
+        || state.playback.is_looping()
+        || state.track.scenario.note_times().next().is_some();
+    !is_paced && ui.allows(Fact::GlobalState)
+}
+
+/// Whether a violation stops playback unasked: only where its reason appears, and not in a frame.
+fn stops_at_violation(state: &State) -> bool {
+    let view = &state.view;
+    !view.ui.mode.embed
+        && !state.playback.is_looping()
+        && view.can_explain()
+        && view.has_own_reasons()
+        && view.volunteers_reason()
+}
+
+/// Whether the deciding event is worth its search.
+pub(super) fn needs_deciding_event(state: &State) -> bool {
+    let may_stop = state.playback.is_playing()
+        && !state.track.session.final_violations().is_empty()
+        && stops_at_violation(state);
+    state
+        .playback
+        .rest()
+        .is_some_and(|it| it.approach() != Approach::Unasked || may_stop)
+}
+
+/// Whether playback has stopped at the deciding event, and is still there.
+pub(crate) fn is_resting(state: &State) -> bool {
+    state.playback.is_resting(state.track.session.now())
+}
+
+/// Whether the search for the deciding event may yet move the run there.
+pub(super) fn may_jump(state: &State) -> bool {
+    state.track.features.outcomes.has_search()
+        && state.playback.rest().and_then(Rest::departure).is_some()
+}
+
+/// What playback rests on, if it does.
+pub(super) fn rest_point(state: &State) -> Option<RestPoint> {
+    let action = state.playback.rest()?.action();
+    is_resting(state).then_some(RestPoint { action })
+}
+
+/// Rests at the moment of a link, as its sender did.
+pub(super) fn resume_rest(state: &mut State, RestPoint { action }: RestPoint) {
+    if may_rest(state) && !state.playback.is_playing() {
+        expect_rest(
+            state,
+            Some(Rest::of_link(action, state.track.session.destination())),
         );
-        self.narration.announcer.forget_result();
-        if cue != Cue::Unasked {
-            self.narration.announcer.await_result();
+        state.playback.apply(Command::Pause(Pause::Moment));
+    }
+}
+
+/// The instant at which playback is to rest, if that is known.
+fn rest_at(state: &State) -> Option<Time> {
+    let rest = state.playback.rest()?;
+    let DecidingEvent { at, is_violation } = state.track.features.outcomes.deciding_event()?;
+    let stops =
+        rest.is_awaited() && !state.has_comparison() || is_violation && stops_at_violation(state);
+    stops.then(|| state.track.steady_since().map_or(at, |end| at.min(end)))
+}
+
+/// The same, if it lies ahead.
+pub(super) fn rest_ahead(state: &State) -> Option<Time> {
+    rest_at(state).filter(|at| *at > state.track.session.now())
+}
+
+/// Acts on the result of the search for the deciding event, once the run's end is known too.
+pub(super) fn settle_rest(state: &mut State) {
+    let Some(rest) = state.playback.rest() else {
+        return;
+    };
+    let outcomes = &state.track.features.outcomes;
+    if !outcomes.is_search_over() || state.track.session.is_precomputing() {
+        return;
+    }
+    state.playback.apply(Command::SettleRest);
+    if let Some((claimed, at)) = rest
+        .unconfirmed()
+        .zip(outcomes.deciding_event().map(|it| it.at))
+    {
+        // An edited link may claim a rest at any moment.
+        if !(at.min(state.timeline().end())..=at).contains(&claimed) {
+            follow(state, Cue::Unasked);
         }
-        let has_result =
-            start.is_some() && self.playback.rest().is_some() && !self.has_comparison();
-        if cue == Cue::Setting && !has_result {
-            let bound = self.spoken_bound();
-            self.narration.announcer.queue_user_action(bound);
-        }
+    } else if let Some(from) = rest.departure() {
+        jump_to_rest(state, from, rest.approach());
     }
+}
 
-    /// Replaces the rest. Its deciding event is searched for anew.
-    fn expect_rest(&mut self, rest: Option<Rest>) {
-        self.playback.apply(Command::ExpectRest(rest));
-        self.track.features.outcomes.forget_search();
+/// Goes to the deciding event if playback will not get there: with reduced motion, or because it
+/// was faster than the search.
+fn jump_to_rest(state: &mut State, from: Time, approach: Approach) {
+    let jumps = approach == Approach::Jump;
+    let at = match rest_at(state) {
+        at if jumps => at.unwrap_or(state.timeline().end()).max(from),
+        Some(at) if from < at && at <= state.track.session.now() => at,
+        _ => return,
+    };
+    let (stop, session) = (state.deadline(LOOK_AHEAD_MS), &mut state.track.session);
+    // A Byzantine node that the user controls still asks on the way.
+    if jumps && !session.busy() && session.advance(at, &mut || !stop.passed()) {
+        return;
     }
-
-    /// A lesson, an author's notes and a loop set their own pace, and a run that hides something has
-    /// no outcome to show.
-    fn may_rest(&self) -> bool {
-        let ui = &self.ui;
-        let is_paced = self.lesson_limits().is_some()
-            || self.playback.is_looping()
-            || self.track.scenario.note_times().next().is_some();
-        !is_paced && ui.allows(Fact::GlobalState)
-    }
-
-    /// Whether a violation stops playback unasked: only where its reason appears, and not in a frame.
-    fn stops_at_violation(&self) -> bool {
-        let view = &self.view;
-        !view.ui.mode.embed
-            && !self.playback.is_looping()
-            && view.can_explain()
-            && view.has_own_reasons()
-            && view.volunteers_reason()
-    }
-
-    /// Whether the deciding event is worth its search.
-    pub(super) fn needs_deciding_event(&self) -> bool {
-        let may_stop = self.playback.is_playing()
-            && !self.track.session.final_violations().is_empty()
-            && self.stops_at_violation();
-        self.playback
-            .rest()
-            .is_some_and(|it| it.approach() != Approach::Unasked || may_stop)
-    }
-
-    /// Whether playback has stopped at the deciding event, and is still there.
-    pub(crate) fn is_resting(&self) -> bool {
-        self.playback.is_resting(self.track.session.now())
-    }
-
-    /// Whether the search for the deciding event may yet move the run there.
-    pub(super) fn may_jump(&self) -> bool {
-        self.track.features.outcomes.has_search()
-            && self.playback.rest().and_then(Rest::departure).is_some()
-    }
-
-    /// What playback rests on, if it does.
-    pub(super) fn rest_point(&self) -> Option<RestPoint> {
-        let action = self.playback.rest()?.action();
-        self.is_resting().then_some(RestPoint { action })
-    }
-
-    /// Rests at the moment of a link, as its sender did.
-    pub(super) fn resume_rest(&mut self, RestPoint { action }: RestPoint) {
-        if self.may_rest() && !self.playback.is_playing() {
-            self.expect_rest(Some(Rest::of_link(
-                action,
-                self.track.session.destination(),
-            )));
-            self.playback.apply(Command::Pause(Pause::Moment));
-        }
-    }
-
-    /// The instant at which playback is to rest, if that is known.
-    fn rest_at(&self) -> Option<Time> {
-        let rest = self.playback.rest()?;
-        let DecidingEvent { at, is_violation } = self.track.features.outcomes.deciding_event()?;
-        let stops = rest.is_awaited() && !self.has_comparison()
-            || is_violation && self.stops_at_violation();
-        stops.then(|| self.track.steady_since().map_or(at, |end| at.min(end)))
-    }
-
-    /// The same, if it lies ahead.
-    pub(super) fn rest_ahead(&self) -> Option<Time> {
-        self.rest_at().filter(|at| *at > self.track.session.now())
-    }
-
-    /// Acts on the result of the search for the deciding event, once the run's end is known too.
-    pub(super) fn settle_rest(&mut self) {
-        let Some(rest) = self.playback.rest() else {
-            return;
-        };
-        let outcomes = &self.track.features.outcomes;
-        if !outcomes.is_search_over() || self.track.session.is_precomputing() {
-            return;
-        }
-        self.playback.apply(Command::SettleRest);
-        if let Some((claimed, at)) = rest
-            .unconfirmed()
-            .zip(outcomes.deciding_event().map(|it| it.at))
-        {
-            // An edited link may claim a rest at any moment.
-            if !(at.min(self.timeline().end())..=at).contains(&claimed) {
-                self.follow(Cue::Unasked);
-            }
-        } else if let Some(from) = rest.departure() {
-            self.jump_to_rest(from, rest.approach());
-        }
-    }
-
-    /// Goes to the deciding event if playback will not get there: with reduced motion, or because it
-    /// was faster than the search.
-    fn jump_to_rest(&mut self, from: Time, approach: Approach) {
-        let jumps = approach == Approach::Jump;
-        let at = match self.rest_at() {
-            at if jumps => at.unwrap_or(self.timeline().end()).max(from),
-            Some(at) if from < at && at <= self.track.session.now() => at,
-            _ => return,
-        };
-        let (stop, session) = (self.deadline(LOOK_AHEAD_MS), &mut self.track.session);
-        // A Byzantine node that the user controls still asks on the way.
-        if jumps && !session.busy() && session.advance(at, &mut || !stop.passed()) {
-            return;
-        }
-        self.navigate(&Navigation::PauseAt(at));
-        self.narration.announcer.await_result();
-        let reached = self.track.session.destination();
-        self.playback.apply(Command::Pause(Pause::Rest(reached)));
-    }
+    state.navigate(&Navigation::PauseAt(at));
+    state.narration.announcer.await_result();
+    let reached = state.track.session.destination();
+    state.playback.apply(Command::Pause(Pause::Rest(reached)));
 }

@@ -1,5 +1,10 @@
 //! One animation frame: advances the run, and decides whether to update the DOM.
 
+use super::features::comparison;
+use super::follow;
+use super::history;
+use super::narration::announcer;
+use super::narration::notes;
 use super::{
     Effect, FLASH_MS, LOOK_AHEAD_MS, RENDER_INTERVAL_MS, SLICE_MS, Signal, State, settings,
 };
@@ -14,7 +19,7 @@ const FACT_MS: f64 = 5_000.0;
 impl State {
     /// Advances and paints the run; true if the DOM needs an update.
     pub(crate) fn frame(&mut self, wall: f64) -> bool {
-        let is_moving = self.playback.is_advancing() || self.comparison_lags();
+        let is_moving = self.playback.is_advancing() || comparison::comparison_lags(self);
         let before = (self.track.session.version(), self.ui.bottom.window);
         // Nothing is animated during a long seek, so it gets a longer slice.
         let slice = if self.track.session.busy() {
@@ -23,13 +28,13 @@ impl State {
             SLICE_MS
         };
         let (elapsed, stop) = (self.playback.begin_frame(wall), self.deadline(slice));
-        self.sync_notes();
+        notes::sync_notes(self);
         self.narration.notes.cursor.read_for(elapsed);
         let (limits, session) = (self.limits(), &mut self.track.session);
         let pause = self
             .playback
             .play_frame(session, &limits, elapsed, &mut || !stop.passed());
-        self.sync_notes();
+        notes::sync_notes(self);
         // The end of the run is provisional while its time limit is being searched for.
         let awaits_limit = pause == Some(Pause::Automatic) && settings::is_searching(self);
         if let Some(reason) = pause
@@ -43,7 +48,7 @@ impl State {
         self.sync_with_run();
         self.signal(Signal::Painting);
         self.emit(Effect::Paint);
-        self.announce(wall);
+        announcer::announce(self, wall);
         let due = wall - self.rendered_at >= RENDER_INTERVAL_MS || wall < self.rendered_at;
         let render = has_ended_search || due && self.is_stale();
         if render {
@@ -64,8 +69,8 @@ impl State {
             read_only: self.ui.mode.locked,
             steady_from: self.track.steady_since(),
             halt: lesson.halt,
-            rest: self.rest_ahead(),
-            note: self.next_note(),
+            rest: follow::rest_ahead(self),
+            note: notes::next_note(self),
             reading_ms: self.narration.notes.cursor.reading_ms(),
             others_due: self.compared.clock().due,
             others_have_traffic: self.compared.clock().has_traffic || lesson.has_unseen_traffic,
@@ -125,7 +130,7 @@ impl State {
             || self.view.clock.busy != self.track.session.busy()
             || self.view.announcement != *self.narration.announcer.text()
             || self.view.ui != self.ui
-            || self.has_unsaved_bookmarks()
+            || history::has_unsaved_bookmarks(self)
             || self.view.diagram_scale != self.track.marks.scale
             || self.is_comparison_stale()
     }
@@ -161,10 +166,10 @@ impl State {
             }
             shown != self.ui
         } else {
-            self.is_stale() || self.comparison_lags()
+            self.is_stale() || comparison::comparison_lags(self)
         };
         let session = &self.track.session;
-        lags || self.may_jump()
+        lags || follow::may_jump(self)
             || self.track.features.outcomes.is_working()
             || settings::is_searching(self)
             || session.busy()
@@ -176,8 +181,8 @@ impl State {
     pub fn needs_frame(&self) -> bool {
         let session = &self.track.session;
         let busy = self.playback.is_advancing() || session.busy() || session.is_precomputing();
-        let busy = busy || self.lesson.is_evaluating() || self.comparison_lags();
-        busy || self.may_jump()
+        let busy = busy || self.lesson.is_evaluating() || comparison::comparison_lags(self);
+        busy || follow::may_jump(self)
             || self.track.features.outcomes.is_working()
             || settings::is_searching(self)
             || self.narration.announcer.is_pending()

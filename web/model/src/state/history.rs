@@ -2,6 +2,7 @@
 //! current one.
 
 use super::dialog_links::sweep_link;
+use super::follow;
 use super::workspace::Owner;
 use super::{Effect, State, settings};
 use crate::address::share::{lesson_link, link};
@@ -105,159 +106,163 @@ pub(crate) struct Written {
     described: (Rc<Scenario>, bool),
 }
 
-impl State {
-    /// Keeps the address until its place has opened, which then adds no history entry.
-    pub fn hold_address(&mut self) {
-        self.address.followed = Some(Rc::clone(&self.track.scenario));
+/// Keeps the address until its place has opened, which then adds no history entry.
+pub fn hold_address(state: &mut State) {
+    state.address.followed = Some(Rc::clone(&state.track.scenario));
+}
+
+/// Ends [`hold_address`]; false if the address was not held.
+pub(super) fn arrive(state: &mut State) -> bool {
+    let was_held = state.address.followed.take().is_some();
+    if was_held {
+        state.address.written = None;
+    }
+    was_held
+}
+
+/// Whether the next refresh has bookmarks to write.
+pub(super) const fn has_unsaved_bookmarks(state: &State) -> bool {
+    state.bookmarks.is_unsaved && state.address.followed.is_none()
+}
+
+/// The history entry with the last address.
+fn entry(state: &mut State) -> HistoryEntry {
+    state.bookmarks.is_unsaved = false;
+    HistoryEntry {
+        address: state.address.url.clone(),
+        state: Value::Object(state.bookmarks.links.clone()).to_string(),
+    }
+}
+
+/// Writes the place to the history, so that Back and a reload restore it.
+pub(super) fn write_address(state: &mut State) {
+    let keeps_entry = std::mem::take(&mut state.address.keeps_entry);
+    if state.address.followed.as_ref() == Some(&state.track.scenario) {
+        return;
+    }
+    arrive(state);
+    state
+        .bookmarks
+        .set(Bookmarks::DRAFT, &state.ui.dialogs.draft);
+    let baseline = state.track.baseline;
+    let differs = state.ui.place.study.is_none() && !baseline.fits(&state.track.scenario);
+    let text = if differs {
+        baseline.write()
+    } else {
+        String::new()
+    };
+    state.bookmarks.set(Bookmarks::BASELINE, &text);
+    let now = to_write(state);
+    let before = state.address.written.as_ref();
+    if before == Some(&now) && !state.bookmarks.is_unsaved {
+        return;
+    }
+    let has_moved = before.is_some_and(|it| it.name != now.name);
+    let is_new = has_moved || before.is_some_and(|it| it.tool != now.tool);
+    let is_edited = before.is_some_and(|it| it.described != now.described);
+    let link = update_links(state, &now);
+    let same_run = !has_moved && !is_edited && state.ui.place.study.is_none();
+    if state.ui.place.study.is_none() {
+        state.address.url = link_view(state).paced(&state.address.url);
+    }
+    state.address.url = next_address(state, &now, &link, same_run);
+    let entry = entry(state);
+    // A frame shares the history of its host page.
+    state.emit(if is_new && !keeps_entry && !state.is_framed() {
+        Effect::PushEntry(entry)
+    } else {
+        Effect::ReplaceEntry(entry)
+    });
+    state.emit(Effect::SetTitle(now.title.clone()));
+    state.address.written = Some(now);
+}
+
+/// The address of the place. It holds the visitor's run as a person would type it, if that
+/// restores all of it, and otherwise `link`. A packed link that was opened stays packed.
+fn next_address(state: &mut State, now: &Written, link: &str, same_run: bool) -> String {
+    let (url, run, typed) = (
+        &state.address.url,
+        &*state.track.scenario,
+        now.run.1.typed(),
+    );
+    let with = |link: &str, keeps_query| address::of_place(url, &now.tool, link, keeps_query);
+    let is_as_opened = same_run && !state.address.was_typed;
+    let is_own = state.workspaces.owner == Owner::Visitor && state.ui.place.study.is_none();
+    let is_plain = is_own && typed.is_some() && state.ui.allows(Fact::Script);
+    state.address.was_typed &= same_run;
+    if !is_plain || is_as_opened && find_in(url).is_some() {
+        return with(link, is_as_opened);
+    }
+    let (moment, unchanged) = (typed.unwrap_or_default(), with("", true));
+    if is_as_opened
+        && moment.is_empty()
+        && address::read(&unchanged).is_ok_and(|it| it.scenario.canonical() == run.canonical())
+    {
+        return unchanged;
+    }
+    let Some(query) = settings::query(state) else {
+        return with(link, is_as_opened);
+    };
+    state.address.was_typed = true;
+    with(&(query + &moment), false)
+}
+
+fn to_write(state: &State) -> Written {
+    let (place, run) = (&state.ui.place, &state.track.visible_scenario);
+    let link = state.track.features.link.fragment();
+    Written {
+        name: place.name(run),
+        tool: place.tool_query(),
+        title: place.title(run),
+        described: (
+            Rc::clone(&state.track.scenario),
+            state.ui.comparison.is_some(),
+        ),
+        run: match place.study {
+            // The run beside a list is the visitor's, whose bookmark holds its view.
+            Some(_) if state.workspaces.owner == Owner::Visitor => (link, link_view(state)),
+            Some(_) => (link, LinkView::default()),
+            None => sweep_link(&state.ui).unwrap_or_else(|| (link, link_view(state))),
+        },
+    }
+}
+
+/// Updates the link out and the bookmark of the visitor's run. Returns the address's link.
+fn update_links(state: &mut State, written: &Written) -> Rc<str> {
+    let ((run, view), key) = (&written.run, Bookmarks::key(Section::Explore));
+    if state.workspaces.owner == Owner::Visitor {
+        state
+            .bookmarks
+            .set(key, &view.fragment(run).unwrap_or_default());
+    }
+    if let Some(study) = &state.ui.place.study {
+        let page = Some(&study.link).filter(|it| it.starts_with('?'));
+        let out = page.map(|it| lesson_link("", it, state.ui.preferences.language, false));
+        state.address.place_link = out.unwrap_or_default().into();
+        return page.cloned().unwrap_or_default();
     }
 
-    /// Ends [`Self::hold_address`]; false if the address was not held.
-    pub(super) fn arrive(&mut self) -> bool {
-        let was_held = self.address.followed.take().is_some();
-        if was_held {
-            self.address.written = None;
-        }
-        was_held
-    }
+    let out = link("", run, &link_view(state).keeping([false; 3]), None).ok();
+    let out = if state.ui.allows(Fact::Script) {
+        out
+    } else {
+        None
+    };
+    state.address.place_link = out.unwrap_or_default().into();
+    state.bookmarks.get(key).unwrap_or_default()
+}
 
-    /// Whether the next refresh has bookmarks to write.
-    pub(super) const fn has_unsaved_bookmarks(&self) -> bool {
-        self.bookmarks.is_unsaved && self.address.followed.is_none()
+/// The view that the address restores. During playback it has no moment, so a reload starts from
+/// the beginning.
+fn link_view(state: &State) -> LinkView {
+    let stays = state.playback.is_at_chosen_moment() || state.ui.bottom.reason == ReasonMode::Asked;
+    let is_paused = stays && !state.playback.is_playing() || follow::is_resting(state);
+    let now = state.track.session.destination();
+    let mut view = LinkView::of(&state.ui, &state.track.scenario, &state.clock(), now);
+    // The start needs a moment only where a reload would play from there.
+    let is_still = state.ui.mode.embed || state.ui.preferences.reduced_motion;
+    if state.playback.is_held() && state.options.autoplay.unwrap_or(!is_still) {
+        view.moment = Some(now);
     }
-
-    /// The history entry with the last address.
-    fn entry(&mut self) -> HistoryEntry {
-        self.bookmarks.is_unsaved = false;
-        HistoryEntry {
-            address: self.address.url.clone(),
-            state: Value::Object(self.bookmarks.links.clone()).to_string(),
-        }
-    }
-
-    /// Writes the place to the history, so that Back and a reload restore it.
-    pub(super) fn write_address(&mut self) {
-        let keeps_entry = std::mem::take(&mut self.address.keeps_entry);
-        if self.address.followed.as_ref() == Some(&self.track.scenario) {
-            return;
-        }
-        self.arrive();
-        self.bookmarks.set(Bookmarks::DRAFT, &self.ui.dialogs.draft);
-        let baseline = self.track.baseline;
-        let differs = self.ui.place.study.is_none() && !baseline.fits(&self.track.scenario);
-        let text = if differs {
-            baseline.write()
-        } else {
-            String::new()
-        };
-        self.bookmarks.set(Bookmarks::BASELINE, &text);
-        let now = self.to_write();
-        let before = self.address.written.as_ref();
-        if before == Some(&now) && !self.bookmarks.is_unsaved {
-            return;
-        }
-        let has_moved = before.is_some_and(|it| it.name != now.name);
-        let is_new = has_moved || before.is_some_and(|it| it.tool != now.tool);
-        let is_edited = before.is_some_and(|it| it.described != now.described);
-        let link = self.update_links(&now);
-        let same_run = !has_moved && !is_edited && self.ui.place.study.is_none();
-        if self.ui.place.study.is_none() {
-            self.address.url = self.link_view().paced(&self.address.url);
-        }
-        self.address.url = self.next_address(&now, &link, same_run);
-        let entry = self.entry();
-        // A frame shares the history of its host page.
-        self.emit(if is_new && !keeps_entry && !self.is_framed() {
-            Effect::PushEntry(entry)
-        } else {
-            Effect::ReplaceEntry(entry)
-        });
-        self.emit(Effect::SetTitle(now.title.clone()));
-        self.address.written = Some(now);
-    }
-
-    /// The address of the place. It holds the visitor's run as a person would type it, if that
-    /// restores all of it, and otherwise `link`. A packed link that was opened stays packed.
-    fn next_address(&mut self, now: &Written, link: &str, same_run: bool) -> String {
-        let (url, run, typed) = (&self.address.url, &*self.track.scenario, now.run.1.typed());
-        let with = |link: &str, keeps_query| address::of_place(url, &now.tool, link, keeps_query);
-        let is_as_opened = same_run && !self.address.was_typed;
-        let is_own = self.workspaces.owner == Owner::Visitor && self.ui.place.study.is_none();
-        let is_plain = is_own && typed.is_some() && self.ui.allows(Fact::Script);
-        self.address.was_typed &= same_run;
-        if !is_plain || is_as_opened && find_in(url).is_some() {
-            return with(link, is_as_opened);
-        }
-        let (moment, unchanged) = (typed.unwrap_or_default(), with("", true));
-        if is_as_opened
-            && moment.is_empty()
-            && address::read(&unchanged).is_ok_and(|it| it.scenario.canonical() == run.canonical())
-        {
-            return unchanged;
-        }
-        let Some(query) = settings::query(self) else {
-            return with(link, is_as_opened);
-        };
-        self.address.was_typed = true;
-        with(&(query + &moment), false)
-    }
-
-    fn to_write(&self) -> Written {
-        let (place, run) = (&self.ui.place, &self.track.visible_scenario);
-        let link = self.track.features.link.fragment();
-        Written {
-            name: place.name(run),
-            tool: place.tool_query(),
-            title: place.title(run),
-            described: (
-                Rc::clone(&self.track.scenario),
-                self.ui.comparison.is_some(),
-            ),
-            run: match place.study {
-                // The run beside a list is the visitor's, whose bookmark holds its view.
-                Some(_) if self.workspaces.owner == Owner::Visitor => (link, self.link_view()),
-                Some(_) => (link, LinkView::default()),
-                None => sweep_link(&self.ui).unwrap_or_else(|| (link, self.link_view())),
-            },
-        }
-    }
-
-    /// Updates the link out and the bookmark of the visitor's run. Returns the address's link.
-    fn update_links(&mut self, written: &Written) -> Rc<str> {
-        let ((run, view), key) = (&written.run, Bookmarks::key(Section::Explore));
-        if self.workspaces.owner == Owner::Visitor {
-            self.bookmarks
-                .set(key, &view.fragment(run).unwrap_or_default());
-        }
-        if let Some(study) = &self.ui.place.study {
-            let page = Some(&study.link).filter(|it| it.starts_with('?'));
-            let out = page.map(|it| lesson_link("", it, self.ui.preferences.language, false));
-            self.address.place_link = out.unwrap_or_default().into();
-            return page.cloned().unwrap_or_default();
-        }
-
-        let out = link("", run, &self.link_view().keeping([false; 3]), None).ok();
-        let out = if self.ui.allows(Fact::Script) {
-            out
-        } else {
-            None
-        };
-        self.address.place_link = out.unwrap_or_default().into();
-        self.bookmarks.get(key).unwrap_or_default()
-    }
-
-    /// The view that the address restores. During playback it has no moment, so a reload starts from
-    /// the beginning.
-    fn link_view(&self) -> LinkView {
-        let stays =
-            self.playback.is_at_chosen_moment() || self.ui.bottom.reason == ReasonMode::Asked;
-        let is_paused = stays && !self.playback.is_playing() || self.is_resting();
-        let now = self.track.session.destination();
-        let mut view = LinkView::of(&self.ui, &self.track.scenario, &self.clock(), now);
-        // The start needs a moment only where a reload would play from there.
-        let is_still = self.ui.mode.embed || self.ui.preferences.reduced_motion;
-        if self.playback.is_held() && self.options.autoplay.unwrap_or(!is_still) {
-            view.moment = Some(now);
-        }
-        view.keeping([is_paused, true, true])
-    }
+    view.keeping([is_paused, true, true])
 }

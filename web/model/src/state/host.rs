@@ -8,31 +8,32 @@ use quorumscope_core::export::exercise;
 use serde_json::{Value, json};
 use std::rc::Rc;
 
-impl State {
-    fn has_secret(&self) -> bool {
-        !self.ui.allows(Fact::Script) && self.ui.place.study.is_some()
-    }
+fn has_secret(state: &State) -> bool {
+    !state.ui.allows(Fact::Script) && state.ui.place.study.is_some()
+}
 
-    /// The reply to `getScenario`.
-    #[must_use]
-    pub fn scenario_for_host(&self) -> Value {
-        let (track, fragment) = (&self.track, self.track.features.link.fragment());
-        let (scenario, link) = if self.has_secret() {
-            (&track.visible_scenario, "")
-        } else {
-            (&track.scenario, &*fragment)
-        };
-        json!({ "scenario": scenario.to_value(), "link": Some(link).filter(|it| !it.is_empty()) })
-    }
+/// The reply to `getScenario`.
+#[must_use]
+pub fn scenario_for_host(state: &State) -> Value {
+    let (track, fragment) = (&state.track, state.track.features.link.fragment());
+    let (scenario, link) = if has_secret(state) {
+        (&track.visible_scenario, "")
+    } else {
+        (&track.scenario, &*fragment)
+    };
+    json!({ "scenario": scenario.to_value(), "link": Some(link).filter(|it| !it.is_empty()) })
+}
 
-    /// The scenario and the format of an export; `None` if it is refused.
-    #[must_use]
-    pub fn export_for_host(&self, format: &'static str) -> Option<(Rc<Scenario>, &'static str)> {
-        let format = match exercise::variant_of(format) {
-            Some(variant) if !self.ui.allows(Fact::Script) => variant,
-            _ if self.has_secret() => return None,
-            _ => format,
-        };
-        Some((Rc::clone(&self.track.scenario), format))
-    }
+/// The scenario and the format of an export; `None` if it is refused.
+#[must_use]
+pub fn export_for_host(
+    state: &State,
+    format: &'static str,
+) -> Option<(Rc<Scenario>, &'static str)> {
+    let format = match exercise::variant_of(format) {
+        Some(variant) if !state.ui.allows(Fact::Script) => variant,
+        _ if has_secret(state) => return None,
+        _ => format,
+    };
+    Some((Rc::clone(&state.track.scenario), format))
 }

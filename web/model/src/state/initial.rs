@@ -1,7 +1,9 @@
 //! The state when the page opens.
 
 use super::controller::LoadState;
+use super::features::links;
 use super::history::AddressState;
+use super::panels;
 use super::startup::Startup;
 use super::track::Track;
 use super::workspace::Owner;
@@ -70,15 +72,16 @@ impl State {
             !state.is_framed() && address::is_plain(&state.environment.address());
         // A link describes its own view.
         if state.ui.mode.is_bare {
-            state.restore_side_panel();
-            state.restore_bottom_panel();
+            panels::restore_side_panel(&mut state);
+            panels::restore_bottom_panel(&mut state);
         }
         state.ui.side.panel = state.ui.shown_panel().unwrap_or(Panel::Overview);
         state.on_run_changed();
         // A read-only page opens no lesson.
         if state.options.lesson.is_some() && !state.options.locked {
             state.workspaces.owner = Owner::Nobody;
-            state.follow_lesson(state.environment.address().into());
+            let link = state.environment.address().into();
+            links::follow_lesson(&mut state, link);
         }
         state
     }

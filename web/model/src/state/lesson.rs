@@ -1,9 +1,9 @@
 //! The open step of a lesson: its runs on stage, and the grading of answers.
 
-mod grading;
-pub(super) mod lab;
-mod screen;
-mod staging;
+pub mod grading;
+pub mod lab;
+pub(super) mod screen;
+pub(super) mod staging;
 
 use super::{Signal, State};
 use crate::study::Study;

@@ -1,5 +1,6 @@
 //! Moves through the run.
 
+use super::narration::notes;
 use super::{LOOK_AHEAD_MS, State};
 use crate::action::Navigation;
 use crate::playback::{Command, Pause};
@@ -47,7 +48,7 @@ impl State {
                 // After the last event, only notes are left to step to.
                 let ended =
                     direction == StepDirection::Forward && self.track.session.due().is_none();
-                match self.next_note() {
+                match notes::next_note(self) {
                     Some(at) if ended => self.track.session.seek(at),
                     _ => self.track.session.step(unit, direction, count),
                 }
@@ -86,7 +87,7 @@ impl State {
             .track
             .steady_since()
             .is_some_and(|at| session.now() >= at);
-        is_steady || session.due().is_none() && self.next_note().is_none()
+        is_steady || session.due().is_none() && notes::next_note(self).is_none()
     }
 
     /// Whether playback has reached `at`, or cannot advance further.

@@ -75,13 +75,10 @@ pub(super) fn next_target(all: &[Target], last: Option<Target>) -> Option<Target
     all.get(next).copied()
 }
 
-impl State {
-    /// The version of the space-time diagrams. Those of a large cluster play at half the frame rate:
-    /// they are dense, and move much less than the messages on the stage.
-    #[must_use]
-    pub fn diagram_version(&self) -> u64 {
-        let is_halved =
-            self.playback.is_advancing() && self.track.scenario.servers() > SMALL_CLUSTER;
-        self.pictures.version & !u64::from(is_halved)
-    }
+/// The version of the space-time diagrams. Those of a large cluster play at half the frame rate:
+/// they are dense, and move much less than the messages on the stage.
+#[must_use]
+pub fn diagram_version(state: &State) -> u64 {
+    let is_halved = state.playback.is_advancing() && state.track.scenario.servers() > SMALL_CLUSTER;
+    state.pictures.version & !u64::from(is_halved)
 }

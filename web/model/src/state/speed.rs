@@ -95,50 +95,48 @@ impl Baseline {
     }
 }
 
-impl State {
-    /// Fits the speed and the axis to this run.
-    pub(crate) fn fit_speed(&mut self) {
-        self.set_baseline(Baseline::of(&self.track.scenario));
-    }
+/// Fits the speed and the axis to this run.
+pub(crate) fn fit_speed(state: &mut State) {
+    set_baseline(state, Baseline::of(&state.track.scenario));
+}
 
-    /// Sets the axis for this run, and the speed unless the user or the URL has set one.
-    pub(crate) fn set_baseline(&mut self, baseline: Baseline) {
-        let (scenario, window) = (&self.track.scenario, &mut self.ui.bottom.window);
-        let before = std::mem::replace(&mut self.track.baseline, baseline);
-        if window.default_span.is_some() || (before.latency - baseline.latency).abs() >= 1.0 {
-            let latency = mean_latency(scenario) / baseline.stretch(scenario);
-            let fitted = Window::initial(scenario, Span(latency.round() as u64));
-            if fitted.default_span != window.default_span {
-                *window = fitted;
-            }
+/// Sets the axis for this run, and the speed unless the user or the URL has set one.
+pub(crate) fn set_baseline(state: &mut State, baseline: Baseline) {
+    let (scenario, window) = (&state.track.scenario, &mut state.ui.bottom.window);
+    let before = std::mem::replace(&mut state.track.baseline, baseline);
+    if window.default_span.is_some() || (before.latency - baseline.latency).abs() >= 1.0 {
+        let latency = mean_latency(scenario) / baseline.stretch(scenario);
+        let fitted = Window::initial(scenario, Span(latency.round() as u64));
+        if fitted.default_span != window.default_span {
+            *window = fitted;
         }
-        let speed = baseline.adjusted_speed(scenario).unwrap_or(baseline.speed);
-        self.playback.apply(Command::FitSpeed(speed));
     }
+    let speed = baseline.adjusted_speed(scenario).unwrap_or(baseline.speed);
+    state.playback.apply(Command::FitSpeed(speed));
+}
 
-    /// Whether the page has changed the speed because of the latency.
-    pub(crate) fn is_speed_adjusted(&self) -> bool {
-        let baseline = self.track.baseline;
-        !self.playback.is_speed_chosen()
-            && !baseline.fits(&self.track.scenario)
-            && (self.playback.speed() / baseline.speed - 1.0).abs() > MIN_CHANGE
-    }
+/// Whether the page has changed the speed because of the latency.
+pub(crate) fn is_speed_adjusted(state: &State) -> bool {
+    let baseline = state.track.baseline;
+    !state.playback.is_speed_chosen()
+        && !baseline.fits(&state.track.scenario)
+        && (state.playback.speed() / baseline.speed - 1.0).abs() > MIN_CHANGE
+}
 
-    /// Uses the predefined speed of the system's opening run, if that run is open.
-    pub(crate) fn apply_opening_speed(&mut self) {
-        let scenario = &self.track.scenario;
-        let opening = Opening::of(scenario.spec.name);
-        let is_opening_run = match opening.preset {
-            Some(name) => self.track.preset.is_some_and(|preset| preset.name == name),
-            None => scenario.unannotated() == opening_run(scenario.spec),
-        };
-        // A slider that only passes through the opening run changes nothing.
-        let baseline = self.track.baseline;
-        let applies = is_opening_run && self.ui.place.study.is_none() && baseline.fits(scenario);
-        if let Some(speed) = opening.speed
-            && applies
-        {
-            self.set_baseline(Baseline { speed, ..baseline });
-        }
+/// Uses the predefined speed of the system's opening run, if that run is open.
+pub(crate) fn apply_opening_speed(state: &mut State) {
+    let scenario = &state.track.scenario;
+    let opening = Opening::of(scenario.spec.name);
+    let is_opening_run = match opening.preset {
+        Some(name) => state.track.preset.is_some_and(|preset| preset.name == name),
+        None => scenario.unannotated() == opening_run(scenario.spec),
+    };
+    // A slider that only passes through the opening run changes nothing.
+    let baseline = state.track.baseline;
+    let applies = is_opening_run && state.ui.place.study.is_none() && baseline.fits(scenario);
+    if let Some(speed) = opening.speed
+        && applies
+    {
+        set_baseline(state, Baseline { speed, ..baseline });
     }
 }

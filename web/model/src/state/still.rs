@@ -1,5 +1,6 @@
 //! The view of one instant, for a picture or a frame of a film.
 
+use super::features::comparison;
 use super::features::outcome::Explaining;
 use super::startup::Startup;
 use super::{Environment, State};
@@ -66,11 +67,11 @@ pub fn view_at(scenario: &Scenario, shown: &LinkView, hides_faults: bool) -> Rc<
     state.view
 }
 
-impl State {
-    /// Whether the view has reached the present instant, with the verdict of each run.
-    #[must_use]
-    pub fn is_view_final(&self) -> bool {
-        self.track.features.outcomes.are_final()
-            && !(self.view.clock.busy || self.comparison_lags() || self.is_comparison_stale())
-    }
+/// Whether the view has reached the present instant, with the verdict of each run.
+#[must_use]
+pub fn is_view_final(state: &State) -> bool {
+    state.track.features.outcomes.are_final()
+        && !(state.view.clock.busy
+            || comparison::comparison_lags(state)
+            || state.is_comparison_stale())
 }

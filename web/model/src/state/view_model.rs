@@ -1,5 +1,8 @@
 //! Builds the `View` that components render. `View::restricted` then blanks what is hidden.
 
+use super::follow;
+use super::narration::notes;
+use super::speed;
 use super::track::Track;
 use super::{Signal, State};
 use crate::playback::Playback;
@@ -16,7 +19,7 @@ impl State {
     /// Rebuilds the view.
     pub fn refresh(&mut self) {
         self.track.note_comparison(self.ui.comparison.as_ref());
-        self.sync_notes();
+        notes::sync_notes(self);
         self.track.refresh(self.flash_span());
         self.update_focus();
         self.signal(Signal::Refreshing);
@@ -60,7 +63,7 @@ impl State {
             notes: Rc::clone(&self.narration.notes.all),
             note,
             caption_is_edit: is_edit,
-            is_resting: self.is_resting(),
+            is_resting: follow::is_resting(self),
             harmless: features.captions.harmless(),
             violations: features.captions.violations(),
             explanation: features.outcomes.shown(),
@@ -116,9 +119,9 @@ impl State {
     /// The playback state.
     pub(super) fn clock(&self) -> Clock {
         Clock {
-            is_adjusted: self.is_speed_adjusted(),
+            is_adjusted: speed::is_speed_adjusted(self),
             is_chosen: self.playback.is_speed_chosen(),
-            rest: self.rest_point(),
+            rest: follow::rest_point(self),
             ..clock(&self.track, &self.playback)
         }
     }

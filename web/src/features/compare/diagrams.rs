@@ -8,6 +8,7 @@ use quorumscope_core::t;
 use quorumscope_model::action::UiAction;
 use quorumscope_model::state::State;
 use quorumscope_model::state::features::comparison::aligned::{Alignment, scene};
+use quorumscope_model::state::pictures;
 use quorumscope_model::ui::BottomPanel;
 use quorumscope_model::view::View;
 use std::cell::RefCell;
@@ -30,7 +31,7 @@ pub(super) fn picture(view: &View) -> Option<Html> {
 
 pub(super) fn paint(state: &mut State, theme: &Rc<Theme>) {
     if state.view.is_aligned() {
-        let version = state.diagram_version();
+        let version = pictures::diagram_version(state);
         CANVAS.with_borrow_mut(|it| it.show(version, theme, &mut |size| scene(state, size)));
     }
 }

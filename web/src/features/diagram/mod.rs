@@ -8,6 +8,7 @@ use quorumscope_core::engine::text::language::decimal;
 use quorumscope_core::t;
 use quorumscope_model::action::{Action, Pointer};
 use quorumscope_model::state::features::diagram::{Diagram, scene};
+use quorumscope_model::state::pictures;
 use quorumscope_model::state::{Controller, State};
 use quorumscope_model::ui::BottomPanel;
 use std::cell::RefCell;
@@ -26,7 +27,7 @@ impl Feature for Entry {
     }
 
     fn paint(&self, state: &mut State, theme: &Rc<Theme>) {
-        let (version, now) = (state.diagram_version(), state.track.session.now());
+        let (version, now) = (pictures::diagram_version(state), state.track.session.now());
         CANVASES.with_borrow_mut(|[first, second]| {
             let built = first.show(version, theme, &mut |size| {
                 state.pictures.diagram_width = size.0;

@@ -15,6 +15,7 @@ use quorumscope_model::embed::calls::{self, Call, CallError};
 use quorumscope_model::embed::{HostMessage, player, status};
 use quorumscope_model::playback::Command;
 use quorumscope_model::state::State;
+use quorumscope_model::state::host;
 use quorumscope_model::ui::Picture;
 use serde_json::{Value, json};
 use std::rc::Rc;
@@ -82,7 +83,7 @@ impl Calling<'_> {
             Call::Play(_) => Action::Navigation(Navigation::Toggle),
             Call::Seek(at) => Action::Navigation(Navigation::Seek(at)),
             Call::GetState => return Ok(self.state()),
-            Call::GetScenario => return Ok(self.page.scenario_for_host()),
+            Call::GetScenario => return Ok(host::scenario_for_host(self.page)),
             Call::GetMetrics(_) | Call::Export(..) => return Ok(Value::Null),
             Call::Screenshot => return Self::screenshot().map_err(refused),
             Call::Subscribe(topics) => {
@@ -106,7 +107,7 @@ impl Calling<'_> {
     /// Exports in time slices, and replies with the file.
     fn export(&self, id: &Value, origin: &str, format: &'static str, range: Stretch) {
         let channel = self.host.channel.clone();
-        let Some((scenario, format)) = self.page.export_for_host(format) else {
+        let Some((scenario, format)) = host::export_for_host(self.page, format) else {
             let problem = Problem::new("", t!("it would reveal the hidden faults"));
             return self.reply(&calls::response(id, Err(refused(problem))), origin);
         };

@@ -4,6 +4,7 @@ use crate::browser::lab_tests::LabTests;
 use quorumscope_core::course::lesson::Verdict;
 use quorumscope_core::course::lesson::lab_task::Report;
 use quorumscope_core::engine::base::problem::Problem;
+use quorumscope_model::state::lesson::lab;
 use quorumscope_model::state::{Controller, Signal, State, TestOrder};
 use wasm_bindgen_futures::spawn_local;
 
@@ -12,7 +13,7 @@ pub(super) struct Testing;
 impl Controller for Testing {
     fn on(&self, state: &mut State, signal: Signal<'_>) {
         if matches!(signal, Signal::Advanced)
-            && let Some(order) = state.advance_lab_tests()
+            && let Some(order) = lab::advance_lab_tests(state)
         {
             spawn_local(async move {
                 let last = test(&order)

@@ -9,7 +9,9 @@ use quorumscope_core::course::lesson::Lesson;
 use quorumscope_core::course::progress::Progress;
 use quorumscope_model::action::{Action, Change};
 use quorumscope_model::state::course::Library;
-use quorumscope_model::state::{Controller, Signal, State};
+use quorumscope_model::state::course::apply_in_course;
+use quorumscope_model::state::lesson::grading;
+use quorumscope_model::state::{Controller, Signal, State, hold_address};
 use quorumscope_model::study::work::Ownership;
 use quorumscope_model::study::{CourseAction, Shared, Study};
 use quorumscope_model::ui::Notice;
@@ -27,7 +29,7 @@ impl Controller for Lessons {
 
     fn on(&self, state: &mut State, signal: Signal<'_>) {
         match signal {
-            Signal::Advanced => state.advance_step(),
+            Signal::Advanced => grading::advance_step(state),
             Signal::Recording => _ = Course(state).merge_other_tabs(),
             Signal::Recorded(before) => Course(state).save_change(before),
             _ => {}
@@ -104,7 +106,7 @@ impl Course<'_> {
             CourseAction::Restore(address, has_page) => {
                 self.restore_progress(address, true);
                 if *has_page {
-                    self.hold_address();
+                    hold_address(self);
                 }
             }
             CourseAction::EndViewing => {
@@ -123,7 +125,7 @@ impl Course<'_> {
             CourseAction::DeleteProgress => self.delete_work(),
             _ => {
                 chapters::dismiss_failure(&mut self.notice);
-                return self.apply_in_course(action, &Lessons);
+                return apply_in_course(self, action, &Lessons);
             }
         }
         true

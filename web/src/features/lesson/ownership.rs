@@ -8,6 +8,7 @@ use quorumscope_core::course::code;
 use quorumscope_core::course::progress::Progress;
 use quorumscope_core::engine::base::json::clipped;
 use quorumscope_core::t;
+use quorumscope_model::state::course::apply_in_course;
 use quorumscope_model::study::work::{self, Journal, Ownership, Work};
 use quorumscope_model::study::{CourseAction, Study};
 use quorumscope_model::ui::Notice;
@@ -266,7 +267,7 @@ impl Course<'_> {
     /// Reopens the current page, so that its runs get the learner's seeds.
     pub(super) fn reopen_page(&mut self) {
         if let Some(page) = self.ui.place.study.as_ref().map(|it| it.page) {
-            self.apply_in_course(&CourseAction::Open(page), &Lessons);
+            apply_in_course(self, &CourseAction::Open(page), &Lessons);
         }
     }
 

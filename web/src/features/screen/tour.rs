@@ -3,6 +3,7 @@
 use crate::browser::chapters;
 use quorumscope_core::course::library::TOUR;
 use quorumscope_model::action::{Action, Change};
+use quorumscope_model::state::course::tour;
 use quorumscope_model::state::{Controller, Signal, State};
 
 pub(super) struct Tour;
@@ -13,19 +14,19 @@ impl Controller for Tour {
             return false;
         };
         let source = || chapters::outline_or_retry(TOUR);
-        if !state.apply_in_tour(action, source) {
+        if !tour::apply_in_tour(state, action, source) {
             return false;
         }
         chapters::dismiss_failure(&mut state.notice);
         if let Some(press) = chapters::take_early_press() {
-            state.apply_in_tour(&press, source);
+            tour::apply_in_tour(state, &press, source);
         }
         true
     }
 
     fn on(&self, state: &mut State, signal: Signal<'_>) {
         if matches!(signal, Signal::Advanced) {
-            state.advance_tour();
+            tour::advance_tour(state);
         }
     }
 }

@@ -40,41 +40,39 @@ pub(super) fn find(study: &mut Study) -> Result<(), Absent> {
     Ok(())
 }
 
-impl State {
-    /// The fingerprint of the open step, if it is an instructor's own. A lab has none, since
-    /// marking tests its program again.
-    pub(crate) fn fingerprint(&self, step: &Step) -> Option<String> {
-        if step.is_lab() {
-            return None;
-        }
-        let study = self.ui.place.study.as_ref()?;
-        study.curriculum.lessons[study.page.lesson()?]
-            .file
-            .as_ref()?;
-        fingerprint::of(step, &study.progress).ok()
+/// The fingerprint of the open step, if it is an instructor's own. A lab has none, since
+/// marking tests its program again.
+pub(crate) fn fingerprint(state: &State, step: &Step) -> Option<String> {
+    if step.is_lab() {
+        return None;
     }
+    let study = state.ui.place.study.as_ref()?;
+    study.curriculum.lessons[study.page.lesson()?]
+        .file
+        .as_ref()?;
+    fingerprint::of(step, &study.progress).ok()
+}
 
-    /// Records an answer to the open step with its fingerprint. It replaces an answer to an earlier
-    /// version of the step.
-    pub(crate) fn record_answer(&mut self, step: &Step, answer: &dyn Fn(&mut Progress)) {
-        let (name, asked) = (&step.name, self.fingerprint(step));
-        let study = self.ui.place.study.as_ref();
-        let edited = study.map(|it| Rc::clone(&it.edited)).unwrap_or_default();
-        self.record(|progress| {
-            if edited
-                .iter()
-                .any(|it| it.0 == *name && progress.steps.get(name) == Some(&it.1))
-            {
-                progress.steps.remove(name);
-            }
-            let was_done = progress.is_done(name);
-            answer(progress);
-            if !was_done
-                && progress.is_done(name)
-                && let Some(record) = progress.steps.get_mut(name)
-            {
-                record.run = record.run.take().or(asked);
-            }
-        });
-    }
+/// Records an answer to the open step with its fingerprint. It replaces an answer to an earlier
+/// version of the step.
+pub(crate) fn record_answer(state: &mut State, step: &Step, answer: &dyn Fn(&mut Progress)) {
+    let (name, asked) = (&step.name, fingerprint(state, step));
+    let study = state.ui.place.study.as_ref();
+    let edited = study.map(|it| Rc::clone(&it.edited)).unwrap_or_default();
+    state.record(|progress| {
+        if edited
+            .iter()
+            .any(|it| it.0 == *name && progress.steps.get(name) == Some(&it.1))
+        {
+            progress.steps.remove(name);
+        }
+        let was_done = progress.is_done(name);
+        answer(progress);
+        if !was_done
+            && progress.is_done(name)
+            && let Some(record) = progress.steps.get_mut(name)
+        {
+            record.run = record.run.take().or(asked);
+        }
+    });
 }

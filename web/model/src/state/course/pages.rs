@@ -4,9 +4,11 @@ use super::{Course, Evaluated, edited};
 use crate::action::Change;
 use crate::playback::{Command, Pause};
 use crate::state::State;
-use crate::state::history::Bookmarks;
+use crate::state::dialog_links;
+use crate::state::history::{self, Bookmarks};
 use crate::state::lesson::Runner;
-use crate::state::workspace::Visit;
+use crate::state::lesson::screen;
+use crate::state::workspace::{self, Visit};
 use crate::study::{CourseAction, CoursePage, Phase, Shared, StepRuns, Study};
 use crate::ui::Panel;
 use quorumscope_core::course::lesson::Screen;
@@ -78,91 +80,94 @@ impl Course<'_> {
             && step.screen().is_some_and(Screen::leaves_at_once)
             && !self.state.ui.mode.embed
         {
-            return self.state.open_in_full_page(step, run);
+            return screen::open_in_full_page(self.state, step, run);
         }
         study.predicts = step.as_ref().is_some_and(|it| it.task.is_question());
         (study.phase, study.runs) = (Phase::Open, StepRuns::default());
         study.runs.problem = scenarios.as_ref().err().map(|it| it.to_string().into());
-        self.state
-            .enter(study, step.zip(scenarios.ok()), self.is_return, &Evaluated);
+        enter(
+            self.state,
+            study,
+            step.zip(scenarios.ok()),
+            self.is_return,
+            &Evaluated,
+        );
     }
 }
 
-impl State {
-    /// Makes a page the visitor's place, with the runs of its step or else their own.
-    pub(super) fn enter(
-        &mut self,
-        mut study: Study,
-        step: Option<(Rc<Step>, Vec<Scenario>)>,
-        is_return: bool,
-        runner: &dyn Runner,
-    ) {
-        let entry = study
-            .page
-            .lesson()
-            .map(|index| &study.curriculum.lessons[index]);
-        let title = entry.map_or(&study.curriculum.title, |entry| &entry.lesson.title);
-        study.title = title.as_str().into();
-        study.update_links();
-        self.workspaces.wanted = None;
-        let was_followed = self.arrive();
-        let is_open = |it: &Study| it.link == study.link && !it.asks_name;
-        let restarts = !is_return && self.ui.place.study.as_ref().is_some_and(is_open);
-        let hides_stage = study.page != CoursePage::Contents || study.asks_name;
-        self.leave_page();
-        self.bookmarks.set(Bookmarks::PAGE, &study.link);
-        if !study.is_tour() {
-            (self.bookmarks).set(Bookmarks::key(study.section()), &study.link);
-        }
-        self.ui.place.study = Some(study);
-        self.ui.side.panel = Panel::Lesson;
-        match step {
-            Some((step, scenarios)) if !scenarios.is_empty() => {
-                self.yield_stage();
-                if !self.resume_step(&step, &scenarios[0], is_return, restarts) {
-                    runner.stage(self, &step, &scenarios, restarts);
-                }
-            }
-            _ => {
-                self.show_own_run();
-                if hides_stage {
-                    self.playback.apply(Command::Pause(Pause::Automatic));
-                }
-                if let Some((step, _)) = step {
-                    runner.stage(self, &step, &[], restarts);
-                }
+/// Makes a page the visitor's place, with the runs of its step or else their own.
+pub(super) fn enter(
+    state: &mut State,
+    mut study: Study,
+    step: Option<(Rc<Step>, Vec<Scenario>)>,
+    is_return: bool,
+    runner: &dyn Runner,
+) {
+    let entry = study
+        .page
+        .lesson()
+        .map(|index| &study.curriculum.lessons[index]);
+    let title = entry.map_or(&study.curriculum.title, |entry| &entry.lesson.title);
+    study.title = title.as_str().into();
+    study.update_links();
+    state.workspaces.wanted = None;
+    let was_followed = history::arrive(state);
+    let is_open = |it: &Study| it.link == study.link && !it.asks_name;
+    let restarts = !is_return && state.ui.place.study.as_ref().is_some_and(is_open);
+    let hides_stage = study.page != CoursePage::Contents || study.asks_name;
+    workspace::leave_page(state);
+    state.bookmarks.set(Bookmarks::PAGE, &study.link);
+    if !study.is_tour() {
+        (state.bookmarks).set(Bookmarks::key(study.section()), &study.link);
+    }
+    state.ui.place.study = Some(study);
+    state.ui.side.panel = Panel::Lesson;
+    match step {
+        Some((step, scenarios)) if !scenarios.is_empty() => {
+            workspace::yield_stage(state);
+            if !resume_step(state, &step, &scenarios[0], is_return, restarts) {
+                runner.stage(state, &step, &scenarios, restarts);
             }
         }
-        if was_followed {
-            self.restore_tool();
+        _ => {
+            workspace::show_own_run(state);
+            if hides_stage {
+                state.playback.apply(Command::Pause(Pause::Automatic));
+            }
+            if let Some((step, _)) = step {
+                runner.stage(state, &step, &[], restarts);
+            }
         }
     }
+    if was_followed {
+        dialog_links::restore_tool(state);
+    }
+}
 
-    /// Puts a step's earlier workspace on the stage; false if the step starts afresh. A question
-    /// that is chosen anew does, but an attempt at a goal goes on until the step is restarted.
-    fn resume_step(
-        &mut self,
-        step: &Step,
-        given: &Scenario,
-        is_return: bool,
-        restarts: bool,
-    ) -> bool {
-        let (visits, Some(study)) = (&mut self.workspaces.visits, &mut self.ui.place.study) else {
-            return false;
-        };
-        let index = visits.iter().position(|it| it.study.link == study.link);
-        if let Some(Visit {
-            study: left,
-            workspace: Some(workspace),
-        }) = index.map(|it| visits.remove(it))
-            && (is_return
-                || !restarts && step.goal().is_some() && !matches!(left.phase, Phase::Reached(_)))
-            && is_unchanged(&left, study, step, given)
-        {
-            (study.phase, study.runs) = (left.phase, left.runs);
-            self.resume(*workspace);
-            return true;
-        }
-        false
+/// Puts a step's earlier workspace on the stage; false if the step starts afresh. A question
+/// that is chosen anew does, but an attempt at a goal goes on until the step is restarted.
+fn resume_step(
+    state: &mut State,
+    step: &Step,
+    given: &Scenario,
+    is_return: bool,
+    restarts: bool,
+) -> bool {
+    let (visits, Some(study)) = (&mut state.workspaces.visits, &mut state.ui.place.study) else {
+        return false;
+    };
+    let index = visits.iter().position(|it| it.study.link == study.link);
+    if let Some(Visit {
+        study: left,
+        workspace: Some(workspace),
+    }) = index.map(|it| visits.remove(it))
+        && (is_return
+            || !restarts && step.goal().is_some() && !matches!(left.phase, Phase::Reached(_)))
+        && is_unchanged(&left, study, step, given)
+    {
+        (study.phase, study.runs) = (left.phase, left.runs);
+        workspace::resume(state, *workspace);
+        return true;
     }
+    false
 }

@@ -2,6 +2,9 @@
 
 use crate::action::{Action, Change, Edit};
 use crate::run::exercise::Concealment;
+use crate::state::editing::form;
+use crate::state::panels;
+use crate::state::workspace;
 use crate::state::{Controller, Effect, Signal, State};
 use crate::ui::{BottomPanel, Notice, PageRegion, Panel};
 use quorumscope_core::engine::audit::{self, MAX_SERVERS};
@@ -15,69 +18,70 @@ impl Controller for Auditing {
         let Action::Change(Change::Audit(pools_all)) = action else {
             return false;
         };
-        state.open_audit(*pools_all);
+        open_audit(state, *pools_all);
         true
     }
 
     fn on(&self, state: &mut State, signal: Signal<'_>) {
         if let Signal::Refreshing = signal {
-            state.follow_audit_panel();
+            follow_audit_panel(state);
         }
     }
 }
 
-impl State {
-    /// Turns the setting on, as one step that can be undone, and opens the panel.
-    fn open_audit(&mut self, pools_all: bool) {
-        let servers = self.track.scenario.servers();
-        if !audit::is_offered(self.track.scenario.spec) || !self.ui.offers(Panel::Audit) {
-            return;
-        }
-        let Ok(audited) = audit::enabled(&self.track.scenario) else {
-            self.notice = Some(Notice::error(t!(
-                "The audit takes at most {most} servers, and this run has {count}.",
-                most = MAX_SERVERS,
-                count = servers
-            )));
-            return;
-        };
-        if let Some(absent) = systems::absent_auditor() {
-            return self.load_then(absent, Change::Audit(pools_all).into());
-        }
-        self.edit(&Edit::standalone(move |_| audited.clone()));
-        self.ui.side.panel = Panel::Audit;
-        self.ui.selection.current = None;
-        self.ui.selection.pool(if pools_all {
-            u64::MAX >> (MAX_SERVERS - servers)
-        } else {
-            0
-        });
-        self.emit(Effect::ScrollTo(PageRegion::Panel));
+/// Turns the setting on, as one step that can be undone, and opens the panel.
+fn open_audit(state: &mut State, pools_all: bool) {
+    let servers = state.track.scenario.servers();
+    if !audit::is_offered(state.track.scenario.spec) || !state.ui.offers(Panel::Audit) {
+        return;
     }
+    let Ok(audited) = audit::enabled(&state.track.scenario) else {
+        state.notice = Some(Notice::error(t!(
+            "The audit takes at most {most} servers, and this run has {count}.",
+            most = MAX_SERVERS,
+            count = servers
+        )));
+        return;
+    };
+    if let Some(absent) = systems::absent_auditor() {
+        return state.load_then(absent, Change::Audit(pools_all).into());
+    }
+    form::edit(state, &Edit::standalone(move |_| audited.clone()));
+    state.ui.side.panel = Panel::Audit;
+    state.ui.selection.current = None;
+    state.ui.selection.pool(if pools_all {
+        u64::MAX >> (MAX_SERVERS - servers)
+    } else {
+        0
+    });
+    state.emit(Effect::ScrollTo(PageRegion::Panel));
+}
 
-    /// Hides the marks while the panel is shown. It closes once the run is no longer audited.
-    fn follow_audit_panel(&mut self) {
-        if self.ui.side.panel == Panel::Audit && !audit::is_on(&self.track.scenario.settings) {
-            self.ui.side.panel = Panel::Overview;
-        }
-        let is_open = self.ui.shown_panel() == Some(Panel::Audit);
-        if is_open == self.ui.visibility().shows_audit() {
-            return;
-        }
-        self.conceal(if is_open {
+/// Hides the marks while the panel is shown. It closes once the run is no longer audited.
+fn follow_audit_panel(state: &mut State) {
+    if state.ui.side.panel == Panel::Audit && !audit::is_on(&state.track.scenario.settings) {
+        state.ui.side.panel = Panel::Overview;
+    }
+    let is_open = state.ui.shown_panel() == Some(Panel::Audit);
+    if is_open == state.ui.visibility().shows_audit() {
+        return;
+    }
+    workspace::conceal(
+        state,
+        if is_open {
             Concealment::Marks
         } else {
             Concealment::None
-        });
-        if !is_open {
-            self.ui.selection.pool(0);
-        }
-        // Charts show what only the observer knows.
-        let is_chart = |panel| matches!(panel, BottomPanel::Chart(_));
-        if is_chart(self.ui.bottom.panel) || is_chart(BottomPanel::of(&self.track.scenario)) {
-            self.show_default_bottom_panel();
-        }
-        self.track.refresh(self.flash_span());
-        self.update_focus();
+        },
+    );
+    if !is_open {
+        state.ui.selection.pool(0);
     }
+    // Charts show what only the observer knows.
+    let is_chart = |panel| matches!(panel, BottomPanel::Chart(_));
+    if is_chart(state.ui.bottom.panel) || is_chart(BottomPanel::of(&state.track.scenario)) {
+        panels::show_default_bottom_panel(state);
+    }
+    state.track.refresh(state.flash_span());
+    state.update_focus();
 }

@@ -6,6 +6,7 @@ use crate::narration::narrator::steps::{Caption, LULL, SKIP, Steps, Viewer};
 use crate::narration::narrator::story::Story;
 use crate::narration::narrator::{Line, Narrator, Tone};
 use crate::playback::{Command, Wait};
+use crate::state::editing::no_effect;
 use crate::state::{Controller, Signal, State};
 use crate::ui::{Level, Part};
 use crate::view::Harmless;
@@ -41,9 +42,9 @@ impl Controller for Captions {
                 }
             }
             Signal::Refreshing => {
-                state.track.features.captions.violations = state.update_caption().into();
-                state.track.features.captions.harmless = state.no_effect_caption();
-                state.track.features.captions.conclusion = state.conclusion();
+                state.track.features.captions.violations = update_caption(state).into();
+                state.track.features.captions.harmless = no_effect::no_effect_caption(state);
+                state.track.features.captions.conclusion = closing_line(state);
             }
             _ => {}
         }
@@ -102,140 +103,138 @@ impl Captioner {
     }
 }
 
-impl State {
-    /// Chooses the caption, and returns the violations so far.
-    fn update_caption(&mut self) -> Vec<Violation> {
-        let viewer = Viewer {
-            visibility: self.ui.visibility(),
-            dwell: Span((DWELL_MS * self.playback.speed()) as u64),
-        };
-        let mut captioner = std::mem::take(&mut self.track.features.captions);
-        let previous = captioner.playing.take();
-        let violated = self.track.session.reader().with_world(|world| {
-            let (narrator, track) = (self.narrator(world.event_log()), &self.track);
-            let mut violated = violations(&narrator);
-            if !viewer.visibility.allows(Fact::OtherNodes) {
-                violated.clear();
-            }
-            if self.playback.is_playing() {
-                let run = (world, &*track.present, &track.marks.phases);
-                let caption = captioner.steps.caption(narrator, run, viewer);
-                captioner.playing = Some(if self.skips(&caption, previous.as_ref()) {
-                    captioner.steps.skip(run.1, run.2)
-                } else {
-                    caption
-                });
+/// Chooses the caption, and returns the violations so far.
+fn update_caption(state: &mut State) -> Vec<Violation> {
+    let viewer = Viewer {
+        visibility: state.ui.visibility(),
+        dwell: Span((DWELL_MS * state.playback.speed()) as u64),
+    };
+    let mut captioner = std::mem::take(&mut state.track.features.captions);
+    let previous = captioner.playing.take();
+    let violated = state.track.session.reader().with_world(|world| {
+        let (narrator, track) = (narrator(state, world.event_log()), &state.track);
+        let mut violated = violations(&narrator);
+        if !viewer.visibility.allows(Fact::OtherNodes) {
+            violated.clear();
+        }
+        if state.playback.is_playing() {
+            let run = (world, &*track.present, &track.marks.phases);
+            let caption = captioner.steps.caption(narrator, run, viewer);
+            captioner.playing = Some(if skips(state, &caption, previous.as_ref()) {
+                captioner.steps.skip(run.1, run.2)
             } else {
-                captioner.paused = self.full_caption(narrator, viewer, &violated);
-            }
-            violated
-        });
-        self.track.features.captions = captioner;
-        self.wait_for_caption(previous.as_ref());
+                caption
+            });
+        } else {
+            captioner.paused = full_caption(state, narrator, viewer, &violated);
+        }
         violated
-    }
+    });
+    state.track.features.captions = captioner;
+    wait_for_caption(state, previous.as_ref());
+    violated
+}
 
-    fn is_repeat(&self, caption: &Caption) -> bool {
-        matches!(caption.topic, LULL | SKIP) || self.narration.said.contains(&caption.topic)
-    }
+fn is_repeat(state: &State, caption: &Caption) -> bool {
+    matches!(caption.topic, LULL | SKIP) || state.narration.said.contains(&caption.topic)
+}
 
-    /// Whether playback hurries past this caption. One that is being read stays.
-    fn skips(&self, caption: &Caption, previous: Option<&Caption>) -> bool {
-        let now = self.track.session.now();
-        let is_read = self.playback.wait().is_some_and(|it| it.ms > 0.0);
-        match previous.filter(|it| it.during.contains(&now)) {
-            Some(it) if is_read || it.topic != SKIP => it.topic == SKIP,
-            _ => {
-                self.playback.hurries()
-                    && self.is_repeat(caption)
-                    && caption.line.tone != Tone::Action
-            }
+/// Whether playback hurries past this caption. One that is being read stays.
+fn skips(state: &State, caption: &Caption, previous: Option<&Caption>) -> bool {
+    let now = state.track.session.now();
+    let is_read = state.playback.wait().is_some_and(|it| it.ms > 0.0);
+    match previous.filter(|it| it.during.contains(&now)) {
+        Some(it) if is_read || it.topic != SKIP => it.topic == SKIP,
+        _ => {
+            state.playback.hurries()
+                && is_repeat(state, caption)
+                && caption.line.tone != Tone::Action
         }
     }
+}
 
-    /// Lets playback wait until a new caption is read, and keeps a repeated one from flickering.
-    fn wait_for_caption(&mut self, previous: Option<&Caption>) {
-        // A chosen speed, an author's note and the way to a lesson's answer set the pace themselves.
-        let is_paced = self.playback.is_speed_chosen()
-            || self.track.has_goal
-            || self.narration.notes.cursor.shown().is_some()
-            || self.ui.mode.hidden.contains(&Part::Caption)
-            || self.lesson_limits().is_some_and(|it| it.halt.is_some());
-        let wait = self.playback.wait();
-        let caption = match &self.track.features.captions.playing {
-            Some(caption) if !is_paced => caption,
-            _ => return self.playback.apply(Command::WaitFor(None)),
-        };
-        let previous = previous.zip(wait);
-        if let Some((it, wait)) = previous
-            && it.line.text != caption.line.text
-            && wait.ms < WORD_MS
-            && !self.is_repeat(it)
-        {
-            self.narration.said.push(it.topic);
+/// Lets playback wait until a new caption is read, and keeps a repeated one from flickering.
+fn wait_for_caption(state: &mut State, previous: Option<&Caption>) {
+    // A chosen speed, an author's note and the way to a lesson's answer set the pace themselves.
+    let is_paced = state.playback.is_speed_chosen()
+        || state.track.has_goal
+        || state.narration.notes.cursor.shown().is_some()
+        || state.ui.mode.hidden.contains(&Part::Caption)
+        || state.lesson_limits().is_some_and(|it| it.halt.is_some());
+    let wait = state.playback.wait();
+    let caption = match &state.track.features.captions.playing {
+        Some(caption) if !is_paced => caption,
+        _ => return state.playback.apply(Command::WaitFor(None)),
+    };
+    let previous = previous.zip(wait);
+    if let Some((it, wait)) = previous
+        && it.line.text != caption.line.text
+        && wait.ms < WORD_MS
+        && !is_repeat(state, it)
+    {
+        state.narration.said.push(it.topic);
+    }
+    let reading = WORD_MS * caption.line.words() as f64;
+    let ms = match previous {
+        Some((it, wait)) if it.line.text == caption.line.text => wait.ms,
+        _ if !is_repeat(state, caption) => DWELL_MS.max(reading),
+        _ if caption.topic == LULL || caption.topic.0 == state.track.present.spec.name => {
+            GLIMPSE_MS
         }
-        let reading = WORD_MS * caption.line.words() as f64;
-        let ms = match previous {
-            Some((it, wait)) if it.line.text == caption.line.text => wait.ms,
-            _ if !self.is_repeat(caption) => DWELL_MS.max(reading),
-            _ if caption.topic == LULL || caption.topic.0 == self.track.present.spec.name => {
-                GLIMPSE_MS
-            }
-            _ => DWELL_MS.max(reading / 2.0),
-        };
-        self.playback.apply(Command::WaitFor(Some(Wait {
-            at: caption.clearest,
-            end: caption.during.end,
-            ms,
-        })));
-    }
+        _ => DWELL_MS.max(reading / 2.0),
+    };
+    state.playback.apply(Command::WaitFor(Some(Wait {
+        at: caption.clearest,
+        end: caption.during.end,
+        ms,
+    })));
+}
 
-    /// The full sentence of the user's action or step, of a violation, or of the latest event.
-    fn full_caption(
-        &self,
-        narrator: Narrator<'_>,
-        viewer: Viewer,
-        violated: &[Violation],
-    ) -> Option<Line> {
-        let (present, level) = (&self.track.present, self.ui.level());
-        let (events, shown) = (present.events as usize, |it: &Event| viewer.sees(it));
-        let story = |level| Story::new(narrator, level, &shown);
-        let step = |level| most_important(story(level).step(events));
-        let step = || step(level).or_else(|| step(Level::Paper));
-        let mut recent = story(level).newest(events, RECENT_LINES);
-        recent.extend(fallback(narrator, level, &shown, events, recent.last()));
-        let injected_at = self.edits.injected_at.filter(|at| present.now <= *at);
-        let is_injected = |it: &&Line| it.tone == Tone::Action && Some(it.at) == injected_at;
-        let violation = most_severe(violated).filter(|it| it.line.at == present.now);
-        (recent.iter().rfind(is_injected).cloned())
-            .or_else(|| self.playback.has_stepped().then(step)?)
-            .or_else(|| Some(violation?.line.clone()))
-            .or_else(|| recent.pop())
-    }
+/// The full sentence of the user's action or step, of a violation, or of the latest event.
+fn full_caption(
+    state: &State,
+    narrator: Narrator<'_>,
+    viewer: Viewer,
+    violated: &[Violation],
+) -> Option<Line> {
+    let (present, level) = (&state.track.present, state.ui.level());
+    let (events, shown) = (present.events as usize, |it: &Event| viewer.sees(it));
+    let story = |level| Story::new(narrator, level, &shown);
+    let step = |level| most_important(story(level).step(events));
+    let step = || step(level).or_else(|| step(Level::Paper));
+    let mut recent = story(level).newest(events, RECENT_LINES);
+    recent.extend(fallback(narrator, level, &shown, events, recent.last()));
+    let injected_at = state.edits.injected_at.filter(|at| present.now <= *at);
+    let is_injected = |it: &&Line| it.tone == Tone::Action && Some(it.at) == injected_at;
+    let violation = most_severe(violated).filter(|it| it.line.at == present.now);
+    (recent.iter().rfind(is_injected).cloned())
+        .or_else(|| state.playback.has_stepped().then(step)?)
+        .or_else(|| Some(violation?.line.clone()))
+        .or_else(|| recent.pop())
+}
 
-    fn narrator<'a>(&'a self, log: &'a EventLog) -> Narrator<'a> {
-        let track = &self.track;
-        Narrator {
-            scenario: &track.visible_scenario,
-            properties: &track.present.properties,
-            event_log: Some(log),
-            no_effect_actions: &track.present.no_effect_actions,
-            repeats: track.marks.repeats.repeated(),
-        }
+fn narrator<'a>(state: &'a State, log: &'a EventLog) -> Narrator<'a> {
+    let track = &state.track;
+    Narrator {
+        scenario: &track.visible_scenario,
+        properties: &track.present.properties,
+        event_log: Some(log),
+        no_effect_actions: &track.present.no_effect_actions,
+        repeats: track.marks.repeats.repeated(),
     }
+}
 
-    /// The outcome, once the run has ended or only repeats itself. A step or an action that the user
-    /// has just made keeps its own caption.
-    fn conclusion(&self) -> Option<Line> {
-        let (track, ui) = (&self.track, &self.ui);
-        let (present, now) = (&track.present, track.session.now());
-        let is_over = present.ended || track.steady_since().is_some_and(|since| now >= since);
-        let is_hidden = !ui.allows(Fact::Outcome);
-        let is_asking = present.awaited.iter().any(|it| it.transit.sent == now);
-        let is_users = self.playback.has_stepped() || self.edits.injected_at == Some(now);
-        (is_over && present.events > 0 && !(is_hidden || is_asking || is_users))
-            .then(|| track.session.reader().with_world(conclusion))
-    }
+/// The outcome, once the run has ended or only repeats itself. A step or an action that the user
+/// has just made keeps its own caption.
+fn closing_line(state: &State) -> Option<Line> {
+    let (track, ui) = (&state.track, &state.ui);
+    let (present, now) = (&track.present, track.session.now());
+    let is_over = present.ended || track.steady_since().is_some_and(|since| now >= since);
+    let is_hidden = !ui.allows(Fact::Outcome);
+    let is_asking = present.awaited.iter().any(|it| it.transit.sent == now);
+    let is_users = state.playback.has_stepped() || state.edits.injected_at == Some(now);
+    (is_over && present.events > 0 && !(is_hidden || is_asking || is_users))
+        .then(|| track.session.reader().with_world(conclusion))
 }
 
 /// Joins the narration lines that report violations into one line; if there are none, returns the

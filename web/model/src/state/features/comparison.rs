@@ -14,7 +14,9 @@ use crate::run::session::Session;
 use crate::run::session::hops::message_delays;
 use crate::scene::Scene;
 use crate::scene::spacetime::{Sources, spacetime};
+use crate::state::editing;
 use crate::state::environment::Deadline;
+use crate::state::narration::notes;
 use crate::state::{Controller, Signal, State};
 use crate::study::Shared;
 use crate::ui::Target;
@@ -108,7 +110,7 @@ impl Controller for Comparing {
 
     fn on(&self, state: &mut State, signal: Signal<'_>) {
         match signal {
-            Signal::Advanced if state.has_comparison() => state.sync_comparison(),
+            Signal::Advanced if state.has_comparison() => sync_comparison(state),
             Signal::Refreshing => {
                 state.compared.views = state.compared.iter().map(Comparison::view).collect();
             }
@@ -332,118 +334,126 @@ pub(crate) fn paired_variation(preset: Option<&Preset>) -> Option<Variation> {
     Some(Variation::System(paired_with(preset?.name)?.into()))
 }
 
-impl State {
-    /// After another run is opened, opens or closes the comparison that its preset defines.
-    pub(crate) fn apply_preset_comparison(&mut self, previous: Option<&Preset>) {
-        let paired = paired_variation(self.track.preset);
-        // The user's own comparison stays, but that of the previous preset goes with it.
-        if paired.is_some() || paired_variation(previous).is_some() {
-            self.ui.comparison = paired;
+/// After another run is opened, opens or closes the comparison that its preset defines.
+pub(crate) fn apply_preset_comparison(state: &mut State, previous: Option<&Preset>) {
+    let paired = paired_variation(state.track.preset);
+    // The user's own comparison stays, but that of the previous preset goes with it.
+    if paired.is_some() || paired_variation(previous).is_some() {
+        state.ui.comparison = paired;
+    }
+}
+
+/// Brings the comparison runs to the main run's time.
+pub(crate) fn sync_comparison(state: &mut State) {
+    if let Some(variation) = state.ui.shown_comparison().cloned()
+        && let Some(absent) = variation
+            .systems()
+            .iter()
+            .find_map(|it| systems::absent(it))
+    {
+        state.ui.comparison = None;
+        state.load_then(absent, UiAction::Compare(Some(variation)).into());
+    }
+    let mut existing = std::mem::take(&mut state.compared.runs).into_iter();
+    let origins = origins(state).into_iter().flatten();
+    match origins
+        .map(|it| synced(state, &it, existing.next()))
+        .collect()
+    {
+        Ok(runs) => state.compared.runs = runs,
+        Err(problem) => {
+            state.ui.comparison = None;
+            editing::show_problem(state, &problem);
         }
     }
-
-    /// Brings the comparison runs to the main run's time.
-    pub(crate) fn sync_comparison(&mut self) {
-        if let Some(variation) = self.ui.shown_comparison().cloned()
-            && let Some(absent) = variation
-                .systems()
-                .iter()
-                .find_map(|it| systems::absent(it))
-        {
-            self.ui.comparison = None;
-            self.load_then(absent, UiAction::Compare(Some(variation)).into());
-        }
-        let mut existing = std::mem::take(&mut self.compared.runs).into_iter();
-        let origins = self.origins().into_iter().flatten();
-        match origins
-            .map(|it| self.synced(&it, existing.next()))
-            .collect()
-        {
-            Ok(runs) => self.compared.runs = runs,
-            Err(problem) => {
-                self.ui.comparison = None;
-                self.show_problem(&problem);
-            }
-        }
-        let clock = self.clock_of_others();
-        if std::mem::replace(&mut self.compared.clock, clock).end != clock.end {
-            self.update_min_end();
-        }
+    let clock = clock_of_others(state);
+    if std::mem::replace(&mut state.compared.clock, clock).end != clock.end {
+        notes::update_min_end(state);
     }
+}
 
-    /// The run from this origin, advanced for one time slice. It continues `existing` if it can.
-    fn synced(&self, origin: &Origin, existing: Option<Comparison>) -> Result<Comparison, Problem> {
-        let first = &self.track.scenario;
-        let mut run = match existing.filter(|it| it.origin == *origin) {
-            Some(run) => run.follow_edit(first)?,
-            None => Comparison::open(first, origin)?,
-        };
-        let stop = self.deadline(SLICE_MS);
-        run.advance_to(self.target_time(&run), self.flash_span(), &stop);
-        if self.has_three_runs() || self.ui.bottom.aligned == Some(true) {
-            run.look_ahead(&self.background_deadline());
-        }
-        let study = self.ui.place.study.as_ref();
-        let event = study.and_then(|study| study.runs.highlighted);
-        let flights = &run.present.flights;
-        let focus = |log: &EventLog| Focus::of(event.map(Target::Event), log, flights);
-        run.focus = run.session.reader().event_log(focus);
-        Ok(run)
+/// The run from this origin, advanced for one time slice. It continues `existing` if it can.
+fn synced(
+    state: &State,
+    origin: &Origin,
+    existing: Option<Comparison>,
+) -> Result<Comparison, Problem> {
+    let first = &state.track.scenario;
+    let mut run = match existing.filter(|it| it.origin == *origin) {
+        Some(run) => run.follow_edit(first)?,
+        None => Comparison::open(first, origin)?,
+    };
+    let stop = state.deadline(SLICE_MS);
+    run.advance_to(target_time(state, &run), state.flash_span(), &stop);
+    if has_three_runs(state) || state.ui.bottom.aligned == Some(true) {
+        run.look_ahead(&state.background_deadline());
     }
+    let study = state.ui.place.study.as_ref();
+    let event = study.and_then(|study| study.runs.highlighted);
+    let flights = &run.present.flights;
+    let focus = |log: &EventLog| Focus::of(event.map(Target::Event), log, flights);
+    run.focus = run.session.reader().event_log(focus);
+    Ok(run)
+}
 
-    /// The sources of the second and the third run.
-    fn origins(&self) -> [Option<Origin>; 2] {
-        if let Some(study) = &self.ui.place.study {
-            let label = Rc::clone(&study.runs.labels[1]);
-            let second = self.ui.second_run().cloned();
-            return [second.map(|it| Origin::Lesson(it, label)), None];
-        }
-        let (second, third) = self.ui.shown_comparison().map(Variation::runs).unzip();
-        [second, third.flatten()].map(|it| it.map(Origin::Variation))
+/// The sources of the second and the third run.
+fn origins(state: &State) -> [Option<Origin>; 2] {
+    if let Some(study) = &state.ui.place.study {
+        let label = Rc::clone(&study.runs.labels[1]);
+        let second = state.ui.second_run().cloned();
+        return [second.map(|it| Origin::Lesson(it, label)), None];
     }
+    let (second, third) = state.ui.shown_comparison().map(Variation::runs).unzip();
+    [second, third.flatten()].map(|it| it.map(Origin::Variation))
+}
 
-    fn has_three_runs(&self) -> bool {
-        matches!(self.ui.shown_comparison(), Some(Variation::Systems(_)))
+fn has_three_runs(state: &State) -> bool {
+    matches!(state.ui.shown_comparison(), Some(Variation::Systems(_)))
+}
+
+/// What the other runs ask of the playback; nothing unless there are three.
+fn clock_of_others(state: &State) -> SharedClock {
+    if !has_three_runs(state) {
+        return SharedClock::default();
     }
-
-    /// What the other runs ask of the playback; nothing unless there are three.
-    fn clock_of_others(&self) -> SharedClock {
-        if !self.has_three_runs() {
-            return SharedClock::default();
-        }
-        let runs = || self.compared.iter();
-        let end = runs().map(Comparison::end).max().unwrap_or_default();
-        let due = runs().filter_map(|it| it.session.due()).min();
-        SharedClock {
-            end,
-            due: due.filter(|at| *at <= end),
-            has_traffic: runs().any(|it| it.session.has_moving_messages()),
-        }
+    let runs = || state.compared.iter();
+    let end = runs().map(Comparison::end).max().unwrap_or_default();
+    let due = runs().filter_map(|it| it.session.due()).min();
+    SharedClock {
+        end,
+        due: due.filter(|at| *at <= end),
+        has_traffic: runs().any(|it| it.session.has_moving_messages()),
     }
+}
 
-    /// The time to advance the comparison run to: the main run's time or, once the main run has
-    /// ended or only repeats itself, that of the comparison run's last response. Three runs always
-    /// show the same instant.
-    fn target_time(&self, comparison: &Comparison) -> Time {
-        let now = self.track.session.now();
-        let is_steady = self.track.steady_since().is_some_and(|since| now >= since);
-        let is_over =
-            self.track.session.due().is_none() || is_steady && comparison.scenario.clients() > 0;
-        if !is_over || self.ui.place.study.is_some() || self.has_three_runs() {
-            now
-        } else {
-            comparison
-                .last_response_time()
-                .map_or(comparison.scenario.until, |last| last.max(now))
-        }
+/// The time to advance the comparison run to: the main run's time or, once the main run has
+/// ended or only repeats itself, that of the comparison run's last response. Three runs always
+/// show the same instant.
+fn target_time(state: &State, comparison: &Comparison) -> Time {
+    let now = state.track.session.now();
+    let is_steady = state.track.steady_since().is_some_and(|since| now >= since);
+    let is_over =
+        state.track.session.due().is_none() || is_steady && comparison.scenario.clients() > 0;
+    if !is_over || state.ui.place.study.is_some() || has_three_runs(state) {
+        now
+    } else {
+        comparison
+            .last_response_time()
+            .map_or(comparison.scenario.until, |last| last.max(now))
     }
+}
 
-    /// Whether a comparison run has yet to catch up.
-    pub(crate) fn comparison_lags(&self) -> bool {
-        let wanted = self.ui.shown_comparison().is_some() || self.ui.second_run().is_some();
-        match self.compared.second() {
-            Some(_) => !wanted || self.compared.iter().any(|it| it.lags(self.target_time(it))),
-            None => wanted && self.compared.is_loaded,
+/// Whether a comparison run has yet to catch up.
+pub(crate) fn comparison_lags(state: &State) -> bool {
+    let wanted = state.ui.shown_comparison().is_some() || state.ui.second_run().is_some();
+    match state.compared.second() {
+        Some(_) => {
+            !wanted
+                || state
+                    .compared
+                    .iter()
+                    .any(|it| it.lags(target_time(state, it)))
         }
+        None => wanted && state.compared.is_loaded,
     }
 }

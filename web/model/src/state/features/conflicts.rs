@@ -16,26 +16,24 @@ impl Controller for Conflicts {
     }
 }
 
-impl State {
-    /// Whether a run on the stage has a traitor, a violation, a partition, or values that always
-    /// have their looks.
-    #[must_use]
-    pub fn may_show_conflict(&self) -> bool {
-        let may = |scenario: &Scenario, present: &Present| {
-            let values = scenario.spec.extensions().values;
-            values.is_some_and(|it| {
-                it.fixed.is_some()
-                    || scenario
-                        .script
-                        .iter()
-                        .any(|it| it.fault.family == Family::Byzantine)
-            }) || present.properties.iter().any(|it| !it.holds())
-                || present.is_partitioned()
-        };
-        let view = &self.view;
-        may(&view.scenario, &view.present)
-            || view
-                .compared_runs()
-                .any(|it| may(&it.scenario, &it.present))
-    }
+/// Whether a run on the stage has a traitor, a violation, a partition, or values that always
+/// have their looks.
+#[must_use]
+pub fn may_show_conflict(state: &State) -> bool {
+    let may = |scenario: &Scenario, present: &Present| {
+        let values = scenario.spec.extensions().values;
+        values.is_some_and(|it| {
+            it.fixed.is_some()
+                || scenario
+                    .script
+                    .iter()
+                    .any(|it| it.fault.family == Family::Byzantine)
+        }) || present.properties.iter().any(|it| !it.holds())
+            || present.is_partitioned()
+    };
+    let view = &state.view;
+    may(&view.scenario, &view.present)
+        || view
+            .compared_runs()
+            .any(|it| may(&it.scenario, &it.present))
 }

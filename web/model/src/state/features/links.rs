@@ -4,10 +4,14 @@
 use crate::action::{Action, Change, External, Navigation};
 use crate::address::{self, RequestedRun, RunFingerprint, options::options};
 use crate::run::trail::Trail;
+use crate::state::dialog_links;
+use crate::state::editing;
 use crate::state::features::comparison::paired_variation;
-use crate::state::history::Bookmarks;
-use crate::state::speed::Baseline;
-use crate::state::workspace::Owner;
+use crate::state::follow;
+use crate::state::history::{self, Bookmarks};
+use crate::state::panels;
+use crate::state::speed::{self, Baseline};
+use crate::state::workspace::{self, Owner};
 use crate::state::{Controller, Effect, Signal, State, settings};
 use crate::study::{CourseAction, Section};
 use crate::ui::{LANGUAGE_KEY, LANGUAGES, Notice, PageRegion, Panel};
@@ -67,21 +71,21 @@ impl Controller for Links {
         if state.loading.parser_failed && state.view.version > 0 {
             return state.emit(Effect::Reload);
         }
-        state.ui.preferences.language = state.chosen_language();
-        state.restore_bookmarks();
-        state.identify_scenario();
+        state.ui.preferences.language = chosen_language(state);
+        restore_bookmarks(state);
+        identify_scenario(state);
         if let Some(requested) = state.loading.opening.take() {
-            state.restore(&requested);
+            restore(state, &requested);
         }
         if state.loading.parser_failed {
-            state.follow_address();
+            follow_address(state);
         }
     }
 
     fn apply(&self, state: &mut State, action: &Action) -> bool {
         let is_own = matches!(action, Action::External(External::Address));
         if is_own {
-            state.follow_address();
+            follow_address(state);
         }
         is_own
     }
@@ -95,13 +99,13 @@ impl Controller for Links {
                 {
                     state.workspaces.owner = Owner::Visitor;
                 }
-                state.identify_scenario();
+                identify_scenario(state);
             }
             Signal::SystemLoaded => {
                 if state.address.followed.is_none() {
-                    state.show_own_run();
+                    workspace::show_own_run(state);
                 }
-                state.identify_scenario();
+                identify_scenario(state);
             }
             Signal::Refreshing => {
                 // The estimate takes trial runs, which are needless if simulating ahead finds the end.
@@ -113,10 +117,10 @@ impl Controller for Links {
                 }
                 if !state.track.features.link.has_hash && state.track.session.final_hash().is_some()
                 {
-                    state.verify_trace();
-                    state.write_link();
+                    verify_trace(state);
+                    write_link(state);
                 }
-                state.write_address();
+                history::write_address(state);
             }
             _ => {}
         }
@@ -142,193 +146,193 @@ fn preset_of(scenario: &Scenario) -> Option<&'static Preset> {
     })
 }
 
-impl State {
-    /// Updates what is derived from the scenario: its preset, its estimated size and its link.
-    fn identify_scenario(&mut self) {
-        let revealed = self.ui.allows(Fact::Script) && self.ui.allows(Fact::Future);
-        self.track.preset = revealed.then(|| preset_of(&self.track.scenario)).flatten();
-        if let Some(preset) = self.track.preset {
-            settings::note_preset(self, preset.name);
-        }
-        self.apply_opening_speed();
-        self.track.features.link.needs_forecast = true;
-        self.write_link();
-        self.fetch_in_background(Vec::from_iter(systems::unseen(
-            self.track.scenario.spec.name,
-        )));
+/// Updates what is derived from the scenario: its preset, its estimated size and its link.
+fn identify_scenario(state: &mut State) {
+    let revealed = state.ui.allows(Fact::Script) && state.ui.allows(Fact::Future);
+    state.track.preset = revealed.then(|| preset_of(&state.track.scenario)).flatten();
+    if let Some(preset) = state.track.preset {
+        settings::note_preset(state, preset.name);
     }
+    speed::apply_opening_speed(state);
+    state.track.features.link.needs_forecast = true;
+    write_link(state);
+    state.fetch_in_background(Vec::from_iter(systems::unseen(
+        state.track.scenario.spec.name,
+    )));
+}
 
-    /// Restores the view of a link whose run is on the stage, at its moment.
-    pub(crate) fn restore_view(&mut self, requested: &RequestedRun) {
-        let view = &requested.view;
-        view.set_pacing(&mut self.playback);
-        if let Some((rest, _)) = view.rest.zip(view.moment) {
-            self.resume_rest(rest);
-        }
-        if requested.has_tabs {
-            view.restore(self.track.scenario.cast.services().end, &mut self.ui);
+/// Restores the view of a link whose run is on the stage, at its moment.
+pub(crate) fn restore_view(state: &mut State, requested: &RequestedRun) {
+    let view = &requested.view;
+    view.set_pacing(&mut state.playback);
+    if let Some((rest, _)) = view.rest.zip(view.moment) {
+        follow::resume_rest(state, rest);
+    }
+    if requested.has_tabs {
+        view.restore(state.track.scenario.cast.services().end, &mut state.ui);
+    }
+}
+
+/// Restores the view that a link carries, and notes the trace hash that it expects.
+fn restore(state: &mut State, requested: &RequestedRun) {
+    state.ui.comparison = (state.ui.comparison.take())
+        .or_else(|| requested.view.comparison.clone())
+        .or_else(|| paired_variation(state.track.preset));
+    restore_view(state, requested);
+    dialog_links::restore_dialog(state, requested);
+    settings::read_address(state);
+    let mut sentences = warnings(&state.environment.address(), requested.scenario.spec);
+    if !sentences.is_empty() {
+        sentences.splice(..0, state.notice.as_ref().map(|it| it.text.clone()));
+        state.notice.get_or_insert_default().text = sentences.join(" ");
+    }
+    state
+        .track
+        .features
+        .link
+        .expected
+        .clone_from(&requested.fingerprint);
+    verify_trace(state);
+}
+
+/// The language that the address names, or else the one that the user has chosen.
+fn chosen_language(state: &State) -> Option<&'static str> {
+    let named = options(&query_of(&state.address.url)).view.language;
+    let (stored, mut codes) = (state.stored(LANGUAGE_KEY), LANGUAGES.iter().map(|it| it.0));
+    named.or_else(|| codes.find(|code| stored.as_deref() == Some(code)))
+}
+
+/// Reads the bookmarks of the page before a reload.
+fn restore_bookmarks(state: &mut State) {
+    state.bookmarks = Bookmarks::read(state.environment.entry_state());
+    state.bookmarks.set(Bookmarks::PAGE, "");
+    state.ui.dialogs.draft = state.bookmarks.get(Bookmarks::DRAFT).unwrap_or_default();
+    let baseline = state.bookmarks.get(Bookmarks::BASELINE);
+    if let Some(baseline) = baseline.and_then(|it| Baseline::read(&it)) {
+        speed::set_baseline(state, baseline);
+    }
+    if state.workspaces.owner != Owner::Nobody {
+        return;
+    }
+    let key = Bookmarks::key(Section::Explore);
+    match state.bookmarks.get(key) {
+        Some(own) => state.fetch_in_background(missing_systems(&own)),
+        None => {
+            let own = address::read(&state.address.url)
+                .unwrap_or_default()
+                .scenario;
+            state
+                .bookmarks
+                .set(key, &address::link(&own, None).unwrap_or_default());
         }
     }
+}
 
-    /// Restores the view that a link carries, and notes the trace hash that it expects.
-    fn restore(&mut self, requested: &RequestedRun) {
-        self.ui.comparison = (self.ui.comparison.take())
-            .or_else(|| requested.view.comparison.clone())
-            .or_else(|| paired_variation(self.track.preset));
-        self.restore_view(requested);
-        self.restore_dialog(requested);
-        settings::read_address(self);
-        let mut sentences = warnings(&self.environment.address(), requested.scenario.spec);
-        if !sentences.is_empty() {
-            sentences.splice(..0, self.notice.as_ref().map(|it| it.text.clone()));
-            self.notice.get_or_insert_default().text = sentences.join(" ");
-        }
-        self.track
-            .features
-            .link
-            .expected
-            .clone_from(&requested.fingerprint);
-        self.verify_trace();
+/// Goes to the place that the address names: after Back, Forward, or a new fragment.
+fn follow_address(state: &mut State) {
+    let (address, entry) = (state.environment.address(), state.environment.entry_state());
+    let is_return = entry.is_some();
+    state.address.url.clone_from(&address);
+    state.workspaces.wanted = None;
+    state.loading.queued.retain(|it| !it.is_for_course());
+    let page = Bookmarks::read(entry).get(Bookmarks::PAGE);
+    let page = page.or_else(|| address::is_lesson(&address).then(|| address.as_str().into()));
+    if let Some(page) = page
+        && !state.ui.mode.locked
+    {
+        state.ui.place.dialog = None;
+        return follow_lesson(state, page);
     }
-
-    /// The language that the address names, or else the one that the user has chosen.
-    fn chosen_language(&self) -> Option<&'static str> {
-        let named = options(&query_of(&self.address.url)).view.language;
-        let (stored, mut codes) = (self.stored(LANGUAGE_KEY), LANGUAGES.iter().map(|it| it.0));
-        named.or_else(|| codes.find(|code| stored.as_deref() == Some(code)))
+    if let Some(&absent) = missing_systems(&address).first() {
+        history::hold_address(state);
+        return state.load_then(absent, External::Address.into());
     }
-
-    /// Reads the bookmarks of the page before a reload.
-    fn restore_bookmarks(&mut self) {
-        self.bookmarks = Bookmarks::read(self.environment.entry_state());
-        self.bookmarks.set(Bookmarks::PAGE, "");
-        self.ui.dialogs.draft = self.bookmarks.get(Bookmarks::DRAFT).unwrap_or_default();
-        let baseline = self.bookmarks.get(Bookmarks::BASELINE);
-        if let Some(baseline) = baseline.and_then(|it| Baseline::read(&it)) {
-            self.set_baseline(baseline);
-        }
-        if self.workspaces.owner != Owner::Nobody {
-            return;
-        }
-        let key = Bookmarks::key(Section::Explore);
-        match self.bookmarks.get(key) {
-            Some(own) => self.fetch_in_background(missing_systems(&own)),
-            None => {
-                let own = address::read(&self.address.url)
-                    .unwrap_or_default()
-                    .scenario;
-                self.bookmarks
-                    .set(key, &address::link(&own, None).unwrap_or_default());
+    match address::read(&address) {
+        Ok(mut requested) => {
+            workspace::explore(state);
+            // The run was too long for a link.
+            let is_typed = query_of(&address).iter().any(|it| is_parameter(&it.0));
+            if is_return
+                && !is_typed
+                && find_in(&address).is_none()
+                && state.track.features.link.fragment.is_empty()
+            {
+                requested.scenario = Scenario::clone(&state.track.scenario);
             }
+            open_requested(state, &requested, is_return);
         }
+        Err(problem) => editing::show_problem(state, &problem),
     }
+}
 
-    /// Goes to the place that the address names: after Back, Forward, or a new fragment.
-    fn follow_address(&mut self) {
-        let (address, entry) = (self.environment.address(), self.environment.entry_state());
-        let is_return = entry.is_some();
-        self.address.url.clone_from(&address);
-        self.workspaces.wanted = None;
-        self.loading.queued.retain(|it| !it.is_for_course());
-        let page = Bookmarks::read(entry).get(Bookmarks::PAGE);
-        let page = page.or_else(|| address::is_lesson(&address).then(|| address.as_str().into()));
-        if let Some(page) = page
-            && !self.ui.mode.locked
-        {
-            self.ui.place.dialog = None;
-            return self.follow_lesson(page);
-        }
-        if let Some(&absent) = missing_systems(&address).first() {
-            self.hold_address();
-            return self.load_then(absent, External::Address.into());
-        }
-        match address::read(&address) {
-            Ok(mut requested) => {
-                self.explore();
-                // The run was too long for a link.
-                let is_typed = query_of(&address).iter().any(|it| is_parameter(&it.0));
-                if is_return
-                    && !is_typed
-                    && find_in(&address).is_none()
-                    && self.track.features.link.fragment.is_empty()
-                {
-                    requested.scenario = Scenario::clone(&self.track.scenario);
-                }
-                self.open_requested(&requested, is_return);
-            }
-            Err(problem) => self.show_problem(&problem),
-        }
+/// Opens the page of the course that a link names, in place of the current history entry.
+pub(crate) fn follow_lesson(state: &mut State, link: Rc<str>) {
+    history::hold_address(state);
+    state.delegate(Change::Study(CourseAction::Follow(link)).into());
+}
+
+/// Opens a link's run in Explore. After Back or Forward, the panels and the focus follow.
+fn open_requested(state: &mut State, requested: &RequestedRun, is_return: bool) {
+    (state.address.followed, state.address.written) = (None, None);
+    state.workspaces.owner = Owner::Visitor;
+    if is_return {
+        state.ui.place.dialog = None;
+        state.ui.side.panel = Panel::Overview;
+        state.emit(Effect::ScrollTo(PageRegion::Place));
     }
-
-    /// Opens the page of the course that a link names, in place of the current history entry.
-    pub(crate) fn follow_lesson(&mut self, link: Rc<str>) {
-        self.hold_address();
-        self.delegate(Change::Study(CourseAction::Follow(link)).into());
+    if requested.scenario != *state.track.scenario {
+        editing::open_scenario(state, &requested.scenario);
     }
-
-    /// Opens a link's run in Explore. After Back or Forward, the panels and the focus follow.
-    fn open_requested(&mut self, requested: &RequestedRun, is_return: bool) {
-        (self.address.followed, self.address.written) = (None, None);
-        self.workspaces.owner = Owner::Visitor;
-        if is_return {
-            self.ui.place.dialog = None;
-            self.ui.side.panel = Panel::Overview;
-            self.emit(Effect::ScrollTo(PageRegion::Place));
-        }
-        if requested.scenario != *self.track.scenario {
-            self.open_scenario(&requested.scenario);
-        }
-        self.ui.comparison = None;
-        self.show_default_bottom_panel();
-        if let Some(moment) = requested.view.moment {
-            self.navigate(&Navigation::PauseAt(moment));
-        }
-        self.restore(requested);
+    state.ui.comparison = None;
+    panels::show_default_bottom_panel(state);
+    if let Some(moment) = requested.view.moment {
+        state.navigate(&Navigation::PauseAt(moment));
     }
+    restore(state, requested);
+}
 
-    /// Shows a notice if the run differs from the one that the link's author saw.
-    fn verify_trace(&mut self) {
-        let Some(end) = self.track.session.final_hash() else {
-            return;
-        };
-        let Some(expected) = self.track.features.link.expected.take() else {
-            return;
-        };
-        self.track.features.link.is_confirmed = address::hash_prefix(end) == expected.name;
-        if self.track.features.link.is_confirmed {
-            return;
-        }
-        let reader = self.track.session.reader();
-        let divergence = |trail: Trail| reader.event_log(|run| trail.divergence(&run.events));
-        let (then, now) = (expected.engine, quorumscope_core::export::link::ENGINE);
-        let mut text = t!(
-            "This link was made with version {then}. In this version, {now}, the run turns out differently.",
-            then,
-            now
+/// Shows a notice if the run differs from the one that the link's author saw.
+fn verify_trace(state: &mut State) {
+    let Some(end) = state.track.session.final_hash() else {
+        return;
+    };
+    let Some(expected) = state.track.features.link.expected.take() else {
+        return;
+    };
+    state.track.features.link.is_confirmed = address::hash_prefix(end) == expected.name;
+    if state.track.features.link.is_confirmed {
+        return;
+    }
+    let reader = state.track.session.reader();
+    let divergence = |trail: Trail| reader.event_log(|run| trail.divergence(&run.events));
+    let (then, now) = (expected.engine, quorumscope_core::export::link::ENGINE);
+    let mut text = t!(
+        "This link was made with version {then}. In this version, {now}, the run turns out differently.",
+        then,
+        now
+    );
+    if let Some((from, to)) = expected.trail.and_then(divergence) {
+        text += " ";
+        text += &t!(
+            "The two runs are identical until {from} and have diverged by {to}.",
+            from,
+            to
         );
-        if let Some((from, to)) = expected.trail.and_then(divergence) {
-            text += " ";
-            text += &t!(
-                "The two runs are identical until {from} and have diverged by {to}.",
-                from,
-                to
-            );
-        }
-        self.notice = Some(Notice::info(text));
     }
+    state.notice = Some(Notice::info(text));
+}
 
-    /// Updates the run's link, with the final and intermediate trace hashes once they are known.
-    fn write_link(&mut self) {
-        let session = &self.track.session;
-        let trail = |run: &EventLog| Trail::of(&run.events);
-        let end = session
-            .final_hash()
-            .map(|end| (end, session.reader().event_log(trail)));
-        self.track.features.link.has_hash = end.is_some();
-        let link = address::link(&self.track.scenario, end);
-        if link.is_err() && !self.track.features.link.fragment.is_empty() {
-            self.notice = Some(Notice::info(t!("This run no longer fits in a link, so the URL will not restore it. Save it as a file.").into()));
-        }
-        self.track.features.link.fragment = link.unwrap_or_default().into();
+/// Updates the run's link, with the final and intermediate trace hashes once they are known.
+fn write_link(state: &mut State) {
+    let session = &state.track.session;
+    let trail = |run: &EventLog| Trail::of(&run.events);
+    let end = session
+        .final_hash()
+        .map(|end| (end, session.reader().event_log(trail)));
+    state.track.features.link.has_hash = end.is_some();
+    let link = address::link(&state.track.scenario, end);
+    if link.is_err() && !state.track.features.link.fragment.is_empty() {
+        state.notice = Some(Notice::info(t!("This run no longer fits in a link, so the URL will not restore it. Save it as a file.").into()));
     }
+    state.track.features.link.fragment = link.unwrap_or_default().into();
 }

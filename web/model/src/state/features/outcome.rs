@@ -1,6 +1,9 @@
 //! Computes the run's outcome and its deciding event, and announces the result.
 
+use super::conflicts;
 use crate::edit::next_step::next_step;
+use crate::state::follow;
+use crate::state::narration::announcer;
 use crate::state::{Controller, Signal, State, settings};
 use crate::view::{Explanation, ReasonMode};
 use crate::visibility::Fact;
@@ -117,15 +120,15 @@ impl Controller for Explaining {
         match signal {
             Signal::RunChanged => state.track.features.outcomes.present = None,
             Signal::Advanced if !state.paints_first && !settings::is_searching(state) => {
-                state.continue_explaining();
-                state.settle_rest();
+                continue_explaining(state);
+                follow::settle_rest(state);
             }
             Signal::Refreshing => {
-                state.seek_deciding_event();
+                seek_deciding_event(state);
                 state.track.features.outcomes.shown =
-                    state.explain_rest().or_else(|| state.explain_outcome());
-                state.explain_compared();
-                state.announce_result();
+                    explain_rest(state).or_else(|| explain_outcome(state));
+                explain_compared(state);
+                announce_result(state);
                 state
                     .track
                     .features
@@ -197,182 +200,188 @@ impl Explained {
     }
 }
 
-impl State {
-    /// Whether the page needs the explanation of outcomes: to show one, or to stop at a violation.
-    #[must_use]
-    pub fn needs_outcome(&self) -> bool {
-        let view = &self.view;
-        // A small frame saves the download, unless a green verdict could hide an idle traitor.
-        let is_wanted = !view.ui.mode.hides_bottom
-            || view.ui.mode.has_sliders
-            || view.ui.bottom.reason == ReasonMode::Asked
-            || self.may_show_conflict();
-        self.needs_deciding_event()
-            || view.has_outcome() && is_wanted
-            || view.comparison.is_some() && view.is_over()
-    }
+/// Whether the page needs the explanation of outcomes: to show one, or to stop at a violation.
+#[must_use]
+pub fn needs_outcome(state: &State) -> bool {
+    let view = &state.view;
+    // A small frame saves the download, unless a green verdict could hide an idle traitor.
+    let is_wanted = !view.ui.mode.hides_bottom
+        || view.ui.mode.has_sliders
+        || view.ui.bottom.reason == ReasonMode::Asked
+        || conflicts::may_show_conflict(state);
+    follow::needs_deciding_event(state)
+        || view.has_outcome() && is_wanted
+        || view.comparison.is_some() && view.is_over()
+}
 
-    /// Whether the outcome is explained only on request.
-    pub(crate) fn is_outcome_costly(&self) -> bool {
-        let present = &self.track.present;
-        // One step of a user's program can take longer than a frame.
-        present.events > MAX_UNASKED_EVENTS
-            || present.spec.is_programmable() && !self.ui.mode.has_sliders
-    }
+/// Whether the outcome is explained only on request.
+pub(crate) fn is_outcome_costly(state: &State) -> bool {
+    let present = &state.track.present;
+    // One step of a user's program can take longer than a frame.
+    present.events > MAX_UNASKED_EVENTS
+        || present.spec.is_programmable() && !state.ui.mode.has_sliders
+}
 
-    /// Announces the bound, the verdict and the reason once the run stands still. A lesson has its
-    /// own reply.
-    fn announce_result(&mut self) {
-        let Some(explanation) = &self.track.features.outcomes.shown else {
-            return self.narration.announcer.forget_result();
-        };
-        if !self.playback.is_playing() && !self.may_jump() && self.ui.place.study.is_none() {
-            let (bound, outcome) = (self.spoken_bound(), &explanation.outcome);
-            let text = format!("{bound} {}. {}", t(outcome.title()), outcome.says());
-            self.narration.announcer.queue_result(text);
-        }
+/// Announces the bound, the verdict and the reason once the run stands still. A lesson has its
+/// own reply.
+fn announce_result(state: &mut State) {
+    let Some(explanation) = &state.track.features.outcomes.shown else {
+        return state.narration.announcer.forget_result();
+    };
+    if !state.playback.is_playing() && !follow::may_jump(state) && state.ui.place.study.is_none() {
+        let (bound, outcome) = (announcer::spoken_bound(state), &explanation.outcome);
+        let text = format!("{bound} {}. {}", t(outcome.title()), outcome.says());
+        state.narration.announcer.queue_result(text);
     }
+}
 
-    /// The explanation of the present instant; it changes only with the gravest violation.
-    fn explain_outcome(&mut self) -> Option<Rc<Explanation>> {
-        let (track, ui) = (&self.track, &self.ui);
-        if !ui.allows(Fact::Outcome)
-            || self.has_comparison()
-            || track.session.busy()
-            || settings::is_searching(self)
-        {
+/// The explanation of the present instant; it changes only with the gravest violation.
+fn explain_outcome(state: &mut State) -> Option<Rc<Explanation>> {
+    let (track, ui) = (&state.track, &state.ui);
+    if !ui.allows(Fact::Outcome)
+        || state.has_comparison()
+        || track.session.busy()
+        || settings::is_searching(state)
+    {
+        return None;
+    }
+    let (reader, present) = (track.session.reader(), &track.present);
+    let violation = reader.with_world(outcome::violation);
+    let is_steady = track.steady_since().is_some_and(|at| present.now >= at);
+    let is_asking = present
+        .awaited
+        .iter()
+        .any(|it| it.transit.sent == present.now);
+    if violation.is_none() && (!present.ended && !is_steady || is_asking) {
+        return None;
+    }
+    let is_over = present.ended || is_steady;
+    let is_asked = ui.bottom.reason == ReasonMode::Asked;
+    if track
+        .features
+        .outcomes
+        .present
+        .as_ref()
+        .is_none_or(|it| it.violation != violation)
+    {
+        let is_shown = is_over && ui.place.study.is_none() || ui.mode.has_sliders;
+        let is_unwanted = !is_shown && !state.view.has_own_reasons();
+        if !is_asked && (is_outcome_costly(state) || is_unwanted) {
             return None;
         }
-        let (reader, present) = (track.session.reader(), &track.present);
-        let violation = reader.with_world(outcome::violation);
-        let is_steady = track.steady_since().is_some_and(|at| present.now >= at);
-        let is_asking = present
-            .awaited
-            .iter()
-            .any(|it| it.transit.sent == present.now);
-        if violation.is_none() && (!present.ended && !is_steady || is_asking) {
-            return None;
-        }
-        let is_over = present.ended || is_steady;
-        let is_asked = ui.bottom.reason == ReasonMode::Asked;
-        if track
-            .features
-            .outcomes
-            .present
-            .as_ref()
-            .is_none_or(|it| it.violation != violation)
+        // Playback ends where only repeats are left, but the outcome is that at the time limit.
+        let at = if is_over { Time::NEVER } else { present.now };
+        state.track.features.outcomes.present = Some(Explained {
+            violation,
+            work: Some(Box::pin(explain(Rc::clone(&track.scenario), at))),
+            ..Explained::default()
+        });
+        continue_explaining(state);
+    }
+    state
+        .track
+        .features
+        .outcomes
+        .present
+        .as_ref()?
+        .result
+        .clone()
+}
+
+/// Side by side, works out the outcome of each run once the main one is over.
+fn explain_compared(state: &mut State) {
+    let own = &mut state.track.features.outcomes;
+    let mut known = std::mem::take(&mut own.compared);
+    own.shown_compared = Default::default();
+    let (track, ui) = (&state.track, &state.ui);
+    let is_over = track.present.ended
+        || track
+            .steady_since()
+            .is_some_and(|at| track.present.now >= at);
+    let is_hidden = !ui.allows(Fact::Outcome);
+    if state.compared.second().is_none() || !is_over || is_hidden || is_outcome_costly(state) {
+        return;
+    }
+    let others = state.compared.iter();
+    let runs = std::iter::once((&state.track.scenario, &state.track.present))
+        .chain(others.map(|it| (&it.scenario, &it.present)));
+    for (index, (scenario, present)) in runs.enumerate() {
+        // A lesson's second run stops with the first, whether or not it is over.
+        let is_cut_short = index > 0 && ui.place.study.is_some() && !present.ended;
+        let is_violated = present.properties.iter().any(|it| !it.holds());
+        if is_cut_short
+            || is_violated
+            || !present.awaited.is_empty()
+            || present.events > MAX_UNASKED_EVENTS
         {
-            let is_shown = is_over && ui.place.study.is_none() || ui.mode.has_sliders;
-            let is_unwanted = !is_shown && !self.view.has_own_reasons();
-            if !is_asked && (self.is_outcome_costly() || is_unwanted) {
-                return None;
-            }
-            // Playback ends where only repeats are left, but the outcome is that at the time limit.
-            let at = if is_over { Time::NEVER } else { present.now };
-            self.track.features.outcomes.present = Some(Explained {
-                violation,
-                work: Some(Box::pin(explain(Rc::clone(&track.scenario), at))),
+            continue;
+        }
+        let explained = match known.iter().position(|(it, _)| Rc::ptr_eq(it, scenario)) {
+            Some(place) => known.swap_remove(place).1,
+            None => Explained {
+                work: Some(Box::pin(explain(Rc::clone(scenario), Time::NEVER))),
                 ..Explained::default()
-            });
-            self.continue_explaining();
-        }
-        self.track
+            },
+        };
+        state.track.features.outcomes.shown_compared[index].clone_from(&explained.result);
+        state
+            .track
             .features
             .outcomes
-            .present
-            .as_ref()?
-            .result
-            .clone()
+            .compared
+            .push((Rc::clone(scenario), explained));
     }
+}
 
-    /// Side by side, works out the outcome of each run once the main one is over.
-    fn explain_compared(&mut self) {
-        let own = &mut self.track.features.outcomes;
-        let mut known = std::mem::take(&mut own.compared);
-        own.shown_compared = Default::default();
-        let (track, ui) = (&self.track, &self.ui);
-        let is_over = track.present.ended
-            || track
-                .steady_since()
-                .is_some_and(|at| track.present.now >= at);
-        let is_hidden = !ui.allows(Fact::Outcome);
-        if self.compared.second().is_none() || !is_over || is_hidden || self.is_outcome_costly() {
-            return;
-        }
-        let others = self.compared.iter();
-        let runs = std::iter::once((&self.track.scenario, &self.track.present))
-            .chain(others.map(|it| (&it.scenario, &it.present)));
-        for (index, (scenario, present)) in runs.enumerate() {
-            // A lesson's second run stops with the first, whether or not it is over.
-            let is_cut_short = index > 0 && ui.place.study.is_some() && !present.ended;
-            let is_violated = present.properties.iter().any(|it| !it.holds());
-            if is_cut_short
-                || is_violated
-                || !present.awaited.is_empty()
-                || present.events > MAX_UNASKED_EVENTS
-            {
-                continue;
-            }
-            let explained = match known.iter().position(|(it, _)| Rc::ptr_eq(it, scenario)) {
-                Some(place) => known.swap_remove(place).1,
-                None => Explained {
-                    work: Some(Box::pin(explain(Rc::clone(scenario), Time::NEVER))),
-                    ..Explained::default()
-                },
-            };
-            self.track.features.outcomes.shown_compared[index].clone_from(&explained.result);
-            self.track
-                .features
-                .outcomes
-                .compared
-                .push((Rc::clone(scenario), explained));
-        }
-    }
-
-    /// Begins the search for the deciding event, if a rest is expected.
-    fn seek_deciding_event(&mut self) {
-        if self.needs_deciding_event()
-            && let Some(rest) = self.playback.rest()
-        {
-            self.track
-                .features
-                .outcomes
-                .deciding
-                .get_or_insert_with(|| Explained {
-                    work: Some(Box::pin(find_deciding_event(
-                        Rc::clone(&self.track.scenario),
-                        rest.action(),
-                    ))),
-                    ..Explained::default()
-                });
-        }
-    }
-
-    /// The explanation of the deciding event, while playback rests on it.
-    fn explain_rest(&self) -> Option<Rc<Explanation>> {
-        let is_shown = self.is_resting() && self.view.can_explain();
-        if !is_shown {
-            return None;
-        }
-        self.track
+/// Begins the search for the deciding event, if a rest is expected.
+fn seek_deciding_event(state: &mut State) {
+    if follow::needs_deciding_event(state)
+        && let Some(rest) = state.playback.rest()
+    {
+        state
+            .track
             .features
             .outcomes
             .deciding
-            .as_ref()?
-            .result
-            .clone()
+            .get_or_insert_with(|| Explained {
+                work: Some(Box::pin(find_deciding_event(
+                    Rc::clone(&state.track.scenario),
+                    rest.action(),
+                ))),
+                ..Explained::default()
+            });
     }
+}
 
-    /// Gives the replays their share of a frame.
-    fn continue_explaining(&mut self) {
-        let (stop, scenario) = (self.background_deadline(), Rc::clone(&self.track.scenario));
-        self.track
-            .features
-            .outcomes
-            .of_main_run()
-            .for_each(|it| it.work_on(Some(&scenario), &|| !stop.passed()));
-        for (_, it) in &mut self.track.features.outcomes.compared {
-            it.work_on(None, &|| !stop.passed());
-        }
+/// The explanation of the deciding event, while playback rests on it.
+fn explain_rest(state: &State) -> Option<Rc<Explanation>> {
+    let is_shown = follow::is_resting(state) && state.view.can_explain();
+    if !is_shown {
+        return None;
+    }
+    state
+        .track
+        .features
+        .outcomes
+        .deciding
+        .as_ref()?
+        .result
+        .clone()
+}
+
+/// Gives the replays their share of a frame.
+fn continue_explaining(state: &mut State) {
+    let (stop, scenario) = (
+        state.background_deadline(),
+        Rc::clone(&state.track.scenario),
+    );
+    state
+        .track
+        .features
+        .outcomes
+        .of_main_run()
+        .for_each(|it| it.work_on(Some(&scenario), &|| !stop.passed()));
+    for (_, it) in &mut state.track.features.outcomes.compared {
+        it.work_on(None, &|| !stop.passed());
     }
 }

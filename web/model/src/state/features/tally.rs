@@ -13,16 +13,12 @@ impl Controller for Tallies {
     }
 }
 
-impl State {
-    /// Whether a run on the stage may show a tally.
-    #[must_use]
-    pub fn has_votes(&self) -> bool {
-        let view = &self.view;
-        let is_shown = || {
-            view.comparison.is_some()
-                || view.ui.viewport.stage.0 > 0.0 && view.layout().tally.is_some()
-        };
-        view.present.has_votes() && is_shown()
-            || view.compared_runs().any(|it| it.present.has_votes())
-    }
+/// Whether a run on the stage may show a tally.
+#[must_use]
+pub fn has_votes(state: &State) -> bool {
+    let view = &state.view;
+    let is_shown = || {
+        view.comparison.is_some() || view.ui.viewport.stage.0 > 0.0 && view.layout().tally.is_some()
+    };
+    view.present.has_votes() && is_shown() || view.compared_runs().any(|it| it.present.has_votes())
 }

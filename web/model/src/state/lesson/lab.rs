@@ -4,9 +4,10 @@
 //! The lesson only requests the tests. The lab's editor carries them out, so that only its download
 //! has their code.
 
-use super::grading::recorded_run;
+use super::grading::{self, recorded_run};
 use crate::action::Navigation;
 use crate::state::State;
+use crate::state::editing;
 use crate::study::{Phase, Shared};
 use crate::ui::Panel;
 use quorumscope_core::course::code;
@@ -18,7 +19,7 @@ use quorumscope_core::t;
 use std::cell::Cell;
 use std::rc::{Rc, Weak};
 
-/// Stands for tests that the learner has asked for, until [`State::advance_lab_tests`] starts them.
+/// Stands for tests that the learner has asked for, until [`advance_lab_tests`] starts them.
 pub(super) struct TestRequest;
 
 /// What the tests have found so far. They end when the state drops it.
@@ -51,94 +52,92 @@ impl TestOrder {
     }
 }
 
-impl State {
-    /// Takes the reports of a lab's tests. Returns an order if they are still to be started.
-    pub fn advance_lab_tests(&mut self) -> Option<TestOrder> {
-        let (running, study) = (
-            self.lesson.evaluation.as_mut()?,
-            self.ui.place.study.as_mut()?,
-        );
-        if running.is::<TestRequest>() {
-            let (step, inbox) = (study.step()?, Rc::<Cell<TestInbox>>::default());
-            let recorded = step
-                .goal()?
-                .score
-                .as_ref()
-                .and_then(|_| recorded_run(study, step));
-            let order = TestOrder {
-                program: Program::new(step, &self.track.scenario),
-                recorded: recorded.map(|run| Program::new(step, &run)),
-                inbox: Rc::downgrade(&inbox),
-            };
-            *running = Box::new(inbox);
-            return Some(order);
-        }
-        let inbox = running.downcast_ref::<Rc<Cell<TestInbox>>>()?.take();
-        for report in inbox.reports {
-            let runs = &mut study.runs;
-            (runs.tested, runs.recorded_stars) = (report.finished_runs, inbox.recorded_stars);
-            match report.result {
-                Some(Ok(outcome)) => {
-                    // The first failure is announced once, and stands until shrinking has ended.
-                    let failure = outcome.failure.as_deref().map(Rc::from);
-                    runs.rejection = runs.rejection.take().or(failure);
-                    runs.attempt = Some(Shared::new(outcome));
-                }
-                Some(Err(error)) if is_shortage(&error) => {
-                    runs.rejection = Some(error.to_string().into());
-                }
-                Some(Err(error)) => runs.problem = Some(error.to_string().into()),
-                None => {}
-            }
-            if report.is_final {
-                self.lesson.evaluation = None;
-            }
-        }
-        None
-    }
-
-    /// Ends a lab's tests. If one has failed, the smallest failing run so far is their result.
-    pub fn stop_lab_tests(&mut self) {
-        let study = self.ui.place.study.as_mut();
-        if let Some(study) = study.filter(|it| it.phase == Phase::Testing) {
-            self.lesson.evaluation = None;
-            if study.runs.attempt.is_none() {
-                study.runs.rejection = Some(t!("The tests were stopped before a verdict.").into());
-            }
-            self.advance_step();
-        }
-    }
-
-    /// In a lab, the step's first run with the program that is on stage.
-    pub(crate) fn submitted_program(&self, step: &Step) -> Option<Scenario> {
-        if !step.is_lab() {
-            return None;
-        }
-        let given = self.ui.place.study.as_ref()?.runs.given.as_ref()?;
-        given.with_code(&self.track.scenario.code()?).ok()
-    }
-
-    /// Tells the learner, and returns true, if their result code would be unreadable with this run.
-    pub(crate) fn refuse_if_too_large(&mut self, step: &Step, run: Option<String>) -> bool {
-        let Some(study) = &mut self.ui.place.study else {
-            return false;
+/// Takes the reports of a lab's tests. Returns an order if they are still to be started.
+pub fn advance_lab_tests(state: &mut State) -> Option<TestOrder> {
+    let (running, study) = (
+        state.lesson.evaluation.as_mut()?,
+        state.ui.place.study.as_mut()?,
+    );
+    if running.is::<TestRequest>() {
+        let (step, inbox) = (study.step()?, Rc::<Cell<TestInbox>>::default());
+        let recorded = step
+            .goal()?
+            .score
+            .as_ref()
+            .and_then(|_| recorded_run(study, step));
+        let order = TestOrder {
+            program: Program::new(step, &state.track.scenario),
+            recorded: recorded.map(|run| Program::new(step, &run)),
+            inbox: Rc::downgrade(&inbox),
         };
-        let mut progress = (*study.progress).clone();
-        progress.record_attempt(&step.name, true, run);
-        let is_too_large = code::decode(&code::encode(&progress)).is_err();
-        if is_too_large {
-            let why = t!(
-                "The tests pass, but the program does not fit into your result code, which holds 64 kB after compression. Shorten it."
-            );
-            (study.phase, study.runs.rejection) = (Phase::Missed, Some(why.into()));
+        *running = Box::new(inbox);
+        return Some(order);
+    }
+    let inbox = running.downcast_ref::<Rc<Cell<TestInbox>>>()?.take();
+    for report in inbox.reports {
+        let runs = &mut study.runs;
+        (runs.tested, runs.recorded_stars) = (report.finished_runs, inbox.recorded_stars);
+        match report.result {
+            Some(Ok(outcome)) => {
+                // The first failure is announced once, and stands until shrinking has ended.
+                let failure = outcome.failure.as_deref().map(Rc::from);
+                runs.rejection = runs.rejection.take().or(failure);
+                runs.attempt = Some(Shared::new(outcome));
+            }
+            Some(Err(error)) if is_shortage(&error) => {
+                runs.rejection = Some(error.to_string().into());
+            }
+            Some(Err(error)) => runs.problem = Some(error.to_string().into()),
+            None => {}
         }
-        is_too_large
+        if report.is_final {
+            state.lesson.evaluation = None;
+        }
     }
+    None
+}
 
-    /// Opens the run that a program has failed, paused at the cause.
-    pub(crate) fn show_failed_run(&mut self, scenario: &Scenario, at: Time) {
-        self.apply_revision(scenario);
-        self.navigate(&Navigation::PauseAt(Time(at.0 + 1)));
-        self.ui.side.panel = Panel::Lesson;
+/// Ends a lab's tests. If one has failed, the smallest failing run so far is their result.
+pub fn stop_lab_tests(state: &mut State) {
+    let study = state.ui.place.study.as_mut();
+    if let Some(study) = study.filter(|it| it.phase == Phase::Testing) {
+        state.lesson.evaluation = None;
+        if study.runs.attempt.is_none() {
+            study.runs.rejection = Some(t!("The tests were stopped before a verdict.").into());
+        }
+        grading::advance_step(state);
     }
+}
+
+/// In a lab, the step's first run with the program that is on stage.
+pub(crate) fn submitted_program(state: &State, step: &Step) -> Option<Scenario> {
+    if !step.is_lab() {
+        return None;
+    }
+    let given = state.ui.place.study.as_ref()?.runs.given.as_ref()?;
+    given.with_code(&state.track.scenario.code()?).ok()
+}
+
+/// Tells the learner, and returns true, if their result code would be unreadable with this run.
+pub(crate) fn refuse_if_too_large(state: &mut State, step: &Step, run: Option<String>) -> bool {
+    let Some(study) = &mut state.ui.place.study else {
+        return false;
+    };
+    let mut progress = (*study.progress).clone();
+    progress.record_attempt(&step.name, true, run);
+    let is_too_large = code::decode(&code::encode(&progress)).is_err();
+    if is_too_large {
+        let why = t!(
+            "The tests pass, but the program does not fit into your result code, which holds 64 kB after compression. Shorten it."
+        );
+        (study.phase, study.runs.rejection) = (Phase::Missed, Some(why.into()));
+    }
+    is_too_large
+}
+
+/// Opens the run that a program has failed, paused at the cause.
+pub(crate) fn show_failed_run(state: &mut State, scenario: &Scenario, at: Time) {
+    editing::apply_revision(state, scenario);
+    state.navigate(&Navigation::PauseAt(Time(at.0 + 1)));
+    state.ui.side.panel = Panel::Lesson;
 }

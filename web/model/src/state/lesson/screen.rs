@@ -1,11 +1,15 @@
 //! A step in the plain layout: plays the learner's choice up to the event that decides it.
 
 use super::Runner;
+use super::grading;
+use super::staging;
 use crate::action::{Change, Navigation};
 use crate::playback::Command;
 use crate::state::State;
-use crate::state::follow::Cue;
+use crate::state::follow::{Cue, follow};
+use crate::state::history;
 use crate::state::startup::default_speed;
+use crate::state::workspace;
 use crate::study::{Answer, CourseAction, Phase, Section, Shared};
 use crate::ui::Panel;
 use quorumscope_core::course::lesson::{Evaluation, Figures, Outcome, Step};
@@ -18,147 +22,152 @@ const MAX_SECONDS: f64 = 9.0;
 const EVALUATING: Phase = Phase::Evaluating(Answer::Ungraded);
 const RUNNING: Phase = Phase::Running(Answer::Ungraded);
 
-impl State {
-    /// Applies a press on a screen's choice, or on a way out.
-    pub(crate) fn apply_in_screen(&mut self, action: &CourseAction, runner: &dyn Runner) {
-        match action {
-            CourseAction::Prepare(choice) => self.prepare_choice(*choice, runner),
-            CourseAction::Try(choice) => self.try_choice(*choice, runner),
-            CourseAction::OpenFullPage => self.leave_screen(runner),
-            CourseAction::GoTo(Section::Explore) => self.explore(),
-            _ => {}
-        }
+/// Applies a press on a screen's choice, or on a way out.
+pub(crate) fn apply_in_screen(state: &mut State, action: &CourseAction, runner: &dyn Runner) {
+    match action {
+        CourseAction::Prepare(choice) => prepare_choice(state, *choice, runner),
+        CourseAction::Try(choice) => try_choice(state, *choice, runner),
+        CourseAction::OpenFullPage => leave_screen(state, runner),
+        CourseAction::GoTo(Section::Explore) => workspace::explore(state),
+        _ => {}
     }
+}
 
-    /// Notes a choice, and puts the stage back to the step's start.
-    fn prepare_choice(&mut self, choice: usize, runner: &dyn Runner) {
-        let Some((step, study)) = self.current_step() else {
-            return;
-        };
-        let (Some(screen), Some(given)) = (step.screen(), &study.runs.given) else {
-            return;
-        };
-        let choice = choice % screen.choice_count(given);
-        self.update_study(|it| (it.phase, it.runs.choice) = (Phase::Open, choice));
-        // Until the step's own runs have finished, they are the ones in the background.
-        if let Some(outcome) = study.runs.outcome
-            && study.phase != Phase::Open
+/// Notes a choice, and puts the stage back to the step's start.
+fn prepare_choice(state: &mut State, choice: usize, runner: &dyn Runner) {
+    let Some((step, study)) = grading::current_step(state) else {
+        return;
+    };
+    let (Some(screen), Some(given)) = (step.screen(), &study.runs.given) else {
+        return;
+    };
+    let choice = choice % screen.choice_count(given);
+    state.update_study(|it| (it.phase, it.runs.choice) = (Phase::Open, choice));
+    // Until the step's own runs have finished, they are the ones in the background.
+    if let Some(outcome) = study.runs.outcome
+        && study.phase != Phase::Open
+    {
+        state.lesson.evaluation = None;
+        state.update_study(|it| it.runs.attempt = None);
+        match step
+            .beside()
+            .and_then(|_| runner.scenarios(&step, choice).ok())
         {
-            self.lesson.evaluation = None;
-            self.update_study(|it| it.runs.attempt = None);
-            match step
-                .beside()
-                .and_then(|_| runner.scenarios(&step, choice).ok())
-            {
-                Some(scenarios) => self.open_choice(&step, &scenarios, 0),
-                None => self.open_run(&step, given),
+            Some(scenarios) => open_choice(state, &step, &scenarios, 0),
+            None => staging::open_run(state, &step, given),
+        }
+        state.navigate(&Navigation::Seek(outcome.start));
+    }
+}
+
+/// Plays a choice, as soon as its result is known.
+fn try_choice(state: &mut State, choice: usize, runner: &dyn Runner) {
+    if state.ui.screen().is_some() {
+        prepare_choice(state, choice, runner);
+        grading::set_phase(state, EVALUATING);
+        advance_screen(state, runner);
+    }
+}
+
+/// Does one frame's work for the open screen.
+pub(crate) fn advance_screen(state: &mut State, runner: &dyn Runner) {
+    let Some((step, _)) = &grading::current_step(state) else {
+        return;
+    };
+    runner.evaluate(state, step);
+    let Some((_, study)) = grading::current_step(state) else {
+        return;
+    };
+    let runs = study.runs;
+    if runs.problem.is_some() || state.lesson.evaluation.is_some() {
+        return;
+    }
+    match (study.phase, runs.attempt) {
+        (EVALUATING, attempt) => match (runner.scenarios(step, runs.choice), attempt) {
+            (Err(error), _) => {
+                state.update_study(|it| it.runs.problem = Some(error.to_string().into()));
             }
-            self.navigate(&Navigation::Seek(outcome.start));
-        }
-    }
-
-    /// Plays a choice, as soon as its result is known.
-    fn try_choice(&mut self, choice: usize, runner: &dyn Runner) {
-        if self.ui.screen().is_some() {
-            self.prepare_choice(choice, runner);
-            self.set_phase(EVALUATING);
-            self.advance_screen(runner);
-        }
-    }
-
-    /// Does one frame's work for the open screen.
-    pub(crate) fn advance_screen(&mut self, runner: &dyn Runner) {
-        let Some((step, _)) = &self.current_step() else {
-            return;
-        };
-        runner.evaluate(self, step);
-        let Some((_, study)) = self.current_step() else {
-            return;
-        };
-        let runs = study.runs;
-        if runs.problem.is_some() || self.lesson.evaluation.is_some() {
-            return;
-        }
-        match (study.phase, runs.attempt) {
-            (EVALUATING, attempt) => match (runner.scenarios(step, runs.choice), attempt) {
-                (Err(error), _) => {
-                    self.update_study(|it| it.runs.problem = Some(error.to_string().into()));
-                }
-                (Ok(scenarios), None) => {
-                    self.lesson.evaluation = Some(Box::new(Evaluation::new(step, &scenarios)));
-                }
-                (Ok(scenarios), Some(outcome)) => self.play_choice(step, &scenarios, &outcome),
-            },
-            (RUNNING, Some(outcome)) if self.has_reached(outcome.stop) => {
-                let is_solved = outcome.result.is_none_or(|index| index == 0);
-                self.update_study(|it| it.runs.screen.is_solved |= is_solved);
-                if is_solved || step.screen().is_some_and(|it| !it.is_required) {
-                    self.record_screen(step);
-                }
-                self.show_result(Phase::Explained(Answer::Ungraded), None);
+            (Ok(scenarios), None) => {
+                state.lesson.evaluation = Some(Box::new(Evaluation::new(step, &scenarios)));
             }
-            // The screen has no play button, so nothing else may pause the run.
-            (RUNNING, _) if !self.track.session.busy() => self.playback.apply(Command::Play),
-            _ => {}
+            (Ok(scenarios), Some(outcome)) => play_choice(state, step, &scenarios, &outcome),
+        },
+        (RUNNING, Some(outcome)) if state.has_reached(outcome.stop) => {
+            let is_solved = outcome.result.is_none_or(|index| index == 0);
+            state.update_study(|it| it.runs.screen.is_solved |= is_solved);
+            if is_solved || step.screen().is_some_and(|it| !it.is_required) {
+                record_screen(state, step);
+            }
+            staging::show_result(state, Phase::Explained(Answer::Ungraded), None);
         }
+        // The screen has no play button, so nothing else may pause the run.
+        (RUNNING, _) if !state.track.session.busy() => state.playback.apply(Command::Play),
+        _ => {}
     }
+}
 
-    /// Opens both runs of a step that shows two, and otherwise the one with the `deciding` event.
-    fn open_choice(&mut self, step: &Step, scenarios: &[Scenario], deciding: usize) {
-        let second = step.beside().map(|it| Shared::new(scenarios[it].clone()));
-        self.open_run(
-            step,
-            &scenarios[if second.is_some() { 0 } else { deciding }],
-        );
-        self.update_study(|it| it.runs.screen.second = second);
-    }
+/// Opens both runs of a step that shows two, and otherwise the one with the `deciding` event.
+fn open_choice(state: &mut State, step: &Step, scenarios: &[Scenario], deciding: usize) {
+    let second = step.beside().map(|it| Shared::new(scenarios[it].clone()));
+    staging::open_run(
+        state,
+        step,
+        &scenarios[if second.is_some() { 0 } else { deciding }],
+    );
+    state.update_study(|it| it.runs.screen.second = second);
+}
 
-    /// All choices of a step play at the same speed, so that they can be compared.
-    fn play_choice(&mut self, step: &Step, scenarios: &[Scenario], outcome: &Outcome) {
-        let usual = default_speed(&self.track.scenario);
-        self.open_choice(step, scenarios, outcome.evidence.map_or(0, |it| it.run));
-        self.track.has_goal = true;
-        let length = outcome.stop.since(outcome.start).ms();
-        self.playback
-            .apply(Command::OverrideSpeed(usual.max(length / MAX_SECONDS)));
-        self.follow(Cue::Passage(outcome.start, outcome.stop));
-        self.update_study(|it| (it.phase, it.runs.stop_at) = (RUNNING, Some(outcome.stop)));
-    }
+/// All choices of a step play at the same speed, so that they can be compared.
+fn play_choice(state: &mut State, step: &Step, scenarios: &[Scenario], outcome: &Outcome) {
+    let usual = default_speed(&state.track.scenario);
+    open_choice(
+        state,
+        step,
+        scenarios,
+        outcome.evidence.map_or(0, |it| it.run),
+    );
+    state.track.has_goal = true;
+    let length = outcome.stop.since(outcome.start).ms();
+    state
+        .playback
+        .apply(Command::OverrideSpeed(usual.max(length / MAX_SECONDS)));
+    follow(state, Cue::Passage(outcome.start, outcome.stop));
+    state.update_study(|it| (it.phase, it.runs.stop_at) = (RUNNING, Some(outcome.stop)));
+}
 
-    fn record_screen(&mut self, step: &Step) {
-        let study = self.ui.place.study.as_ref().filter(|it| !it.is_tour());
-        let study = study.filter(|it| it.curriculum.step(&step.name).is_some());
-        if study.is_some_and(|it| !it.progress.is_done(&step.name)) {
-            self.record(|progress| progress.record_attempt(&step.name, true, None));
-        }
+fn record_screen(state: &mut State, step: &Step) {
+    let study = state.ui.place.study.as_ref().filter(|it| !it.is_tour());
+    let study = study.filter(|it| it.curriculum.step(&step.name).is_some());
+    if study.is_some_and(|it| !it.progress.is_done(&step.name)) {
+        state.record(|progress| progress.record_attempt(&step.name, true, None));
     }
+}
 
-    /// Leaves the lesson for the last run of the open step.
-    fn leave_screen(&mut self, runner: &dyn Runner) {
-        if let Some((step, study)) = self.current_step()
-            && let Ok([.., run]) = runner.scenarios(&step, study.runs.choice).as_deref()
-        {
-            self.open_in_full_page(&step, run);
-        }
+/// Leaves the lesson for the last run of the open step.
+fn leave_screen(state: &mut State, runner: &dyn Runner) {
+    if let Some((step, study)) = grading::current_step(state)
+        && let Ok([.., run]) = runner.scenarios(&step, study.runs.choice).as_deref()
+    {
+        open_in_full_page(state, &step, run);
     }
+}
 
-    /// Leaves the lesson for a step's run. It gets the step's title, and the step's text unless it
-    /// has a description.
-    pub(crate) fn open_in_full_page(&mut self, step: &Step, run: &Scenario) {
-        let clipped = |text: &str, most| text.chars().take(most).collect::<String>();
-        let title = clipped(&step.title, Commentary::MAX_TITLE_CHARACTERS);
-        let text = match run.description().as_str() {
-            "" => step.question.plain(&Figures::default()),
-            own => own.into(),
-        };
-        let text = clipped(&text, Commentary::MAX_DESCRIPTION_CHARACTERS);
-        let (mut commentary, mut run) = (Commentary::default(), run.clone());
-        (commentary.title, commentary.description) = (&title, &text);
-        run.set_commentary(&commentary);
-        self.record_screen(step);
-        self.arrive();
-        self.explore();
-        self.ui.side.panel = Panel::Overview;
-        self.delegate(Change::Watch(Rc::new(run)).into());
-    }
+/// Leaves the lesson for a step's run. It gets the step's title, and the step's text unless it
+/// has a description.
+pub(crate) fn open_in_full_page(state: &mut State, step: &Step, run: &Scenario) {
+    let clipped = |text: &str, most| text.chars().take(most).collect::<String>();
+    let title = clipped(&step.title, Commentary::MAX_TITLE_CHARACTERS);
+    let text = match run.description().as_str() {
+        "" => step.question.plain(&Figures::default()),
+        own => own.into(),
+    };
+    let text = clipped(&text, Commentary::MAX_DESCRIPTION_CHARACTERS);
+    let (mut commentary, mut run) = (Commentary::default(), run.clone());
+    (commentary.title, commentary.description) = (&title, &text);
+    run.set_commentary(&commentary);
+    record_screen(state, step);
+    history::arrive(state);
+    workspace::explore(state);
+    state.ui.side.panel = Panel::Overview;
+    state.delegate(Change::Watch(Rc::new(run)).into());
 }

@@ -2,6 +2,8 @@
 
 use crate::narration::narrator::{Line, Tone};
 use crate::state::State;
+use crate::state::features::outcome;
+use crate::state::follow;
 use crate::visibility::Fact;
 use quorumscope_core::systems;
 use quorumscope_core::t;
@@ -120,66 +122,67 @@ impl Announcer {
     }
 }
 
-impl State {
-    /// Announces the caption to screen readers, throttled; user actions and violations at once.
-    pub(crate) fn announce(&mut self, wall: f64) {
-        let violations = self.new_violations();
-        if self.narration.announcer.announce_urgent(wall, &violations) {
-            return;
-        }
-        let question =
-            crate::narration::puppet::question(self.view.pending_choices(), &self.view.scenario);
-        let notes = self.view.shown_notes().iter();
-        let notes: Vec<String> = notes
-            .map(|note| format!("{}: {}", t!("Author's note"), note.text))
-            .collect();
-        if self
-            .narration
-            .announcer
-            .announce_note(wall, notes.join(" "))
-            && question.is_none()
-        {
-            return;
-        }
-        if question.is_none() && !self.narration.announcer.narrates && !self.is_caption_result() {
-            self.narration.announcer.is_pending = false;
-            return;
-        }
-        let caption = || self.view.caption.as_ref().map(|line| spoken_text(line));
-        let text = question.or_else(caption).unwrap_or_default();
-        self.narration
-            .announcer
-            .announce_caption(wall, self.playback.is_playing(), text);
+/// Announces the caption to screen readers, throttled; user actions and violations at once.
+pub(crate) fn announce(state: &mut State, wall: f64) {
+    let violations = new_violations(state);
+    if state.narration.announcer.announce_urgent(wall, &violations) {
+        return;
     }
+    let question =
+        crate::narration::puppet::question(state.view.pending_choices(), &state.view.scenario);
+    let notes = state.view.shown_notes().iter();
+    let notes: Vec<String> = notes
+        .map(|note| format!("{}: {}", t!("Author's note"), note.text))
+        .collect();
+    if state
+        .narration
+        .announcer
+        .announce_note(wall, notes.join(" "))
+        && question.is_none()
+    {
+        return;
+    }
+    if question.is_none() && !state.narration.announcer.narrates && !is_caption_result(state) {
+        state.narration.announcer.is_pending = false;
+        return;
+    }
+    let caption = || state.view.caption.as_ref().map(|line| spoken_text(line));
+    let text = question.or_else(caption).unwrap_or_default();
+    state
+        .narration
+        .announcer
+        .announce_caption(wall, state.playback.is_playing(), text);
+}
 
-    /// Whether the run has stopped at an end that no reason or lesson will explain.
-    fn is_caption_result(&self) -> bool {
-        let view = &self.view;
-        let is_coming = self.may_jump()
-            || self.track.features.outcomes.is_working()
-            || view.can_explain() && self.needs_outcome() && !self.is_outcome_costly();
-        let is_told = is_coming || view.explanation.is_some() || view.ui.place.study.is_some();
-        view.is_over() && !view.clock.playing && !is_told
-    }
+/// Whether the run has stopped at an end that no reason or lesson will explain.
+fn is_caption_result(state: &State) -> bool {
+    let view = &state.view;
+    let is_coming = follow::may_jump(state)
+        || state.track.features.outcomes.is_working()
+        || view.can_explain()
+            && outcome::needs_outcome(state)
+            && !outcome::is_outcome_costly(state);
+    let is_told = is_coming || view.explanation.is_some() || view.ui.place.study.is_some();
+    view.is_over() && !view.clock.playing && !is_told
+}
 
-    /// Whether the bound on the main settings holds, as a sentence; empty if there is none to tell.
-    pub(crate) fn spoken_bound(&self) -> String {
-        if !self.ui.allows(Fact::Faults) || !self.ui.allows(Fact::Future) {
-            return String::new();
-        }
-        let scenario = &self.track.visible_scenario;
-        let bound = (systems::overview(scenario.spec.name).bound)(scenario);
-        bound.map_or_else(String::new, |it| {
-            format!("{}.", it.description.trim_end_matches('.'))
-        })
+/// Whether the bound on the main settings holds, as a sentence; empty if there is none to tell.
+pub(crate) fn spoken_bound(state: &State) -> String {
+    if !state.ui.allows(Fact::Faults) || !state.ui.allows(Fact::Future) {
+        return String::new();
     }
+    let scenario = &state.track.visible_scenario;
+    let bound = (systems::overview(scenario.spec.name).bound)(scenario);
+    bound.map_or_else(String::new, |it| {
+        format!("{}.", it.description.trim_end_matches('.'))
+    })
+}
 
-    /// Describes the violations since the last announcement.
-    fn new_violations(&mut self) -> String {
-        let new = self.track.features.captions.take_new_violations();
-        let texts: Vec<String> = new.iter().map(|it| spoken_text(&it.line)).collect();
-        texts.join(" ")
-    }
+/// Describes the violations since the last announcement.
+fn new_violations(state: &mut State) -> String {
+    let new = state.track.features.captions.take_new_violations();
+    let texts: Vec<String> = new.iter().map(|it| spoken_text(&it.line)).collect();
+    texts.join(" ")
 }
 
 /// The screen-reader text of a narration line. For a violation, it includes the reason.

@@ -19,57 +19,56 @@ pub(crate) struct Notes {
     linger: Span,
 }
 
-impl State {
-    /// Loads the notes of a new or changed scenario; none if the caption is hidden.
-    pub(crate) fn load_notes(&mut self) {
-        let scenario = &self.track.visible_scenario;
-        let mut all = notes::of(scenario);
-        if self.ui.mode.hidden.contains(&Part::Caption) {
-            all.clear();
-        }
-        self.narration.notes = Notes {
-            all: all.into(),
-            cursor: NoteCursor::default(),
-            linger: stale_span(sampled_mean(&scenario.latency)),
-        };
-        self.update_min_end();
+/// Loads the notes of a new or changed scenario; none if the caption is hidden.
+pub(crate) fn load_notes(state: &mut State) {
+    let scenario = &state.track.visible_scenario;
+    let mut all = notes::of(scenario);
+    if state.ui.mode.hidden.contains(&Part::Caption) {
+        all.clear();
     }
+    state.narration.notes = Notes {
+        all: all.into(),
+        cursor: NoteCursor::default(),
+        linger: stale_span(sampled_mean(&scenario.latency)),
+    };
+    update_min_end(state);
+}
 
-    /// Lets the clock run until the last note, and until the other runs have ended.
-    pub(crate) fn update_min_end(&mut self) {
-        let last = self
-            .narration
-            .notes
-            .all
-            .last()
-            .map_or(Time::ZERO, |it| it.at);
-        let end = last.max(self.other_runs_end());
-        self.track.session.set_min_end(end);
-    }
+/// Lets the clock run until the last note, and until the other runs have ended.
+pub(crate) fn update_min_end(state: &mut State) {
+    let last = state
+        .narration
+        .notes
+        .all
+        .last()
+        .map_or(Time::ZERO, |it| it.at);
+    let end = last.max(other_runs_end(state));
+    state.track.session.set_min_end(end);
+}
 
-    /// Chooses the author's note to show at the current time, unless a seek is in progress.
-    pub(crate) fn sync_notes(&mut self) {
-        let (session, notes) = (&self.track.session, &mut self.narration.notes);
-        if session.busy() {
-            return;
-        }
-        let (now, playing) = (session.now(), self.playback.is_playing());
-        if notes.cursor.update(&notes.all, now, notes.linger, playing) {
-            self.playback.apply(Command::Pause(Pause::Automatic));
-        }
+/// Chooses the author's note to show at the current time, unless a seek is in progress.
+pub(crate) fn sync_notes(state: &mut State) {
+    let (session, notes) = (&state.track.session, &mut state.narration.notes);
+    if session.busy() {
+        return;
     }
+    let (now, playing) = (session.now(), state.playback.is_playing());
+    if notes.cursor.update(&notes.all, now, notes.linger, playing) {
+        state.playback.apply(Command::Pause(Pause::Automatic));
+    }
+}
 
-    /// The time of the next note, or else the end of the other runs. Playback continues
-    /// until then, even without events.
-    pub(crate) fn next_note(&self) -> Option<Time> {
-        let now = self.track.session.now();
-        let end = Some(self.other_runs_end()).filter(|end| now < *end);
-        notes::next(&self.narration.notes.all, now).or(end)
-    }
+/// The time of the next note, or else the end of the other runs. Playback continues
+/// until then, even without events.
+pub(crate) fn next_note(state: &State) -> Option<Time> {
+    let now = state.track.session.now();
+    let end = Some(other_runs_end(state)).filter(|end| now < *end);
+    notes::next(&state.narration.notes.all, now).or(end)
+}
 
-    /// The end of a lesson's second run, or of the later of two comparison runs.
-    fn other_runs_end(&self) -> Time {
-        self.lesson_limits()
-            .map_or(self.compared.clock().end, |it| it.end)
-    }
+/// The end of a lesson's second run, or of the later of two comparison runs.
+fn other_runs_end(state: &State) -> Time {
+    state
+        .lesson_limits()
+        .map_or(state.compared.clock().end, |it| it.end)
 }

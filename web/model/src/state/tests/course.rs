@@ -2,7 +2,9 @@
 
 use super::*;
 use crate::state::Signal;
-use crate::state::course::Library;
+use crate::state::course::tour::{advance_tour, apply_in_tour};
+use crate::state::course::{Library, apply_in_course};
+use crate::state::lesson::grading::advance_step;
 use crate::study::work::Ownership;
 use crate::study::{CourseAction, OwnLessons, ParsedLessons, Shared, Study};
 use quorumscope_core::course::curriculum::{Bundle, Curriculum};
@@ -58,16 +60,16 @@ impl Controller for Lessons {
                     step,
                     link: Some(Rc::clone(link)),
                 };
-                state.apply_in_course(&CourseAction::Load(Shared::new(parsed)), self)
+                apply_in_course(state, &CourseAction::Load(Shared::new(parsed)), self)
             }
-            Action::Change(Change::Study(action)) => state.apply_in_course(action, self),
+            Action::Change(Change::Study(action)) => apply_in_course(state, action, self),
             _ => false,
         }
     }
 
     fn on(&self, state: &mut State, signal: Signal<'_>) {
         match (signal, &state.ui.place.study) {
-            (Signal::Advanced, _) => state.advance_step(),
+            (Signal::Advanced, _) => advance_step(state),
             (Signal::Recorded(_), Some(study)) => {
                 SAVED.with_borrow_mut(|all| {
                     all.insert(key(&study.curriculum), (*study.progress).clone())
@@ -84,12 +86,12 @@ impl Controller for Tour {
     fn apply(&self, state: &mut State, action: &Action) -> bool {
         static FILE: LazyLock<Vec<u8>> = LazyLock::new(|| prebuilt::write(library::TOUR).unwrap());
         let source = || prebuilt::read_outline(&FILE);
-        matches!(action, Action::Change(Change::Study(it)) if state.apply_in_tour(it, source))
+        matches!(action, Action::Change(Change::Study(it)) if apply_in_tour(state, it, source))
     }
 
     fn on(&self, state: &mut State, signal: Signal<'_>) {
         if matches!(signal, Signal::Advanced) {
-            state.advance_tour();
+            advance_tour(state);
         }
     }
 }

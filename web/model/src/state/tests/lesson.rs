@@ -4,6 +4,7 @@ mod at_rest;
 
 use super::*;
 use crate::action::Navigation;
+use crate::state::lesson::grading::{accuse, enter_number, test_setup};
 use crate::study::{Answer, CourseAction, CoursePage, OwnLessons, ParsedLessons, Phase, Shared};
 use crate::ui::Panel;
 use crate::visibility::Fact;
@@ -72,7 +73,7 @@ fn the_future_is_hidden_until_the_run_has_shown_the_answer() {
         let mut page = open_step(LESSON);
         assert!(!page.state.view.clock.complete && page.state.view.ticks.is_empty());
         super::visibility::assert_hides_outcome(&page.state.view);
-        page.state.enter_number(&typed.into());
+        enter_number(&mut page.state, &typed.into());
         assert!(!page.state.ui.allows(Fact::Future));
         page.settle();
         let study = page.state.ui.place.study.as_ref().unwrap();
@@ -87,7 +88,7 @@ fn the_future_is_hidden_until_the_run_has_shown_the_answer() {
 #[test]
 fn a_text_that_is_no_number_is_no_attempt() {
     let mut page = open_step(LESSON);
-    page.state.enter_number(&"four".into());
+    enter_number(&mut page.state, &"four".into());
     let study = page.state.ui.place.study.as_ref().unwrap();
     assert!(study.runs.rejection.is_some() && study.progress.steps.is_empty());
 }
@@ -98,7 +99,7 @@ fn a_question_is_about_its_own_run_whatever_the_learner_did_to_it() {
     page.finish(crash(0));
     page.finish(crash(1));
     assert_eq!(page.faults(), 2);
-    page.state.enter_number(&"4".into());
+    enter_number(&mut page.state, &"4".into());
     page.settle();
     assert!(
         page.study()
@@ -174,7 +175,7 @@ fn every_stored_solution_is_accepted_and_never_called_wrong() {
             ));
             page.frame();
             if step.goal().unwrap().is_tested() {
-                page.state.test_setup();
+                test_setup(&mut page.state);
             } else {
                 page.act(Navigation::End);
             }
@@ -200,7 +201,7 @@ fn an_accusation_hides_the_traitor_until_it_is_judged_by_the_logs() {
         let mut page = open_step(CASE);
         page.settle();
         assert!(!page.state.ui.allows(Fact::Faults) && page.state.view.scenario.script.is_empty());
-        page.state.accuse(&answer.into());
+        accuse(&mut page.state, &answer.into());
         page.settle();
         assert_eq!(page.study().phase, Phase::Explained(Answer::Accusation));
         assert_eq!(page.state.view.scenario.script.len(), 1);

@@ -3,6 +3,7 @@
 use super::*;
 use crate::action::Edit;
 use crate::edit::sliders::Move;
+use crate::state::follow::is_resting;
 
 fn resized(servers: u16) -> Page {
     let mut page = Page::open_in(&Browser::slow(), "");
@@ -18,7 +19,7 @@ fn a_large_edited_run_is_painted_before_it_is_simulated_ahead() {
     assert_eq!(session.horizon(), (session.now(), false));
     assert_eq!(page.state.view.forecast, None);
     page.settle();
-    assert!(page.state.track.session.horizon().1 && page.state.is_resting());
+    assert!(page.state.track.session.horizon().1 && is_resting(&page.state));
 }
 
 #[test]

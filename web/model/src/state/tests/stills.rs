@@ -6,7 +6,7 @@ use crate::address::link_view::LinkView;
 use crate::geometry::at;
 use crate::run::phases::Progress;
 use crate::scene::{Mark, Scene};
-use crate::state::still::view_at;
+use crate::state::still::{is_view_final, view_at};
 use crate::view::View;
 use quorumscope_core::{systems, t};
 
@@ -44,7 +44,7 @@ fn a_still_of_every_system_has_the_phase_and_the_verdict_of_the_page() {
         page.settle();
         for step in [Navigation::Tenth(1), Navigation::Tenth(5), Navigation::End] {
             page.finish(step);
-            assert!(page.state.is_view_final(), "{query}");
+            assert!(is_view_final(&page.state), "{query}");
             let view = &page.state.view;
             let current = view
                 .phases

@@ -6,6 +6,9 @@ use crate::address::link_view::LinkView;
 use crate::address::share::{Frame, link};
 use crate::edit::experiments::fitting;
 use crate::edit::sliders::Move;
+use crate::state::follow::is_resting;
+use crate::state::follow::replays_settings;
+use crate::state::pointer::window;
 use crate::ui::{BottomPanel, LANGUAGE_KEY, Level, Panel, Target};
 use quorumscope_core::engine::base::rng::{below, mix};
 use quorumscope_core::engine::model::protocol::NodeId;
@@ -37,7 +40,7 @@ fn stage(page: &Page) -> String {
 }
 
 fn bottom(page: &Page) -> String {
-    let (view, window) = (&page.state.view, page.state.window());
+    let (view, window) = (&page.state.view, window(&page.state));
     let panel = view.ui.bottom.panel;
     let is_zoomed = window.default_span.is_none() || !window.follow;
     let from = (!window.follow).then_some(window.from.round());
@@ -130,12 +133,12 @@ fn the_reason_at_a_rest_is_restored_and_a_slider_replays_from_there() {
         for experiment in fitting(&Page::open(path).state.view.scenario) {
             let mut page = Page::open(path);
             page.finish(Change::Experiment(experiment));
-            if !page.state.is_resting() {
+            if !is_resting(&page.state) {
                 continue;
             }
             rests += 1;
             assert_restored(&page, &page.browser.address());
-            assert!(settled(page.reload()).state.replays_settings());
+            assert!(replays_settings(&settled(page.reload()).state));
         }
     }
     assert!(rests >= 4, "{rests}");
@@ -157,7 +160,7 @@ fn a_typed_address_holds_the_speed_and_the_rest() {
 #[test]
 fn a_link_shows_no_reason_before_its_event_or_in_an_exercise() {
     let early = settled(Page::open("?f=2&attack=two-faced&t=0.001&rest=1"));
-    assert!(early.state.view.explanation.is_none() && !early.state.is_resting());
+    assert!(early.state.view.explanation.is_none() && !is_resting(&early.state));
     let mut page = settled(Page::open("?f=2&attack=two-faced"));
     page.finish(UiAction::ShowBottomPanel(BottomPanel::Path));
     page.finish(UiAction::ShowReason(true));

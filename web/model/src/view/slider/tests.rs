@@ -188,6 +188,7 @@ fn another_position(run: &Scenario, field: Field) -> (&'static str, Move) {
 }
 
 #[test]
+#[ignore = "slow tier"]
 fn every_main_setting_of_every_system_has_a_figure() {
     let mut wrong = Vec::new();
     for spec in systems::known() {

@@ -2,6 +2,7 @@
 //! votes twice.
 
 use super::*;
+use crate::state::host::{export_for_host, scenario_for_host};
 use crate::ui::Dialog;
 use quorumscope_core::export::{self, exercise};
 
@@ -19,7 +20,7 @@ pub(super) fn check(page: &Page) {
         .map(|it| &it.scenario)
         .chain([&view.scenario]);
     let mut told = Vec::from_iter(runs.map(|it| it.canonical().to_string()));
-    let reply = state.scenario_for_host();
+    let reply = scenario_for_host(state);
     let links = [
         &*view.link,
         &view.place_link,
@@ -79,7 +80,7 @@ fn check_staged_homework(state: &State) {
         "a tool has the run"
     );
     for format in export::NAMES {
-        for written in [view.export(format), state.export_for_host(format)] {
+        for written in [view.export(format), export_for_host(state, format)] {
             assert_eq!(written.map(|it| it.1), exercise::variant_of(format));
         }
     }

@@ -3,6 +3,7 @@
 use super::*;
 use crate::state::Signal;
 use crate::state::features::diagram::Diagram;
+use crate::state::lesson::grading::answer;
 use crate::ui::BottomPanel;
 
 /// Answers a step, or solves its goal, and lets its run come to rest.
@@ -14,7 +15,7 @@ fn answered(course: &Shared<Curriculum>, lesson: usize, index: usize) -> Page {
         page.finish(Change::Revise(solution.into()));
         page.act(Navigation::End);
     } else {
-        page.state.answer(Answer::Ungraded);
+        answer(&mut page.state, Answer::Ungraded);
     }
     page.settle();
     Diagram.on(&mut page.state, Signal::Painting);
