@@ -132,7 +132,10 @@ impl Typing {
         if !props.logarithmic {
             return Vec::new();
         }
-        self.scale.borrow_mut().stops(props.min, reach, props.value)
+        let mut scale = self.scale.take();
+        let stops = scale.stops(props.min, reach, props.value);
+        self.scale.replace(scale);
+        stops
     }
 
     /// Stores typed text and restarts the timer.

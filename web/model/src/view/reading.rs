@@ -105,7 +105,7 @@ impl View {
         self.events(|events| {
             let is_told = |event: &Event| events.shows(event) && wanted(event);
             let narrator = self.narrator().with_log(events.log);
-            read(Story::new(narrator, self.ui.preferences.level, &is_told))
+            read(Story::new(narrator, self.ui.level(), &is_told))
         })
     }
 

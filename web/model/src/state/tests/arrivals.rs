@@ -4,7 +4,7 @@ use super::*;
 use crate::action::{Navigation, UiAction};
 use crate::state::features::charts::Charts;
 use crate::study::{CourseAction, CoursePage, Phase, Section};
-use crate::ui::BottomPanel;
+use crate::ui::{BottomPanel, Level};
 use quorumscope_core::analysis::chart::Source;
 use quorumscope_core::course::lesson::Task;
 use quorumscope_core::course::library;
@@ -101,9 +101,25 @@ fn every_step_of_the_course_is_the_same_after_the_earlier_ones() {
 }
 
 #[test]
+fn a_step_that_asks_for_an_event_has_a_finer_log_until_the_learner_chooses() {
+    let mut page = Page::open("?chapter=it-stops&step=2");
+    page.finish(Navigation::End);
+    let lines = |page: &Page| {
+        let view = &page.state.view;
+        view.story(
+            |_| true,
+            |it| it.newest(view.present.events as usize, 1_000).len(),
+        )
+    };
+    let fine = lines(&page);
+    page.finish(UiAction::SetLevel(Level::Summary));
+    assert!(lines(&page) < fine);
+}
+
+#[test]
 fn a_viewpoint_hides_the_open_chart() {
     let mut sweeps = 0;
-    for system in LISTED.iter().filter(|it| it.name != "own") {
+    for system in LISTED {
         // The slow browser leaves a chart's many runs unfinished.
         let path = format!("?protocol={}&autoplay=0", system.name);
         let mut page = Page::open_in(&Browser::slow(), &path);
