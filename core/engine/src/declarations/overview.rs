@@ -5,8 +5,11 @@ mod voting;
 #[doc(hidden)]
 pub use voting::{Subject, Vote, VoteCount, Voting};
 
+use crate::base::quorum::Quorums;
 use crate::base::time::Time;
+use crate::check::assumptions::{FaultAssumptions, LivenessExpectation};
 use crate::fault::FaultInjection;
+use crate::fault::behaviours::SILENT;
 use crate::model::protocol::NodeId;
 use crate::scenario::Scenario;
 use crate::{t, text};
@@ -190,12 +193,61 @@ pub struct Bound {
 }
 
 impl Bound {
-    /// The bound n ≥ `factor` · f + `extra` on the servers that are Byzantine from the start, or
-    /// crash for good.
+    /// The bound n ≥ `factor` · f + `extra` on Byzantine servers.
+    ///
+    /// In a system with quorums, it holds if [`FaultAssumptions::progress`] is guaranteed under the
+    /// script's lasting node faults: liars bound safety, and all who do not answer bound progress.
+    /// Without quorums, a lasting crash counts towards f. The threshold is for traitors that may lie.
     #[must_use]
     pub fn byzantine(scenario: &Scenario, factor: u32, extra: u32) -> Self {
-        let (n, f) = (u32::from(scenario.servers()), byzantine_count(scenario));
-        let crashes = lasting_crashes(scenario);
+        let n = u32::from(scenario.servers());
+        if scenario.quorums().is_none() {
+            let crashes = lasting_absences(scenario, Time::ZERO, &[]);
+            return Self::by_formula(n, (byzantine_count(scenario), crashes), factor, extra);
+        }
+        let faults = lasting_faults(scenario);
+        Self::by_formula(n, (faults.traitors, 0), factor, extra).by_quorums(&faults)
+    }
+
+    /// Lets the quorums decide, and keeps the formula's sentence where it tells the same.
+    fn by_quorums(self, faults: &FaultAssumptions) -> Self {
+        let (Quorums { n, quorum, .. }, left) = (faults.quorums, faults.left);
+        let holds = faults.progress() == LivenessExpectation::Promised;
+        let description = if holds == self.holds && (!holds || faults.gone == 0) {
+            self.description
+        } else if holds {
+            t!(
+                "The bound holds: {liars:# liar|# liars}, and {left} correct for a quorum of {quorum}.",
+                liars = faults.liars,
+                left,
+                quorum
+            )
+        } else if faults.safe() {
+            t!(
+                "Guaranteed progress needs {quorum:# correct node|# correct nodes}; {left:# is|# are} left.",
+                quorum,
+                left
+            )
+        } else {
+            t!(
+                "Two quorums of {quorum} out of {n} need not share a correct node.",
+                quorum,
+                n
+            )
+        };
+        let spare = match faults.gone {
+            0 => n,
+            gone => n.saturating_sub(quorum + gone),
+        };
+        Self {
+            threshold: self.threshold.map(|it| it.min(spare)),
+            holds,
+            description,
+            ..self
+        }
+    }
+
+    fn by_formula(n: u32, (f, crashes): (u32, u32), factor: u32, extra: u32) -> Self {
         let (max, needed) = (
             n.saturating_sub(extra) / factor,
             factor * (f + crashes) + extra,
@@ -265,8 +317,26 @@ impl Bound {
     }
 }
 
-/// How many correct servers the script crashes and does not restart.
-fn lasting_crashes(scenario: &Scenario) -> u32 {
+/// The assumptions at the time limit, as far as the script's traitors and absences tell them.
+fn lasting_faults(scenario: &Scenario) -> FaultAssumptions {
+    let (mut traitors, mut liars) = (0, 0);
+    for server in (0..scenario.servers()).map(NodeId) {
+        if let Some(behaviour) = scenario.behaviour_of(server, scenario.until) {
+            traitors += 1;
+            liars += u32::from(behaviour != SILENT.name);
+        }
+    }
+    let mut faults = FaultAssumptions::with_byzantine(scenario, traitors);
+    faults.liars = liars;
+    faults.gone = lasting_absences(scenario, scenario.until, &["silence", "isolate"]);
+    faults.left = faults.left.saturating_sub(faults.gone);
+    faults.together = faults.left;
+    faults
+}
+
+/// How many servers the script crashes for good, or leaves under one of the faults `muting`.
+/// Only those count that are correct at `correct_at`.
+fn lasting_absences(scenario: &Scenario, correct_at: Time, muting: &[&'static str]) -> u32 {
     let actions = |name| {
         scenario
             .script
@@ -275,18 +345,34 @@ fn lasting_crashes(scenario: &Scenario) -> u32 {
     };
     // A reference such as `leader` is bound only when its action begins.
     let node = |action: &FaultInjection| action.args.fixed_node("node");
-    let is_down = |server: &NodeId| {
+    let healed = actions("heal").map(|it| it.at).max();
+    let lasts = |it: &&FaultInjection| {
+        Some(it.at) > healed && it.until.is_none_or(|end| end > scenario.until)
+    };
+    let muted = || {
+        muting
+            .iter()
+            .flat_map(|name| actions(*name))
+            .filter(lasts)
+            .map(node)
+    };
+    let is_absent = |server: &NodeId| {
         let last = |name| {
             actions(name)
                 .filter(|it| node(it) == Some(*server))
                 .map(|it| it.at)
                 .max()
         };
-        last("crash") > last("restart") && scenario.behaviour_of(*server, Time::ZERO).is_none()
+        (last("crash") > last("restart") || muted().any(|it| it == Some(*server)))
+            && scenario.behaviour_of(*server, correct_at).is_none()
     };
     let unbound = |name| actions(name).filter(|it| node(it).is_none()).count();
-    let known = (0..scenario.servers()).map(NodeId).filter(is_down).count();
-    (known + unbound("crash")).saturating_sub(unbound("restart")) as u32
+    let known = (0..scenario.servers())
+        .map(NodeId)
+        .filter(is_absent)
+        .count();
+    let unknown = unbound("crash") + muted().filter(Option::is_none).count();
+    (known + unknown).saturating_sub(unbound("restart")) as u32
 }
 
 /// How many servers are Byzantine from the start.

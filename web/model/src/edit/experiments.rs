@@ -52,7 +52,7 @@ mod tests {
                 let scenario = with_nodes(&Scenario::of(systems::find(system).unwrap()), n);
                 for f in [max, max + 1] {
                     let bound = (systems::overview(system).bound)(&with_traitors(
-                        &scenario, f as usize, "silent",
+                        &scenario, f as usize, "delay",
                     ))
                     .unwrap();
                     assert_eq!(

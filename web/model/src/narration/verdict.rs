@@ -159,8 +159,8 @@ fn is_beyond_bound(present: &Present, scenario: &Scenario, tells_agreement: bool
     if !(spec.is_programmable() || tells_agreement && explains_outcomes(spec.name)) {
         return false;
     }
-    // Crashes count towards the bound, but only traitors endanger agreement.
+    // Absences bound progress; only traitors endanger agreement.
     let mut attack = scenario.clone();
-    (attack.script).retain(|it| it.at <= present.now && it.fault.name != "crash");
+    (attack.script).retain(|it| it.at <= present.now && it.fault.name == "corrupt");
     (systems::overview(spec.name).bound)(&attack).is_some_and(|it| !it.holds)
 }

@@ -106,7 +106,7 @@ fn each_next_step_leads_to_the_outcome_that_it_promises() {
             Tolerated,
         ),
         (
-            silent(6, &[4, 5]),
+            "?n=6&f=2&behaviour=replay".into(),
             Unguaranteed,
             "Show an attack that succeeds",
             Violated,
