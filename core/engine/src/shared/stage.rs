@@ -7,6 +7,14 @@ use crate::model::workload;
 use crate::scenario::Scenario;
 use crate::world::World;
 
+/// Tests whether a headline follows a server: the correct ones, or all if none is correct.
+#[doc(hidden)]
+pub fn followed(world: &dyn World) -> impl Fn(NodeId) -> bool + Copy {
+    let is_correct = move |node| world.node_status(node).honest;
+    let has_correct = (0..world.scenario().servers()).map(NodeId).any(is_correct);
+    move |node| !has_correct || is_correct(node)
+}
+
 /// The servers in a ring and the clients beside it, with cards of these widths.
 pub fn ring(membership: &Membership, server: u16, client: u16) -> Arrangement {
     let clients = Group::clients(membership.servers()..membership.total(), client);

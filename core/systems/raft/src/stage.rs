@@ -14,7 +14,7 @@ use quorumscope_engine::declarations::opening::{Opening, Panel};
 use quorumscope_engine::model::extensions::Extensions;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::{Hue, Observer, Staging};
-use quorumscope_engine::shared::stage::ring;
+use quorumscope_engine::shared::stage::{followed, ring};
 use quorumscope_engine::text;
 
 pub(super) const STAGING: Staging<Raft> = Staging {
@@ -65,13 +65,20 @@ fn servers<'a>(run: &Run<'a>) -> impl Iterator<Item = &'a Server> + use<'a> {
     })
 }
 
+/// The servers that the headline follows.
+fn followed_servers<'a>(run: &Run<'a>) -> impl Iterator<Item = &'a Server> + use<'a> {
+    let is_followed = followed(run.world);
+    servers(run).filter(move |server| is_followed(server.context.id()))
+}
+
 fn is_up(run: &Run<'_>, node: NodeId) -> bool {
     run.world.node_status(node).up
 }
 
-/// The running leader with the highest term.
+/// The running leader with the highest term. A traitor leads only in a correct server's term.
 fn leader<'a>(run: &Run<'a>) -> Option<&'a Server> {
     let leaders =
         servers(run).filter(|server| server.is_leader() && is_up(run, server.context.id()));
-    leaders.max_by_key(|server| server.term)
+    let is_current = |leader: &&Server| followed_servers(run).any(|it| it.term == leader.term);
+    leaders.filter(is_current).max_by_key(|server| server.term)
 }

@@ -12,6 +12,7 @@ use quorumscope_engine::model::stage::{
     Arrangement, Card, Cell, Cells, Figure, Fill, Flow, Group, Headline, Hue, MessageLabel,
     Observer, Principal, Row, Staging, Text, Tone,
 };
+use quorumscope_engine::shared::stage::followed;
 use quorumscope_engine::trace::Transit;
 use quorumscope_engine::{t, text};
 
@@ -80,13 +81,16 @@ fn headline(run: &Run<'_>) -> Headline {
         count
     );
     let title = Text::from(format!("{name} · {rule}"));
-    let round = run.nodes.iter().map(Voter::last_round).max().unwrap_or(0);
-    let values = match valence(run, round, coin) {
+    let latest = run.nodes.iter().map(Voter::last_round).max().unwrap_or(0);
+    let values = match valence(run, latest, coin) {
         BOTH => Text::from(t!("0 or 1")).toned(Tone::Warn),
         value => t!("only {value}", value).into(),
     };
-    let decided = run.nodes.iter().filter(|voter| voter.decided.is_some());
-    let (some, all) = (decided.count(), run.nodes.len());
+    let is_followed = followed(run.world);
+    let voters = || run.nodes.iter().filter(|it| is_followed(it.context.id()));
+    let round = voters().map(Voter::last_round).max().unwrap_or(0);
+    let decided = voters().filter(|voter| voter.decided.is_some());
+    let (some, all) = (decided.count(), voters().count());
     let tone = if some == all { Tone::Good } else { Tone::Plain };
     let decided = Text::from(t!("{some} of {all}", some, all)).toned(tone);
     Headline {

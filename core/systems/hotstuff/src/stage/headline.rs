@@ -6,15 +6,14 @@ use crate::replica::Replica;
 use quorumscope_engine::analysis::voters::{may_vote, no_quorum};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::{Figure, Headline, Text};
-use quorumscope_engine::shared::stage::Connectivity;
+use quorumscope_engine::shared::stage::{Connectivity, followed};
 use quorumscope_engine::t;
 
 pub(super) fn headline(run: &Run<'_>) -> Headline {
-    let replicas = || run.nodes.iter().filter_map(Node::replica);
-    let rank = |it: &&Replica| {
-        let status = run.world.node_status(it.id());
-        (status.up && status.honest, it.view)
-    };
+    let is_followed = followed(run.world);
+    let all = run.nodes.iter().filter_map(Node::replica);
+    let replicas = || all.clone().filter(|it| is_followed(it.id()));
+    let rank = |it: &&Replica| (run.world.node_status(it.id()).up, it.view);
     let Some(foremost) = replicas().max_by_key(rank) else {
         return run.world.default_headline();
     };

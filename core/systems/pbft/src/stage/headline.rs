@@ -6,16 +6,19 @@ use crate::replica::{Replica, primary};
 use quorumscope_engine::analysis::voters::no_quorum;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::{Figure, Headline, Text, Tone};
-use quorumscope_engine::shared::stage::Connectivity;
+use quorumscope_engine::shared::stage::{Connectivity, followed};
 use quorumscope_engine::t;
 
 pub(super) fn headline(run: &Run<'_>) -> Headline {
+    let is_followed = followed(run.world);
     let mut replicas = Vec::new();
     let (mut view, mut executed) = (0, 0);
     for node in run.nodes {
         if let Pbft::Replica(replica) = node {
-            view = view.max(if replica.active { replica.view } else { 0 });
-            executed = executed.max(replica.last_executed);
+            if is_followed(replica.context.id()) {
+                view = view.max(last_entered(replica));
+                executed = executed.max(replica.last_executed);
+            }
             replicas.push(&**replica);
         }
     }
@@ -23,15 +26,17 @@ pub(super) fn headline(run: &Run<'_>) -> Headline {
         return run.world.default_headline();
     };
     let (quorums, settings) = (first.context.quorums, first.context.settings);
-    let (mut leaving, mut next) = (0, u32::MAX);
-    for replica in &replicas {
+    let (mut leaving, mut staying, mut next) = (0, 0, u32::MAX);
+    for replica in replicas.iter().filter(|it| is_followed(it.context.id())) {
         if !replica.active && replica.view > view {
             leaving += 1;
             next = next.min(replica.view);
+        } else {
+            staying += 1;
         }
     }
-    // Show a view change only once fewer than a quorum remain in the view.
-    let next = (leaving > quorums.n.saturating_sub(quorums.quorum)).then_some(next);
+    // Show a view change only once fewer than a quorum, or only traitors, remain in the view.
+    let next = (staying == 0 || leaving > quorums.n.saturating_sub(quorums.quorum)).then_some(next);
     let shown = match next {
         Some(next) => Text::from(format!("{view} → {next}")).toned(Tone::Warn),
         None => view.to_string().into(),
@@ -51,6 +56,15 @@ pub(super) fn headline(run: &Run<'_>) -> Headline {
             Figure::new(t!("quorum"), t!("{needed} of {all}", needed, all)),
         ],
         alert: stall(run, replicas[primary(view, all).index()], next),
+    }
+}
+
+/// The last view that a replica has entered.
+fn last_entered(replica: &Replica) -> u32 {
+    if replica.active {
+        replica.view
+    } else {
+        replica.new_view.as_ref().map_or(0, |it| it.body().view)
     }
 }
 

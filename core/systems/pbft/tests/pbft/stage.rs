@@ -59,7 +59,8 @@ fn a_card_shows_the_votes_slots_and_view() {
                     }
                 }
             }
-            let executed = replicas(world).map(|node| world.sketch(node).done).max();
+            let correct = replicas(world).filter(|node| world.node_status(*node).honest);
+            let executed = correct.map(|node| world.sketch(node).done).max();
             let figures = world.visuals().headline().figures;
             assert_eq!(figures[1].value.full.parse().ok(), executed);
             assert_eq!(figures[2].value.full, "3 of 4");

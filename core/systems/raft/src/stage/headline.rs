@@ -1,6 +1,6 @@
 //! The headline: term, commit index and quorum, and the cause of a stall.
 
-use super::{Run, is_up, leader, servers};
+use super::{Run, followed_servers, is_up, leader, servers};
 use crate::outcome::electorates;
 use crate::server::Server;
 use crate::server::members::Configuration;
@@ -11,8 +11,11 @@ use quorumscope_engine::shared::stage::Connectivity;
 use quorumscope_engine::t;
 
 pub(super) fn headline(run: &Run<'_>) -> Headline {
-    let term = servers(run).map(|server| server.term).max().unwrap_or(0);
-    let commit = servers(run)
+    let term = followed_servers(run)
+        .map(|server| server.term)
+        .max()
+        .unwrap_or(0);
+    let commit = followed_servers(run)
         .map(|server| server.commit_index)
         .max()
         .unwrap_or(0);
@@ -24,8 +27,9 @@ pub(super) fn headline(run: &Run<'_>) -> Headline {
         ],
         alert: None,
     };
-    let newest =
-        || servers(run).max_by_key(|server| (server.log.last_term(), server.log.last_index()));
+    let newest = || {
+        followed_servers(run).max_by_key(|server| (server.log.last_term(), server.log.last_index()))
+    };
     if let Some(members) = leader(run).or_else(newest).map(Server::members) {
         headline.figures.push(quorum(members));
         headline.alert = no_quorum(run, members).or_else(|| no_leader(run, members, term));
@@ -71,7 +75,9 @@ fn no_leader(run: &Run<'_>, members: &Configuration, term: u32) -> Option<Text> 
         return Some(Text::from(full).or(t!("Leader cut off")));
     }
     // The last term known to have had a leader.
-    let last_log_term = servers(run).map(|server| server.log.last_term()).max()?;
+    let last_log_term = followed_servers(run)
+        .map(|server| server.log.last_term())
+        .max()?;
     let crashed = |server: &&Server| server.is_leader() && !is_up(run, server.context.id());
     let full = match servers(run)
         .filter(crashed)

@@ -6,7 +6,7 @@ use crate::validator::{Step, Validator};
 use quorumscope_engine::analysis::voters::no_quorum;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::{Figure, Headline, Text, Tone};
-use quorumscope_engine::shared::stage::Connectivity;
+use quorumscope_engine::shared::stage::{Connectivity, followed};
 use quorumscope_engine::t;
 
 pub(super) fn headline(run: &Run<'_>) -> Headline {
@@ -31,9 +31,11 @@ pub(super) fn headline(run: &Run<'_>) -> Headline {
     }
 }
 
-/// A running validator in the round that more than half of them have reached.
+/// A correct, running validator in the round that more than half of them have reached.
 fn typical<'a>(run: &Run<'a>) -> Option<&'a Validator> {
     let all = run.nodes.iter().filter_map(Node::validator);
+    let is_followed = followed(run.world);
+    let all = all.filter(|it| is_followed(it.context.id()));
     let mut running = Vec::from_iter(
         all.clone()
             .filter(|it| run.world.node_status(it.context.id()).up),
