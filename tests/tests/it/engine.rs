@@ -2,8 +2,10 @@
 
 mod actions;
 mod assumptions;
+mod bounds;
 mod causality;
 mod classes;
+mod deeds;
 mod event_log;
 mod forecast;
 mod logical_time;
@@ -13,6 +15,7 @@ mod rates;
 mod scenario;
 mod sentence;
 mod simulation;
+mod surge;
 
 #[test]
 #[should_panic(expected = "invalid preset two-of-four")]

@@ -18,6 +18,7 @@ use crate::check::property::{Guarantee, Property};
 pub use agreement::AGREEMENT;
 pub use answer::ANSWER;
 #[doc(hidden)]
+#[allow(deprecated)]
 pub use answer::correct_replies;
 pub use exactly_once::EXACTLY_ONCE;
 pub use fresh::FRESH;

@@ -6,11 +6,11 @@
 use crate::base::time::{Span, Time};
 use crate::check::common_properties::MAX_WITNESSES;
 use crate::check::property::{
-    CheckContext, Checker, ClaimFilter, EnvironmentChange, EvaluationContext, Property,
+    CheckContext, Checker, ClaimFilter, Deed, EnvironmentChange, EvaluationContext, Property,
     PropertyStatus, Reachability, RunStatus, Witness,
 };
 use crate::model::membership::Membership;
-use crate::model::protocol::{Claim, NodeId, Op};
+use crate::model::protocol::{AuthenticatedSender, Claim, NodeId, Op};
 use crate::scenario::Scenario;
 use crate::trace::event_log::{EventLog, Executed};
 use std::ops::Range;
@@ -78,6 +78,21 @@ impl Monitor {
             *honest = false;
             for checker in &mut self.checkers {
                 checker.corrupted(node);
+            }
+        }
+    }
+
+    /// Tells the checkers what a Byzantine node did.
+    #[inline(never)]
+    pub(crate) fn overhear(&mut self, node: NodeId, deed: Deed<'_>) {
+        let traitor = AuthenticatedSender::new(node);
+        if let Deed::Claim(claim, _) = deed {
+            for &index in &self.listeners[ClaimFilter::of(claim) as usize] {
+                self.checkers[usize::from(index)].overheard(traitor, deed);
+            }
+        } else {
+            for checker in &mut self.checkers {
+                checker.overheard(traitor, deed);
             }
         }
     }

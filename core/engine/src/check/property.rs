@@ -283,6 +283,20 @@ impl RunStatus {
     }
 }
 
+/// What a Byzantine node did. It is never checked, but can justify what a correct node does.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug)]
+pub enum Deed<'a> {
+    /// Its protocol code reported this at that time, whatever it then told the others.
+    Claim(&'a Claim, Time),
+    /// It began to falsify, withhold, delay or repeat messages.
+    Tampering,
+    /// Its twins began to contradict each other.
+    Equivocation,
+    /// It fires a timer before its time.
+    EarlyTimer,
+}
+
 /// Checks one property in one run.
 ///
 /// It is cloned with every snapshot, so its state should be small.
@@ -315,6 +329,10 @@ pub trait Checker {
 
     /// Called for each `Claim` that a correct node reports, if the property subscribes to its kind.
     fn claim(&mut self, _claim: &Claim, _context: &mut CheckContext<'_>) {}
+
+    /// Called for what a Byzantine node does; for a `Claim`, if the property subscribes to its kind.
+    #[doc(hidden)]
+    fn overheard(&mut self, _traitor: AuthenticatedSender, _deed: Deed<'_>) {}
 
     /// Called for each fact that a correct node reports with `Effects::inform`.
     /// Select the facts of a type with `downcast_ref`.

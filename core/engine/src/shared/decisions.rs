@@ -3,8 +3,8 @@
 //! Such a system lists its protocol stages in this order: starts with value 0, starts with value 1,
 //! decides 0, decides 1 and, if there is a third value, starts with value 2, decides 2.
 
-use crate::check::property::{CheckContext, Checker, Evaluation, EvaluationContext, Witness};
-use crate::model::protocol::{Claim, NodeId};
+use crate::check::property::{CheckContext, Checker, Deed, Evaluation, EvaluationContext, Witness};
+use crate::model::protocol::{AuthenticatedSender, Claim, NodeId};
 use crate::t;
 use crate::text::template::{Fields, say};
 
@@ -103,6 +103,8 @@ pub struct Unanimity {
     /// Whether a decision followed equal initial values, and whether one followed mixed ones.
     checked: bool,
     mixed: bool,
+    /// Whether any Byzantine node has deviated.
+    is_attacked: bool,
 }
 
 impl Unanimity {
@@ -114,6 +116,13 @@ impl Unanimity {
             initial_values: inputs.iter().map(|value| (None, *value)).collect(),
             checked: false,
             mixed: inputs.iter().any(|value| *value != inputs[0]),
+            is_attacked: false,
+        }
+    }
+
+    fn record_input(&mut self, node: NodeId, claim: &Claim) {
+        if let Some((_, value)) = reached(claim, [0, 1, 4]) {
+            self.initial_values.push((Some(node), value));
         }
     }
 }
@@ -123,10 +132,15 @@ impl Checker for Unanimity {
         Box::new(self.clone())
     }
 
-    fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
-        if let Some((_, value)) = reached(claim, [0, 1, 4]) {
-            self.initial_values.push((Some(context.node), value));
+    fn overheard(&mut self, traitor: AuthenticatedSender, deed: Deed<'_>) {
+        match deed {
+            Deed::Claim(claim, _) => self.record_input(traitor.sender(), claim),
+            _ => self.is_attacked = true,
         }
+    }
+
+    fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
+        self.record_input(context.node, claim);
         let initial_values = self.initial_values.iter();
         let initial_values =
             initial_values.filter(|(node, _)| node.is_none_or(|node| context.honest[node.index()]));
@@ -134,7 +148,11 @@ impl Checker for Unanimity {
         let (Some((slot, value)), Some(wanted)) = (decided(claim), initial_values.next()) else {
             return;
         };
-        self.mixed = initial_values.any(|other| other != wanted);
+        // Traitors that follow the protocol may win the vote with their own initial value.
+        let is_outvoted = value != wanted
+            && !self.is_attacked
+            && self.initial_values.iter().any(|it| it.1 == value);
+        self.mixed = is_outvoted || initial_values.any(|other| other != wanted);
         self.checked |= !self.mixed;
         if self.mixed || value == wanted {
             return;

@@ -1,13 +1,11 @@
 //! Correct replies: clients accept only results that a correct node computed.
 //!
-//! A traitor that falsifies nothing can be the first to execute a request. Its result is compared
-//! when a correct node executes that request too.
+//! A traitor can be the first to execute a request. A reply with the result that it computed is
+//! compared when a correct node executes that request too. Any other reply is false at once.
 
 use crate::check::assumptions::FaultAssumptions;
-use crate::check::property::{CheckContext, Checker, ClaimFilter, Property, Witness};
-use crate::fault::FaultInjection;
-use crate::fault::behaviours::{DELAY, REPLAY, SILENT, WITHHOLD};
-use crate::model::protocol::{Claim, Op};
+use crate::check::property::{CheckContext, Checker, ClaimFilter, Deed, Property, Witness};
+use crate::model::protocol::{AuthenticatedSender, Claim, Op};
 use crate::text;
 use crate::text::template::{Fields, say};
 use litemap::LiteMap;
@@ -21,34 +19,53 @@ pub const ANSWER: Property = Property {
     gravity: 8,
     given: FaultAssumptions::reply_guarantee,
     hears: &[ClaimFilter::Applied, ClaimFilter::Answered],
-    judge: |_| correct_replies(&[]),
+    judge: |_| Box::new(CorrectReplies::default()),
 };
-
-/// The behaviours that change only whether and when a message arrives.
-const TRUTHFUL: [&str; 4] = [DELAY.name, REPLAY.name, SILENT.name, WITHHOLD.name];
 
 /// How many of the latest accepted results can wait for a correct node.
 const MAX_UNCONFIRMED: usize = 256;
 
-/// The checker of [`ANSWER`], given a system's own behaviours that falsify no request and no result.
+#[doc(hidden)]
+#[deprecated = "use `ANSWER`, which needs no list of behaviours"]
 #[must_use]
-pub fn correct_replies(truthful: &'static [&str]) -> Box<dyn Checker> {
-    Box::new(CorrectReplies {
-        results: LiteMap::new(),
-        truthful,
-        is_forgeable: false,
-        unconfirmed: Vec::new(),
-    })
+pub fn correct_replies(_truthful: &'static [&str]) -> Box<dyn Checker> {
+    Box::new(CorrectReplies::default())
 }
 
-#[derive(Clone, Debug)]
+/// Per session, the number and the results of its last request that was executed.
+#[derive(Clone, Debug, Default)]
+struct Results(LiteMap<u32, (u32, Vec<u64>)>);
+
+impl Results {
+    #[inline]
+    fn record(&mut self, op: Op, result: u64) {
+        match self.0.get_mut(&op.session()) {
+            None => {
+                self.0.insert(op.session(), (op.number, vec![result]));
+            }
+            Some((number, all)) if *number == op.number && !all.contains(&result) => {
+                all.push(result);
+            }
+            Some((number, all)) if *number < op.number => {
+                *number = op.number;
+                all.clear();
+                all.push(result);
+            }
+            Some(_) => {}
+        }
+    }
+
+    fn of(&self, op: Op) -> Option<&[u64]> {
+        let (number, all) = self.0.get(&op.session())?;
+        (*number == op.number).then_some(all.as_slice())
+    }
+}
+
+#[derive(Clone, Debug, Default)]
 struct CorrectReplies {
-    /// Per session, the number and the results of its last request that a correct node executed.
-    results: LiteMap<u32, (u32, Vec<u64>)>,
-    truthful: &'static [&'static str],
-    /// Whether a fault has begun that can falsify a reply.
-    is_forgeable: bool,
-    /// The accepted results that only truthful traitors have computed so far.
+    by_correct: Results,
+    by_traitors: Results,
+    /// The accepted results that only traitors have computed so far.
     unconfirmed: Vec<(Op, u64)>,
 }
 
@@ -57,10 +74,12 @@ impl Checker for CorrectReplies {
         Box::new(self.clone())
     }
 
-    fn began(&mut self, action: &FaultInjection) {
-        let can_forge = |name| !TRUTHFUL.contains(&name) && !self.truthful.contains(&name);
-        self.is_forgeable |=
-            action.corrupts_messages() || action.args.name("behaviour").is_some_and(can_forge);
+    fn overheard(&mut self, _: AuthenticatedSender, deed: Deed<'_>) {
+        if let Deed::Claim(Claim::Applied { ops, results, .. }, _) = deed {
+            for (op, result) in ops.iter().zip(results.iter()) {
+                self.by_traitors.record(*op, *result);
+            }
+        }
     }
 
     fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
@@ -80,21 +99,7 @@ impl CorrectReplies {
     /// Records results that a correct node computed, and checks the replies that preceded them.
     fn record_results(&mut self, ops: &[Op], results: &[u64], context: &mut CheckContext<'_>) {
         for (op, result) in ops.iter().zip(results) {
-            match self.results.get_mut(&op.session()) {
-                None => {
-                    self.results
-                        .insert(op.session(), (op.number, vec![*result]));
-                }
-                Some((number, all)) if *number == op.number && !all.contains(result) => {
-                    all.push(*result);
-                }
-                Some((number, all)) if *number < op.number => {
-                    *number = op.number;
-                    all.clear();
-                    all.push(*result);
-                }
-                Some(_) => {}
-            }
+            self.by_correct.record(*op, *result);
             if let Some(index) = self.unconfirmed.iter().position(|it| it.0 == *op) {
                 let (_, accepted) = self.unconfirmed.remove(index);
                 self.check_reply(*op, accepted, false, context);
@@ -105,15 +110,17 @@ impl CorrectReplies {
     /// Checks that a correct node computed the accepted result. Tentative replies and reads that
     /// bypass the log are exempt.
     fn check_reply(&mut self, op: Op, result: u64, early: bool, context: &mut CheckContext<'_>) {
-        let computed = self.results.get(&op.session());
-        let computed = computed
-            .filter(|known| known.0 == op.number)
-            .map(|known| &known.1);
+        let computed = self.by_correct.of(op);
         let early = early && (computed.is_none() || op.read);
         if early || computed.is_some_and(|results| results.contains(&result)) {
             return;
         }
-        if computed.is_none() && !self.is_forgeable && has_traitor_executed(op, context) {
+        if computed.is_none()
+            && self
+                .by_traitors
+                .of(op)
+                .is_some_and(|it| it.contains(&result))
+        {
             if self.unconfirmed.len() == MAX_UNCONFIRMED {
                 self.unconfirmed.remove(0);
             }
@@ -140,14 +147,4 @@ impl CorrectReplies {
             says: say(template, &fields).text,
         });
     }
-}
-
-fn has_traitor_executed(op: Op, context: &CheckContext<'_>) -> bool {
-    let logs = context.chronicle.executed.iter().zip(context.honest);
-    logs.filter(|(_, is_correct)| !**is_correct)
-        .any(|(log, _)| {
-            // After a rewind, the log also holds later executions.
-            let past = &log[..log.partition_point(|it| it.at <= context.now)];
-            past.iter().rev().any(|it| it.ops.contains(&op))
-        })
 }

@@ -49,17 +49,22 @@ fn out_of_order(violation: &Violation<'_>) -> Option<Facts> {
 }
 
 fn wrong_answer(violation: &Violation<'_>) -> Option<Facts> {
-    let (client, Claim::Answered { op, .. }) = violation.cause()? else {
-        return None;
+    let client = violation.node(0)?;
+    let op = match violation.cause()?.1 {
+        Claim::Answered { op, .. } => op,
+        // The reply came before the execution that refutes it.
+        Claim::Applied { ops, .. } => ops.iter().find(|it| it.client == client)?,
+        _ => return None,
     };
     let has = |it: &Op| (it.client, it.number) == (op.client, op.number);
-    let mut all = violation.claims();
+    let earlier = violation.claims().map(|(event, claim)| (event.node, claim));
+    let mut all = earlier.chain(violation.cause());
     let executed = all.find(|it| matches!(it.1, Claim::Applied { ops, .. } if ops.iter().any(has)));
     Some(match executed {
-        Some((event, _)) => {
+        Some((node, _)) => {
             let text = t!("has a result for {op}", op = violation.op_name(*op));
             let other = fact(client, t!("accepted another result")).or(t!("wrong result"));
-            fact(event.node, text).or(t!("result")).but(other)
+            fact(node, text).or(t!("result")).but(other)
         }
         None => {
             let text = t!("accepted an invented result");

@@ -2,6 +2,7 @@
 
 use crate::base::rng::{Rng, Stream, happens};
 use crate::base::time::Span;
+use crate::check::property::Deed;
 use crate::model::protocol::{NodeId, To};
 use crate::network::{ByzantineAct, ByzantineRule};
 use crate::simulation::nodes::{Body, Nodes, TwinId};
@@ -30,7 +31,7 @@ impl Run {
                 self.state.deviations.record(who.0);
             }
         }
-        if is_two_faced {
+        if is_two_faced && self.state.deviations.is_watching(who.0) {
             let cast = &self.scenario.cast;
             let is_program = self.scenario.spec.is_programmable();
             // Nobody checks what a program's traitor tells a client.
@@ -41,6 +42,9 @@ impl Run {
                 self.state
                     .deviations
                     .compare(who, to, body, is_program, reaches_all);
+                if !self.state.deviations.is_watching(who.0) {
+                    self.state.monitor.overhear(who.0, Deed::Equivocation);
+                }
             }
         }
         for to in recipients.into_iter().filter(|to| *to != who.0) {
@@ -106,7 +110,8 @@ impl Run {
                 }
             }
         }
-        if deviates {
+        if deviates && self.state.deviations.is_watching(who.0) {
+            self.state.monitor.overhear(who.0, Deed::Tampering);
             self.state.deviations.record(who.0);
         }
     }

@@ -75,6 +75,11 @@ impl Deviations {
         self.0.iter().position(|it| it.node == Some(node))
     }
 
+    /// Whether a Byzantine node has not deviated yet.
+    pub(crate) fn is_watching(&self, node: NodeId) -> bool {
+        self.index_of(node).is_some()
+    }
+
     /// Records that a node has deviated.
     pub(crate) fn record(&mut self, node: NodeId) {
         if let Some(index) = self.index_of(node) {

@@ -243,7 +243,6 @@ impl Tracker {
         if let Claim::Suspects { node, on } = claim {
             self.suspected_by[node.index()][context.node.index()] = on.then_some(context.now);
             self.trust_claims += u64::from(!on);
-            self.honest.copy_from_slice(context.honest);
             if *on && self.down[node.index()].is_none() {
                 self.last_false_positive = Some(context.now);
             }
@@ -295,6 +294,10 @@ impl Checker for Completeness {
 
     fn restarted(&mut self, node: NodeId) {
         self.0.restarted(node);
+    }
+
+    fn corrupted(&mut self, node: NodeId) {
+        self.0.honest[node.index()] = false;
     }
 
     fn changed(&mut self, change: &EnvironmentChange<'_>) {
@@ -372,6 +375,10 @@ impl Checker for EventualAccuracy {
 
     fn restarted(&mut self, node: NodeId) {
         self.0.restarted(node);
+    }
+
+    fn corrupted(&mut self, node: NodeId) {
+        self.0.honest[node.index()] = false;
     }
 
     fn changed(&mut self, change: &EnvironmentChange<'_>) {

@@ -14,7 +14,7 @@ use quorumscope_engine::check::common_properties::{
     AGREEMENT, ANSWER, EXACTLY_ONCE, ORDER, PROGRESS, VALIDITY, from,
 };
 use quorumscope_engine::check::property::{
-    CheckContext, Checker, ClaimFilter, Guarantee, Property, Witness,
+    CheckContext, Checker, ClaimFilter, Deed, Guarantee, Property, Witness,
 };
 use quorumscope_engine::model::protocol::{About, AuthenticatedSender, Claim, Label, Voters};
 use quorumscope_engine::text::template::{Arg, Fields, say};
@@ -84,6 +84,7 @@ const COMMITTED_LOCAL: Property = Property {
         Box::new(CommittedLocal {
             quorums: scenario.votes(),
             prepared: Prepared::default(),
+            equivocators: Voters::default(),
         })
     },
 };
@@ -180,11 +181,13 @@ impl Checker for PreparedUniqueness {
     }
 }
 
-/// Checks that a committed request is prepared at f + 1 honest replicas.
+/// Checks that a committed request is prepared at f + 1 honest replicas. A traitor that has really
+/// prepared it counts too, unless it keeps conflicting logs.
 #[derive(Clone, Debug)]
 struct CommittedLocal {
     quorums: Quorums,
     prepared: Prepared,
+    equivocators: Voters,
 }
 
 impl Checker for CommittedLocal {
@@ -205,19 +208,34 @@ impl Checker for CommittedLocal {
             _ => {}
         }
     }
+
+    fn overheard(&mut self, traitor: AuthenticatedSender, deed: Deed<'_>) {
+        match deed {
+            Deed::Claim(
+                Claim::Reached {
+                    stage: PREPARED,
+                    label,
+                    ..
+                },
+                _,
+            ) if label.sequence > self.prepared.floor => _ = self.prepared.record(*label, traitor),
+            Deed::Equivocation => _ = self.equivocators.insert(traitor),
+            _ => {}
+        }
+    }
 }
 
 impl CommittedLocal {
     fn committed(&self, label: Label, context: &mut CheckContext<'_>) {
         let (node, weak) = (context.node, self.quorums.weak());
         let name = (label.sequence, label.view, label.digest);
-        let count = self.prepared.certificates.get(name).map_or(0, |voters| {
-            let honest = voters.iter().filter(|id| context.honest[id.index()]);
-            honest.take(weak as usize).count() as u32
-        });
-        if count >= weak {
+        let voters = self.prepared.certificates.get(name);
+        let holders = || voters.into_iter().flat_map(Voters::iter);
+        let reliable = holders().filter(|id| !self.equivocators.contains(*id));
+        if reliable.take(weak as usize).count() == weak as usize {
             return;
         }
+        let count = holders().filter(|id| context.honest[id.index()]).count() as u32;
         let fields = Fields::new(&context.cast)
             .node("who", node)
             .number("honest", count)

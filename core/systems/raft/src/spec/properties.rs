@@ -9,7 +9,7 @@ mod matching;
 use super::settings::{self, Reads};
 use quorumscope_engine::check::assumptions::FaultAssumptions;
 use quorumscope_engine::check::common_properties::{
-    AGREEMENT, ANSWER, ATOMIC, EXACTLY_ONCE, ORDER, PROGRESS, correct_replies, from,
+    AGREEMENT, ANSWER, ATOMIC, EXACTLY_ONCE, ORDER, PROGRESS, from,
 };
 use quorumscope_engine::check::property::{Guarantee, Property};
 use quorumscope_engine::model::protocol::NodeId;
@@ -73,8 +73,6 @@ const SAFETY: Property = Property {
 const CORRECT_REPLIES: Property = Property {
     source: "Raft (extended version) §8",
     given: |assumptions| voided_by_byzantine(assumptions).unwrap_or(Guarantee::Promised),
-    // A leader with one of these behaviours replicates and replies as a correct one does.
-    judge: |_| correct_replies(&["false-log", "votes-for-all", "yes-to-all"]),
     ..ANSWER
 };
 

@@ -7,9 +7,10 @@ use crate::stages;
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::check::assumptions::FaultAssumptions;
 use quorumscope_engine::check::property::{
-    CheckContext, Checker, ClaimFilter, Evaluation, EvaluationContext, Guarantee, Property, Witness,
+    CheckContext, Checker, ClaimFilter, Deed, Evaluation, EvaluationContext, Guarantee, Property,
+    Witness,
 };
-use quorumscope_engine::model::protocol::Claim;
+use quorumscope_engine::model::protocol::{AuthenticatedSender, Claim};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::text::template::{Fields, say};
 use quorumscope_engine::{t, text};
@@ -82,6 +83,13 @@ impl Checker for BoundedStaleness {
             None => t!("Entries have no TTL or lease, so there is no bound to check."),
         };
         Some(why.into())
+    }
+
+    /// A Byzantine origin still writes the versions that correct caches serve.
+    fn overheard(&mut self, _: AuthenticatedSender, deed: Deed<'_>) {
+        if let Deed::Claim(claim, now) = deed {
+            self.changes.on_claim(claim, now);
+        }
     }
 
     fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {

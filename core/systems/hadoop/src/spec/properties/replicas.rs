@@ -9,11 +9,11 @@ use quorumscope_engine::base::time::Time;
 use quorumscope_engine::check::assumptions::FaultAssumptions;
 use quorumscope_engine::check::common_properties::MAX_WITNESSES;
 use quorumscope_engine::check::property::{
-    CheckContext, Checker, ClaimFilter, EnvironmentChange, Evaluation, EvaluationContext,
+    CheckContext, Checker, ClaimFilter, Deed, EnvironmentChange, Evaluation, EvaluationContext,
     Guarantee, Property, Witness,
 };
 use quorumscope_engine::model::membership::Membership;
-use quorumscope_engine::model::protocol::{Claim, NodeId};
+use quorumscope_engine::model::protocol::{AuthenticatedSender, Claim, NodeId};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::shared::timeouts::suffices;
 use quorumscope_engine::text::template::{Fields, say};
@@ -86,6 +86,8 @@ pub(super) struct ReplicaChecker {
     any_acknowledged: bool,
     /// Acknowledged or committed blocks without a replica.
     missing: BTreeSet<u64>,
+    /// The losses of blocks whose last replica a traitor held.
+    lost_at_traitors: Vec<Witness>,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -107,6 +109,7 @@ impl ReplicaChecker {
             blocks: PersistentList::default(),
             any_acknowledged: false,
             missing: BTreeSet::new(),
+            lost_at_traitors: Vec::new(),
         }
     }
 
@@ -120,6 +123,38 @@ impl ReplicaChecker {
     /// Whether every acknowledged block has a replica.
     pub(super) fn none_missing(&self) -> bool {
         self.missing.is_empty()
+    }
+
+    /// Applies a claim, and returns the loss of a block that it causes.
+    fn record(&mut self, by: NodeId, claim: &Claim, now: Time) -> Option<Witness> {
+        let Claim::Reached { stage, label, .. } = claim else {
+            return None;
+        };
+        let block = block_in(label);
+        self.blocks.pad_to(block as usize + 1, &Holders::default());
+        let holders = self.blocks.get_mut(block as usize)?;
+        let by_datanode = self.membership.role_index(by) == DATANODES;
+        match *stage {
+            stages::STORED => holders.nodes.push(by),
+            stages::DELETED if by_datanode => holders.nodes.retain(|node| *node != by),
+            stages::DELETED => holders.abandoned = true,
+            stages::COMMITTED => holders.committed = true,
+            stages::ACKNOWLEDGED => {
+                holders.acknowledged = true;
+                self.any_acknowledged = true;
+            }
+            _ => return None,
+        }
+        let holders = self.blocks.get(block as usize);
+        let newly_missing = match holders.is_some_and(|holders| self.is_missing(holders)) {
+            true => self.missing.insert(block),
+            false => {
+                self.missing.remove(&block);
+                false
+            }
+        };
+        // Data loss is permanent, so it is reported once.
+        (!self.requires_live && newly_missing).then(|| self.witness(block, now))
     }
 
     fn witness(&self, block: u64, now: Time) -> Witness {
@@ -160,37 +195,18 @@ impl Checker for ReplicaChecker {
     }
 
     fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
-        let Claim::Reached { stage, label, .. } = claim else {
-            return;
-        };
-        let block = block_in(label);
-        self.blocks.pad_to(block as usize + 1, &Holders::default());
-        let Some(holders) = self.blocks.get_mut(block as usize) else {
-            return;
-        };
-        let by_datanode = self.membership.role_index(context.node) == DATANODES;
-        match *stage {
-            stages::STORED => holders.nodes.push(context.node),
-            stages::DELETED if by_datanode => holders.nodes.retain(|node| *node != context.node),
-            stages::DELETED => holders.abandoned = true,
-            stages::COMMITTED => holders.committed = true,
-            stages::ACKNOWLEDGED => {
-                holders.acknowledged = true;
-                self.any_acknowledged = true;
-            }
-            _ => return,
-        }
-        let holders = self.blocks.get(block as usize);
-        let newly_missing = match holders.is_some_and(|holders| self.is_missing(holders)) {
-            true => self.missing.insert(block),
-            false => {
-                self.missing.remove(&block);
-                false
-            }
-        };
-        // Data loss is permanent, so it is reported once.
-        if !self.requires_live && newly_missing {
-            context.breaks.push(self.witness(block, context.now));
+        context
+            .breaks
+            .extend(self.record(context.node, claim, context.now));
+    }
+
+    /// A replica on a traitor's disk is a replica.
+    fn overheard(&mut self, traitor: AuthenticatedSender, deed: Deed<'_>) {
+        if let Deed::Claim(claim, now) = deed
+            && let Some(loss) = self.record(traitor.sender(), claim, now)
+            && self.lost_at_traitors.len() < MAX_WITNESSES
+        {
+            self.lost_at_traitors.push(loss);
         }
     }
 
@@ -198,6 +214,7 @@ impl Checker for ReplicaChecker {
     fn settle(&mut self, present: &EvaluationContext<'_>) -> Option<Evaluation> {
         let missing = self.missing.iter().filter(|_| self.requires_live);
         let breaks = missing.map(|block| self.witness(*block, present.now));
+        let breaks = breaks.chain(self.lost_at_traitors.iter().cloned());
         Some(Evaluation {
             judged: self.any_acknowledged,
             breaks: breaks.take(MAX_WITNESSES).collect(),

@@ -2,9 +2,9 @@
 
 use quorumscope_engine::check::assumptions::FaultAssumptions;
 use quorumscope_engine::check::property::{
-    CheckContext, Checker, ClaimFilter, Guarantee, Property, Witness,
+    CheckContext, Checker, ClaimFilter, Deed, Guarantee, Property, Witness,
 };
-use quorumscope_engine::model::protocol::Claim;
+use quorumscope_engine::model::protocol::{AuthenticatedSender, Claim, Voters};
 use quorumscope_engine::text::template::{Fields, say};
 use quorumscope_engine::{t, text};
 
@@ -31,16 +31,30 @@ fn given(assumptions: &FaultAssumptions) -> Guarantee {
     ))
 }
 
-/// Tracks the highest view that an honest replica requested after its own timeout. No honest
+/// Tracks the highest view that a replica requested after a real timeout. No honest
 /// replica may exceed it.
 #[derive(Clone, Debug, Default)]
 struct NoForcedViewChange {
     justified_view: u32,
+    /// The traitors whose timeouts are of their own making.
+    provokers: Voters,
 }
 
 impl Checker for NoForcedViewChange {
     fn boxed(&self) -> Box<dyn Checker> {
         Box::new(self.clone())
+    }
+
+    fn overheard(&mut self, traitor: AuthenticatedSender, deed: Deed<'_>) {
+        match deed {
+            Deed::Claim(&Claim::GaveUp { round, alone: true }, _)
+                if !self.provokers.contains(traitor.sender()) =>
+            {
+                self.justified_view = self.justified_view.max(round);
+            }
+            Deed::EarlyTimer | Deed::Equivocation => _ = self.provokers.insert(traitor),
+            _ => {}
+        }
     }
 
     fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
