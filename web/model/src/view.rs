@@ -19,6 +19,7 @@ pub(crate) use restricted::shown_timeline;
 
 use crate::narration::narrator::caption::Violation;
 use crate::narration::narrator::{Line, Narrator};
+use crate::narration::stage::{describe, describe_without_tally};
 use crate::playback::Pace;
 use crate::run::focus::Focus;
 use crate::run::knowledge::LastReceived;
@@ -352,6 +353,24 @@ impl View {
     #[must_use]
     pub fn layout(&self) -> Layout {
         Layout::of(self.ui.viewport.stage, &self.present)
+    }
+
+    /// Whether the main run's votes are counted on the stage.
+    pub(crate) fn shows_tally(&self) -> bool {
+        let has_room = || self.ui.viewport.stage.0 > 0.0 && self.layout().tally.is_some();
+        self.present.has_votes() && (self.comparison.is_some() || has_room())
+    }
+
+    /// The stage in words. A tally that is not shown is left out: it would be there only if an earlier
+    /// screen had loaded its code.
+    #[must_use]
+    pub fn stage_description(&self) -> String {
+        let viewpoint = self.ui.visibility().viewpoint();
+        if self.shows_tally() {
+            describe(&self.present, viewpoint)
+        } else {
+            describe_without_tally(&self.present, viewpoint)
+        }
     }
 
     /// A node's card, if built, restricted to what the viewpoint node can see.

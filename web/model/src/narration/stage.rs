@@ -15,10 +15,18 @@ const STAGE: &str =
 /// Describes the stage in words, from one node's viewpoint if given.
 #[must_use]
 pub fn describe(present: &Present, viewpoint: Option<NodeId>) -> String {
+    let text = describe_without_tally(present, viewpoint);
+    match present.tally(viewpoint) {
+        Some(tally) => format!("{text} {}", tally.description),
+        None => text,
+    }
+}
+
+/// The same, for a stage that has no room for a tally.
+pub(crate) fn describe_without_tally(present: &Present, viewpoint: Option<NodeId>) -> String {
     let mut text = describe_nodes(present, viewpoint);
     let panel = present.node_panel(viewpoint);
-    let tally = present.tally(viewpoint).map(|it| &it.description);
-    for sentence in panel.iter().flat_map(|it| &it.description).chain(tally) {
+    for sentence in panel.iter().flat_map(|it| &it.description) {
         text.push(' ');
         text.push_str(sentence);
     }

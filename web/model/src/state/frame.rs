@@ -12,6 +12,7 @@ use crate::playback::{Command, Limits, Pause};
 use crate::scene::stage_view::StageView;
 
 use quorumscope_core::engine::base::time::Span;
+use std::rc::Rc;
 
 /// For how long the facts of a violation stay on the stage, in milliseconds of playback.
 const FACT_MS: f64 = 5_000.0;
@@ -137,8 +138,8 @@ impl State {
 
     /// Whether the DOM shows an earlier state of a comparison run.
     pub(super) fn is_comparison_stale(&self) -> bool {
-        let shown = self.view.compared_runs().map(|it| it.present.events);
-        !shown.eq(self.compared.iter().map(|it| it.present.events))
+        let shown = self.view.compared_runs().map(|it| Rc::as_ptr(&it.present));
+        !shown.eq(self.compared.iter().map(|it| Rc::as_ptr(&it.present)))
     }
 
     /// Updates the derived state if the run has changed.

@@ -6,7 +6,7 @@ use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::model::stage::Card;
 use quorumscope_core::t;
 use quorumscope_model::action::{Action, Pointer, UiAction};
-use quorumscope_model::narration::stage::{describe, headline};
+use quorumscope_model::narration::stage::headline;
 use quorumscope_model::run::present::Actor;
 use quorumscope_model::text::hundredths;
 use quorumscope_model::ui::Target;
@@ -26,7 +26,7 @@ pub(crate) fn ring(
     let cutting = view.ui.tools.partitioning;
     html! {
         <section class={classes!("stage", cutting.then_some("cutting"), view.ui.tools.menu.map(|_| "asks"))} aria-label={t!("Stage")}>
-            <canvas ref={canvas.clone()} data-picture="ring" role="img" aria-label={describe(&view.present, view.ui.visibility().viewpoint())}></canvas>
+            <canvas ref={canvas.clone()} data-picture="ring" role="img" aria-label={view.stage_description()}></canvas>
             { buttons(context, controls) }
             <p class="visually-hidden figures">{ headline(&view.present, view.ui.visibility().viewpoint()) }</p>
             { overlay }

@@ -17,8 +17,5 @@ impl Controller for Tallies {
 #[must_use]
 pub fn has_votes(state: &State) -> bool {
     let view = &state.view;
-    let is_shown = || {
-        view.comparison.is_some() || view.ui.viewport.stage.0 > 0.0 && view.layout().tally.is_some()
-    };
-    view.present.has_votes() && is_shown() || view.compared_runs().any(|it| it.present.has_votes())
+    view.shows_tally() || view.compared_runs().any(|it| it.present.has_votes())
 }
