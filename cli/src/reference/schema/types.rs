@@ -5,7 +5,7 @@ use crate::reference::actions::NODE_WORDS;
 use crate::reference::knobs::{choices, default_value, is_number_or_text, says_more};
 use crate::reference::removable;
 use quorumscope_core::engine::base::json::MAX_WHOLE;
-use quorumscope_core::engine::base::time::MAX_MS;
+use quorumscope_core::engine::base::time::{MAX_MS, max_ms_of};
 use quorumscope_core::engine::model::knob::{MAX_CHARACTERS, Parameter, ParameterType};
 use quorumscope_core::engine::model::removable::SETTING;
 use quorumscope_core::engine::model::spec::Spec;
@@ -31,7 +31,7 @@ pub(super) fn of(spec: &Spec, parameter: &Parameter) -> Value {
         ParameterType::Paths => list(nodes(), 0),
         ParameterType::Span => ms(),
         ParameterType::Period => {
-            json!({ "type": "number", "exclusiveMinimum": 0, "maximum": MAX_MS })
+            json!({ "type": "number", "exclusiveMinimum": 0, "maximum": max_ms_of(parameter.name) })
         }
         ParameterType::Number { min, max } => integer(min, max),
         ParameterType::Numbers { min, max } => {

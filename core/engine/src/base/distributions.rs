@@ -28,7 +28,12 @@ pub(crate) fn normal(mean: Span, sd: Span, mut bits: u64) -> Span {
 /// An exponential sample.
 #[inline(never)]
 pub fn exponential(mean: Span, bits: u64) -> Span {
-    rounded(mean.0 as f64 * -libm::log(unit(bits)))
+    let micros = mean.0 as f64 * -libm::log(unit(bits));
+    // Clamped, most of these samples would fall on the last instant of the longest run.
+    if mean > Span::MAX {
+        return Span(libm::round(micros) as u64);
+    }
+    rounded(micros)
 }
 
 /// A Pareto sample: `min` divided by the `shape`-th root of a uniform variate.

@@ -1,7 +1,7 @@
 //! Validating JSON reader: each error gives the path of the field and what was expected.
 
 use crate::base::problem::Problem;
-use crate::base::time::Span;
+use crate::base::time::{Span, max_ms_of};
 use crate::{mark_text as text, t};
 use serde_json::{Map, Value};
 
@@ -107,7 +107,8 @@ impl<'a> Field<'a> {
     pub fn span(&self) -> Result<Span, Problem> {
         let ms = self.value.as_f64();
         let ms = ms.ok_or_else(|| self.must_be("a number of milliseconds"))?;
-        Span::try_from_ms(ms).map_err(|message| self.refuse(message))
+        let max = max_ms_of(self.path.rsplit('.').next().unwrap_or_default());
+        Span::try_from_ms_up_to(ms, max).map_err(|message| self.refuse(message))
     }
 
     /// Reads milliseconds with up to three decimals, greater than zero.

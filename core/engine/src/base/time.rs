@@ -11,6 +11,18 @@ use std::ops::{Add, AddAssign, Sub};
 /// The largest instant a scenario may name: about 11.5 days.
 pub const MAX_MS: f64 = 1e9;
 
+/// The largest value of the time in the field with this name. A mean time to failure or to repair is
+/// no instant, and may be far longer than the run: about 31 years.
+#[doc(hidden)]
+#[must_use]
+pub fn max_ms_of(field: &str) -> f64 {
+    if matches!(field, "mttf_ms" | "mttr_ms") {
+        1000.0 * MAX_MS
+    } else {
+        MAX_MS
+    }
+}
+
 /// An instant, in microseconds since the run began.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Time(pub u64);
@@ -80,11 +92,16 @@ impl Span {
     /// # Errors
     /// Returns a message if the number is negative, too large or finer than a microsecond.
     pub fn try_from_ms(ms: f64) -> Result<Self, String> {
-        if !(0.0..=MAX_MS).contains(&ms) {
-            let (max, given) = (MAX_MS as u64, format_float(ms));
+        Self::try_from_ms_up_to(ms, MAX_MS)
+    }
+
+    pub(crate) fn try_from_ms_up_to(ms: f64, max: f64) -> Result<Self, String> {
+        if !(0.0..=max).contains(&ms) {
+            let (most, given) = (max as u64, format_float(ms));
             return Err(t!(
-                "must be a number of milliseconds from 0 to {most}, not {given}",
-                most = max,
+                "must be a number of milliseconds from 0 to {most} (just over {days} days), not {given}",
+                most,
+                days = most / 86_400_000,
                 given
             ));
         }

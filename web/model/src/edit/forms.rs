@@ -7,7 +7,7 @@ pub mod labels;
 
 use crate::edit::number::parse_lenient;
 use crate::ui::Target;
-use quorumscope_core::engine::base::time::{MAX_MS, Time};
+use quorumscope_core::engine::base::time::{MAX_MS, Time, max_ms_of};
 use quorumscope_core::engine::fault::Fault;
 use quorumscope_core::engine::model::knob::{Parameter, ParameterType};
 use quorumscope_core::engine::model::membership::Membership;
@@ -232,7 +232,7 @@ pub fn entry(
 
 /// The end time in milliseconds of a fault that starts now and has this duration.
 fn end_time_ms(duration: &str, now: Time) -> Result<f64, String> {
-    let ms = parse_ms(duration)?;
+    let ms = parse_ms(duration, MAX_MS)?;
     if ms <= 0.0 {
         return Err(
             t!("Type more than 0 ms, or leave it empty to last until the end of the run.").into(),
@@ -264,8 +264,8 @@ fn parse_value(parameter: &Parameter, text: &str) -> Result<Value, String> {
             .collect::<Result<_, _>>()?,
         ParameterType::Nodes | ParameterType::Members => parse_nodes(text),
         ParameterType::Groups | ParameterType::Paths => text.split('|').map(parse_nodes).collect(),
-        ParameterType::Span => parse_ms(text)?.into(),
-        ParameterType::Period => match parse_ms(text)? {
+        ParameterType::Span => parse_ms(text, max_ms_of(parameter.name))?.into(),
+        ParameterType::Period => match parse_ms(text, max_ms_of(parameter.name))? {
             0.0 => return Err(t!("Type more than 0 ms.").into()),
             ms => ms.into(),
         },
@@ -332,10 +332,10 @@ fn parse_percent(
     ))
 }
 
-fn parse_ms(text: &str) -> Result<f64, String> {
+fn parse_ms(text: &str, most: f64) -> Result<f64, String> {
     let ms = parse_lenient(text)?;
-    if !(0.0..=MAX_MS).contains(&ms) {
-        return Err(t!("Type milliseconds from 0 to {most}.", most = MAX_MS));
+    if !(0.0..=most).contains(&ms) {
+        return Err(t!("Type milliseconds from 0 to {most}.", most));
     }
     if (ms * 1000.0).round() / 1000.0 != ms {
         return Err(t!("Type milliseconds with at most three decimals.").into());
