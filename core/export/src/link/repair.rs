@@ -22,6 +22,8 @@ const FREE_TEXTS: [&str; 6] = [
 ];
 /// What precedes an address in a server's log.
 const HTTP_METHODS: [&str; 7] = ["GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS"];
+/// The parameters in which the redirects of Outlook, Google and others hold their target.
+const REDIRECT_TARGETS: [&str; 3] = ["url", "q", "u"];
 /// A mail filter encodes a link once more when it wraps it in its own.
 const MAX_ENCODINGS: usize = 3;
 /// Only this many marks in a text are examined.
@@ -78,7 +80,51 @@ pub fn repair(text: &str) -> Result<Option<String>, Problem> {
         }
         plain = decoded(&plain);
     }
+    for _ in 0..MAX_ENCODINGS {
+        text = text.split_inclusive(is_end).map(unwrapped).collect();
+    }
+    if is_bare_query(&text) {
+        text.insert(0, '?');
+    }
     only(&readable_links(&text)?)
+}
+
+/// A word and the sign that ends it, with a mail program's redirect replaced by its target.
+fn unwrapped(piece: &str) -> String {
+    let (word, end) = piece.split_at(piece.trim_end_matches(is_end).len());
+    redirect_target(word).map_or_else(|| piece.into(), |target| target + end)
+}
+
+/// The readable link that an address holds in a parameter.
+fn redirect_target(address: &str) -> Option<String> {
+    let (_, query) = address.split_once('?')?;
+    let is_target = |name: &str| REDIRECT_TARGETS.contains(&name);
+    let first = query.split('=').next()?;
+    if is_parameter(first) && !is_target(first) {
+        return None;
+    }
+    let mut starts = query.match_indices("=http").take(MAX_MARKS).map(|it| it.0);
+    let at = starts.find(|at| query[..*at].rsplit('&').next().is_some_and(is_target))?;
+    let rest = &query[at + 1..];
+    let value = rest.split('&').next()?;
+    // In a target that is not encoded, an ampersand is its own.
+    let target = if value.contains('=') {
+        rest.into()
+    } else {
+        decoded(value)
+    };
+    target.contains('?').then_some(target)
+}
+
+/// Whether a text is a query without its `?`, and not the name of a file such as `seed=3.yaml`.
+fn is_bare_query(text: &str) -> bool {
+    let has_extension = text
+        .rsplit_once('.')
+        .is_some_and(|(_, end)| end.starts_with(char::is_alphabetic) && !end.contains('='));
+    text.split_once('=')
+        .is_some_and(|(name, _)| is_parameter(name))
+        && !text.contains(|sign| is_end(sign) || matches!(sign, '?' | '/' | '\\'))
+        && !has_extension
 }
 
 /// The link, if all are the same; one that is the beginning of another is its shortened label.
