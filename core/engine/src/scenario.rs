@@ -48,6 +48,8 @@ mod commentary;
 #[doc(hidden)]
 pub mod costs;
 mod fifo;
+#[doc(hidden)]
+pub mod groups;
 mod key_value;
 mod names;
 mod node;
@@ -58,6 +60,8 @@ mod removed_rule;
 pub mod resize;
 mod seed;
 mod timeouts;
+#[doc(hidden)]
+pub mod tolerance;
 #[doc(hidden)]
 pub mod top_level;
 mod workload_defaults;

@@ -145,10 +145,13 @@ fn every_run_is_what_the_settings_give_and_opens_the_same_map() {
                 continue;
             };
             assert!(BoundMap::new(&played).has_same_runs(&map), "{attempt:?}");
-            if let Some(name) = tolerance {
+            let Cell { n, f } = attempt.cell;
+            // Only the map also tries more rounds beyond the bound.
+            if let Some(name) = tolerance
+                && f > map.tolerated_in_theory(n)
+            {
                 played.settings = spec.with(&played.settings, name, None);
             }
-            let Cell { n, f } = attempt.cell;
             let behaviour = attempt.behaviour.unwrap_or_default();
             let by_hand = with_traitors(&with_servers(&start, n), f.into(), behaviour);
             assert_eq!(played, by_hand, "{attempt:?}");

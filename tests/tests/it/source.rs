@@ -1,8 +1,11 @@
 //! Scenario files as people write them give the same scenario, or an error at the right line.
 
+mod groups;
 mod habits;
 mod link_words;
 mod textbook;
+mod traitors;
+mod typed;
 mod values;
 
 use quorumscope_core::engine::model::knob::defaults;

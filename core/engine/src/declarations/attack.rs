@@ -9,7 +9,7 @@ use crate::fault::{FaultInjection, actions};
 use crate::model::knob::{Args, NodeFilter, Value};
 use crate::model::protocol::NodeId;
 use crate::scenario::resize::{is_initial_corruption, resized};
-use crate::scenario::{Scenario, action_from_value};
+use crate::scenario::{Scenario, action_from_value, tolerance};
 
 /// What a system declares about its Byzantine behaviours.
 #[derive(Clone, Copy, Debug)]
@@ -177,7 +177,7 @@ impl Attacks {
     /// The scenario without its initial traitors and their occasion.
     #[must_use]
     pub fn without_traitors(&self, scenario: &Scenario) -> Scenario {
-        let mut changed = scenario.clone();
+        let mut changed = tolerance::lowered(scenario);
         let script = &mut changed.script;
         script.retain(|action| !is_initial_corruption(action, &scenario.cast));
         if let Some(Args(args)) = corruptions(scenario).next().map(|it| &it.args)
@@ -206,6 +206,7 @@ impl Attacks {
         let chosen = occasion.traitors.choose(&changed, behaviour.by, count);
         if !chosen.is_empty() {
             occasion.add_to(&mut changed);
+            changed = tolerance::raised(&changed, chosen.len()).unwrap_or(changed);
         }
         let mut args = Args::default();
         args.0.insert("behaviour", Value::Name(behaviour.name));

@@ -52,7 +52,8 @@ impl NodeReference {
     /// The reference that a node number stands for; `None` for a real node.
     #[must_use]
     pub fn of(node: NodeId) -> Option<Self> {
-        Self::ALL.get(usize::from(u16::MAX - node.0)).copied()
+        let plain = Self::ALL.get(usize::from(u16::MAX - node.0)).copied();
+        plain.or_else(|| follower_index(node).map(|_| Self::Follower))
     }
 
     /// Its translated name in a sentence, such as "the leader".
@@ -67,6 +68,33 @@ impl NodeReference {
             (Self::Crashed, _) => t!("the node that crashed last"),
         }
     }
+}
+
+/// The placeholders of `followers[0]`, `followers[1]` and so on: more than any system has servers.
+const INDEXED_FOLLOWERS: std::ops::Range<u16> = 0xE000..0xF000;
+
+/// Which of the [`NodeReference::Followers`] a placeholder stands for. To all but the binding and the
+/// document, it is a [`NodeReference::Follower`].
+pub(crate) fn follower_index(node: NodeId) -> Option<usize> {
+    INDEXED_FOLLOWERS
+        .contains(&node.0)
+        .then(|| usize::from(node.0 - INDEXED_FOLLOWERS.start))
+}
+
+/// The placeholder for a text such as `followers[2]`.
+pub(crate) fn indexed_follower(text: &str) -> Option<NodeId> {
+    let index: u16 = text
+        .strip_prefix("followers[")?
+        .strip_suffix(']')?
+        .parse()
+        .ok()?;
+    let node = INDEXED_FOLLOWERS.start.checked_add(index)?;
+    INDEXED_FOLLOWERS.contains(&node).then_some(NodeId(node))
+}
+
+/// The text that [`indexed_follower`] reads.
+pub(crate) fn follower_name(index: usize) -> String {
+    format!("followers[{index}]")
 }
 
 /// One node in the arguments of a script action.

@@ -6,7 +6,7 @@ use crate::base::json::{self, Field, Object, quoted};
 use crate::base::problem::Problem;
 use crate::base::time::Time;
 use crate::fault::actions;
-use crate::fault::reference::refers;
+use crate::fault::reference::{follower_index, follower_name, refers};
 use crate::fault::{Fault, FaultInjection, NodeArgument, NodeReference};
 use crate::model::knob::{Args, Parameter, ParameterType, ValidationError};
 use crate::model::membership::Membership;
@@ -307,7 +307,9 @@ pub fn order_to_value(action: &FaultInjection) -> Value {
 /// Replaces each placeholder node number with the name of its `NodeReference`, such as `"leader"`.
 fn spell_references(nodes: &mut Value) {
     let node = nodes.as_u64().map(|number| NodeId(number as u16));
-    if let Some(NodeArgument::Reference(reference)) = node.map(NodeArgument::decode) {
+    if let Some(index) = node.and_then(follower_index) {
+        *nodes = follower_name(index).into();
+    } else if let Some(NodeArgument::Reference(reference)) = node.map(NodeArgument::decode) {
         *nodes = reference.words()[0].into();
     } else if let Some(list) = nodes.as_array_mut() {
         list.iter_mut().for_each(spell_references);

@@ -5,6 +5,7 @@
 use super::action::ParseContext;
 use crate::base::json::{Field, closest, quoted};
 use crate::base::problem::Problem;
+use crate::fault::reference::indexed_follower;
 use crate::fault::{NodeArgument, NodeReference};
 use crate::model::knob::NodeFilter;
 use crate::model::membership::{Membership, Role};
@@ -55,7 +56,7 @@ impl NodeParser<'_> {
     }
 
     /// The nodes that one JSON value names: exactly one, or at least one if `in_list`.
-    fn entry(self, field: &Field<'_>, in_list: bool) -> Result<Vec<NodeId>, Problem> {
+    pub(super) fn entry(self, field: &Field<'_>, in_list: bool) -> Result<Vec<NodeId>, Problem> {
         let (membership, text) = (
             &self.context.membership,
             field.value.as_str().map(str::trim),
@@ -100,6 +101,8 @@ impl NodeParser<'_> {
         let ParseContext { membership, spec } = self.context;
         let mut all = NodeReference::ALL.iter().copied();
         let found = all.find(|it| it.words().iter().any(|word| alike(word, text)));
+        let indexed = indexed_follower(text);
+        let found = found.or(indexed.map(|_| NodeReference::Follower));
         let own_word = spec.words.leads.filter(|word| alike(word, text));
         let Some(reference) = found.or(own_word.map(|_| NodeReference::Leader)) else {
             return Err(self.unknown(field, text));
@@ -114,7 +117,7 @@ impl NodeParser<'_> {
         } else if reference == NodeReference::Followers && !in_list {
             t!("is {name}, but it takes only one node", name)
         } else if membership.matching(self.among).any(possible) {
-            return Ok(NodeArgument::Reference(reference).encode());
+            return Ok(indexed.unwrap_or(NodeArgument::Reference(reference).encode()));
         } else {
             return Err(self.expected(field));
         };
@@ -265,5 +268,8 @@ fn role(
             _ => Ok(Some(nodes)),
         };
     }
-    Ok(None)
+    // Whatever a system calls them, all nodes but the clients are servers.
+    let servers = 0..membership.servers();
+    let fits = servers.len() == 1 || in_list && !servers.is_empty();
+    Ok((fits && alike("servers", text)).then_some(servers))
 }

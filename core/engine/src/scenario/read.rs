@@ -96,7 +96,7 @@ fn system(field: &Field<'_>) -> Result<&'static Spec, Problem> {
 }
 
 /// Reads the node count of each role, from `cast` or the shorthands `nodes` and `clients`.
-fn membership(from: &Object<'_>, spec: &'static Spec) -> Result<Membership, Problem> {
+pub(super) fn membership(from: &Object<'_>, spec: &'static Spec) -> Result<Membership, Problem> {
     let counts = from.get("cast").map(Field::object).transpose()?;
     if let Some(counts) = &counts {
         let plurals: Vec<&'static str> = spec.roles.iter().map(|role| role.plural).collect();

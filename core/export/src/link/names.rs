@@ -1,12 +1,15 @@
 //! The query parameter names that a hand-written link may use, and those that are ignored.
 
-use super::query::{ATTACK, general_parameters, is_parameter, known_behaviour, parameters};
+use super::query::{
+    ATTACK, configured, general_parameters, is_parameter, known_behaviour, parameters,
+};
 use super::{find_in, query_of, read_query};
 use crate::values::identifiers::{Confusable, takes_nodes};
 use quorumscope_engine::base::json::{clipped, closest, quoted};
+use quorumscope_engine::base::time::Time;
 use quorumscope_engine::fault::actions;
 use quorumscope_engine::model::spec::Spec;
-use quorumscope_engine::scenario::top_level;
+use quorumscope_engine::scenario::{Scenario, top_level};
 use quorumscope_engine::t;
 
 /// The query parameters that control the page's display. They win over settings with the same
@@ -173,6 +176,50 @@ pub fn warnings(address: &str, spec: &'static Spec) -> Vec<String> {
         warnings.extend(confusable_nodes(&pairs, spec));
         let found = overruled(&pairs, spec, &|| read_query(&pairs).0.clients());
         warnings.extend(found.map(|it| it.1));
+        warnings.extend(
+            unmet(&pairs, &read_query(&pairs).0)
+                .into_iter()
+                .map(|it| it.1),
+        );
+    }
+    warnings
+}
+
+/// Warnings about an `f` or a `loss` that does not describe its run, each with the parameter's index.
+pub(crate) fn unmet(pairs: &[(String, String)], run: &Scenario) -> Vec<(usize, String)> {
+    let given = |name| {
+        pairs
+            .iter()
+            .rposition(|it| parameter(&it.0, run.spec) == Some(name))
+    };
+    let mut warnings = Vec::new();
+    if let Some(at) = given("f")
+        && let Ok(f) = pairs[at].1.parse::<usize>()
+    {
+        if let Err(problem) = configured(run) {
+            let problem = problem.to_string();
+            warnings.push((at, t!("The algorithm is not configured for f = {f}, which is too large to simulate ({problem}).", f, problem)));
+        }
+        let count = run
+            .byzantine_by(run.until)
+            .filter(|it| !run.cast.is_client(*it))
+            .count();
+        if count > f && given(ATTACK).is_none() {
+            warnings.push((at, t!("f is {f}, but with those of its script the run has {count:# traitor|# traitors}.", f, count)));
+        }
+    }
+    let losses = run.script.iter().filter(|it| {
+        it.fault.name == "omit"
+            && it.at == Time::ZERO
+            && it.args.0.keys().all(|name| *name == "per_mille")
+    });
+    if let Some(at) = given("loss")
+        && losses.count() > 1
+    {
+        warnings.push((
+            at,
+            t!("The script already loses messages, and this loss adds to that.").into(),
+        ));
     }
     warnings
 }

@@ -7,12 +7,15 @@ use quorumscope_engine::audit;
 use quorumscope_engine::base::json::object::object;
 use quorumscope_engine::base::json::{self, clipped, quoted, unknown};
 use quorumscope_engine::base::problem::Problem;
+use quorumscope_engine::declarations::overview::byzantine_count;
+use quorumscope_engine::fault::FaultInjection;
 use quorumscope_engine::model::knob::{NodeFilter, Parameter};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::registry::AUDITOR;
-use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::scenario::resize::is_initial_corruption;
 use quorumscope_engine::scenario::top_level::{self, FieldType};
+use quorumscope_engine::scenario::{Scenario, tolerance};
 use quorumscope_engine::{t, text};
 use quorumscope_systems::deferred::loaded_attacks;
 use quorumscope_systems::presets;
@@ -136,10 +139,11 @@ pub(crate) fn is_void(name: &str, given: Given<'_, '_>, document: &Value) -> boo
         || name == "behaviour" && given("f") == Some("0") && !script.any(|it| it["do"] == "corrupt")
 }
 
-/// The scenario under the attack that the parameters name, if they name one.
+/// The scenario under the attack that the parameters name, if any, and configured for their `f`.
 pub(crate) fn attacked(scenario: &Scenario, given: Given<'_, '_>) -> Result<Scenario, Problem> {
     let (spec, Some(name)) = (scenario.spec, given(ATTACK)) else {
-        return Ok(scenario.clone());
+        let raised = given("f").and_then(|_| configured(scenario).ok());
+        return Ok(raised.unwrap_or_else(|| scenario.clone()));
     };
     let refuse = |message: String| Problem::new(ATTACK, message);
     corruptible(scenario).map_err(refuse)?;
@@ -158,6 +162,11 @@ pub(crate) fn attacked(scenario: &Scenario, given: Given<'_, '_>) -> Result<Scen
     let changed = attacks.with_traitors(scenario, count, name);
     Scenario::from_value(&changed.canonical()).map_err(|it| refuse(it.to_string()))?;
     Ok(changed)
+}
+
+/// The scenario, configured for the traitors that it has.
+pub(super) fn configured(scenario: &Scenario) -> Result<Scenario, Problem> {
+    tolerance::raised(scenario, byzantine_count(scenario) as usize)
 }
 
 /// The system's behaviour that a text spells.
@@ -391,8 +400,9 @@ fn loss(document: &mut Value, text: &str) -> Result<(), String> {
     };
     values::numbers::check_comma(text, "")?;
     let per_cent = number(text, "").ok().and_then(|it| it.as_f64());
-    let per_mille = libm::round(per_cent.ok_or_else(refuse)? * 10.0);
-    if !(0.0..=1000.0).contains(&per_mille) {
+    let exact = per_cent.ok_or_else(refuse)? * 10.0;
+    let per_mille = libm::round(exact);
+    if !(0.0..=1000.0).contains(&per_mille) || (exact - per_mille).abs() > 1e-9 {
         return Err(refuse());
     }
     order(document, object!({ "do": "omit", "per_mille": per_mille }));
@@ -424,9 +434,29 @@ fn traitor_count(text: &str, most: usize) -> Result<usize, String> {
     traitors.ok_or_else(refuse)
 }
 
+/// Removes a document's initial traitors, so that `f` gives exactly `count`. If all are among the
+/// first `count` nodes they stay, because published links rely on the numbers of their actions.
+pub(crate) fn make_room(document: &mut Value, count: usize) -> Result<(), String> {
+    let scenario = read(document)?;
+    let is_initial = |it: &FaultInjection| is_initial_corruption(it, &scenario.cast);
+    let is_extra = |it: &FaultInjection| {
+        let mut first = scenario.cast.matching(NodeFilter::Serving).take(count);
+        is_initial(it) && !first.any(|node| it.corrupts(node).is_some())
+    };
+    if scenario.script.iter().any(is_extra)
+        && let Some(script) = document["script"].as_array_mut()
+    {
+        let mut actions = scenario.script.iter();
+        script.retain(|_| !actions.next().is_some_and(is_initial));
+    }
+    Ok(())
+}
+
 fn traitors(document: &mut Value, text: &str) -> Result<(), String> {
     let (nodes, behaviour) = corruptible(&read(document)?)?;
-    for node in &nodes[..traitor_count(text, nodes.len())?] {
+    let count = traitor_count(text, nodes.len())?;
+    make_room(document, count)?;
+    for node in &nodes[..count] {
         order(
             document,
             object!({ "do": "corrupt", "node": node, "behaviour": behaviour }),

@@ -1,4 +1,4 @@
-//! Repeats an action for each node of a list that stands where one node is expected.
+//! Repeats an action for each node of a list or a group that stands where one node is expected.
 
 use super::SourceError;
 use super::tree::{Content, Node};
@@ -6,16 +6,21 @@ use quorumscope_engine::base::json::MAX_TEXT;
 use quorumscope_engine::fault::actions;
 use quorumscope_engine::model::knob::ParameterType;
 use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::scenario::groups::Groups;
 use quorumscope_engine::t;
 
 /// Expands the script of a normalized scenario; returns each action's index in the text.
 pub(super) fn expand(root: &mut Node, spec: &'static Spec) -> Result<Vec<usize>, SourceError> {
+    let Some(groups) = Groups::of(&root.to_value(), spec) else {
+        // The parser reports the invalid size or name before it reads the script.
+        return Ok(Vec::new());
+    };
     let Some(Content::List(script)) = root.get_mut("script").map(|it| &mut it.content) else {
         return Ok(Vec::new());
     };
     let (mut origins, mut budget) = (Vec::new(), MAX_TEXT);
     for (index, action) in std::mem::take(script).into_iter().enumerate() {
-        script.extend(copies(action, spec, &mut budget)?);
+        script.extend(copies(action, spec, &groups, &mut budget)?);
         origins.resize(script.len(), index);
     }
     super::outages::expand(script, &mut origins)?;
@@ -36,9 +41,10 @@ pub(super) fn path_in_text(path: &str, origins: &[usize]) -> Option<String> {
 fn copies(
     mut action: Node,
     spec: &'static Spec,
+    groups: &Groups,
     budget: &mut usize,
 ) -> Result<Vec<Node>, SourceError> {
-    let lists = take_lists(&mut action, spec);
+    let lists = take_lists(&mut action, spec, groups);
     let (at, mut copies) = (action.at, vec![action]);
     for (field, nodes) in &lists {
         for original in std::mem::take(&mut copies) {
@@ -62,7 +68,10 @@ fn copies(
     }
     let is_link = |copy: &Node| {
         let fields = copy.to_value();
-        fields["from"].is_null() || fields["from"] != fields["to"]
+        let ends = [("from", "to"), ("node", "peer")];
+        !ends
+            .iter()
+            .any(|(one, other)| groups.are_same(&fields[one], &fields[other]))
     };
     if copies.len() > 1 && copies.iter().any(is_link) {
         copies.retain(is_link);
@@ -71,7 +80,11 @@ fn copies(
 }
 
 /// Removes and returns the node lists given in action fields that expect a single node.
-fn take_lists(action: &mut Node, spec: &'static Spec) -> Vec<(&'static str, Vec<Node>)> {
+fn take_lists(
+    action: &mut Node,
+    spec: &'static Spec,
+    groups: &Groups,
+) -> Vec<(&'static str, Vec<Node>)> {
     let name = action.get_mut("do").and_then(|it| it.text());
     let fault = actions::of(spec).find(|it| Some(it.name) == name);
     let has_recipients = action.get_mut("recipients").is_some();
@@ -84,6 +97,9 @@ fn take_lists(action: &mut Node, spec: &'static Spec) -> Vec<(&'static str, Vec<
             it.name == entry.key
                 && matches!(it.takes, ParameterType::Node(_) | ParameterType::NodeOrAll)
         });
+        if parameter.is_some() {
+            list_members(&mut entry.value, groups);
+        }
         if let (Some(parameter), Content::List(nodes)) = (parameter, &mut entry.value.content)
             && !nodes.is_empty()
         {
@@ -95,4 +111,25 @@ fn take_lists(action: &mut Node, spec: &'static Spec) -> Vec<(&'static str, Vec<
         }
     }
     lists
+}
+
+/// Replaces a group, alone or in a list, by its members.
+fn list_members(value: &mut Node, groups: &Groups) {
+    let members = |item: &Node| {
+        let names = groups.members(item.text()?)?.into_iter();
+        Some(Vec::from_iter(
+            names.map(|it| Node::of(&it.into(), item.at)),
+        ))
+    };
+    if let Some(all) = members(value) {
+        value.content = Content::List(all);
+    } else if let Content::List(items) = &mut value.content {
+        for item in std::mem::take(items) {
+            // A longer list exceeds the budget anyway, since each copy takes more than ten bytes.
+            let found = (items.len() < MAX_TEXT / 10)
+                .then(|| members(&item))
+                .flatten();
+            items.extend(found.unwrap_or_else(|| vec![item]));
+        }
+    }
 }

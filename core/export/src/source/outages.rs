@@ -4,6 +4,7 @@ use super::SourceError;
 use super::tree::Node;
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::fault::NodeReference;
+use quorumscope_engine::scenario::groups::Groups;
 use quorumscope_engine::t;
 use serde_json::{Value, json};
 
@@ -12,7 +13,13 @@ pub(super) fn expand(script: &mut Vec<Node>, origins: &mut Vec<usize>) -> Result
     let start =
         |action: &Value| (action["do"] == "crash").then(|| action["at_ms"].as_f64().unwrap_or(0.0));
     let actions = Vec::from_iter(script.iter().map(Node::to_value));
-    let starts = Vec::from_iter(actions.iter().filter_map(start));
+    // The members of a group go down and return together, so their order does not matter.
+    let crashes = actions
+        .iter()
+        .zip(origins.iter())
+        .filter_map(|(it, origin)| Some((start(it)?, is_member(it).then_some(*origin))));
+    let mut starts = Vec::from_iter(crashes);
+    starts.dedup_by(|one, other| one.1.is_some() && one.1 == other.1);
     for (index, action) in actions.iter().enumerate().rev() {
         let Some((at, end)) =
             start(action).and_then(|at| Some((at, script[index].take("until_ms")?)))
@@ -29,8 +36,13 @@ pub(super) fn expand(script: &mut Vec<Node>, origins: &mut Vec<usize>) -> Result
             until.ok_or_else(|| refuse(t!("must be later than at_ms, which is {at}", at)))?;
         let mut restart = json!({ "at_ms": until, "do": "restart", "node": action["node"] });
         // By then, a word such as `leader` means another node.
-        if action["node"].as_str().is_some_and(is_reference) {
-            if starts.iter().filter(|it| (at..until).contains(it)).count() > 1 {
+        if is_member(action) || action["node"].as_str().is_some_and(is_reference) {
+            if starts
+                .iter()
+                .filter(|it| (at..until).contains(&it.0))
+                .count()
+                > 1
+            {
                 return Err(refuse(t!("is ambiguous, because another node crashes meanwhile: give this node by its number").into()));
             }
             restart["node"] = NodeReference::Crashed.words()[0].into();
@@ -39,6 +51,10 @@ pub(super) fn expand(script: &mut Vec<Node>, origins: &mut Vec<usize>) -> Result
         origins.insert(index, origin);
     }
     Ok(())
+}
+
+fn is_member(action: &Value) -> bool {
+    action["node"].as_str().is_some_and(Groups::is_follower)
 }
 
 fn is_reference(node: &str) -> bool {

@@ -40,8 +40,28 @@ pub(super) fn resolve(root: &mut Node, is_retry: bool) -> Result<(), SourceError
         return Err(preset.at.with(Problem::new("preset", message)));
     }
     resize(&mut document, root.entries(), is_retry);
+    yield_traitors(&mut document, root.entries());
     let own = std::mem::replace(root, Node::of(&document, preset.at));
     lay(root, own.entries())
+}
+
+/// Lets an `f` among these fields replace a preset's traitors. Later, their actions could not be told
+/// from the author's, which stay.
+fn yield_traitors(preset: &mut Value, fields: &[Entry]) -> Option<()> {
+    let field = |name| {
+        fields
+            .iter()
+            .find(|it| names::parameter(spelling::bare(&it.key), registry::first()) == Some(name))
+    };
+    if field(query::ATTACK).is_some() {
+        return None;
+    }
+    let f = field("f")?;
+    let count = f
+        .value
+        .text()
+        .and_then(|it| spelling::bare(it).parse().ok());
+    query::make_room(preset, count.unwrap_or(0)).ok()
 }
 
 /// Gives a preset the sizes among these fields, as a link does.

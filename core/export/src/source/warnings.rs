@@ -38,7 +38,10 @@ fn scenario_warnings(text: &str) -> Option<Vec<SourceError>> {
     let (positions, pairs): (Vec<_>, Vec<_>) = scalars.unzip();
     let scenario = validated(&mut root).ok()?;
     let overruled = names::overruled(&pairs, scenario.spec, &|| scenario.clients());
-    let mut all = Vec::from_iter(overruled.map(|(at, message)| positions[at].refuse(message)));
+    let found = overruled.into_iter().chain(names::unmet(&pairs, &scenario));
+    let mut all = Vec::from_iter(
+        found.map(|(at, message)| positions[at].refuse(message.trim_end_matches('.'))),
+    );
     if regions::is_padded(&scenario.latency) {
         let message = t!(
             "half of this table is 0, so messages in that direction take no time: write null there to mirror the other half"

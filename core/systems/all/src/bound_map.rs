@@ -184,7 +184,13 @@ impl BoundMap {
     /// The most traitors that `n` servers tolerate in theory.
     #[must_use]
     pub fn tolerated_in_theory(&self, n: u16) -> u16 {
-        let bound = traitor_bound(&with_servers(&self.base, n));
+        let mut scenario = with_servers(&self.base, n);
+        // Theory knows no limit on the size of a run.
+        if let Some(name) = named(scenario.spec.name, Meaning::Tolerance).next() {
+            let any = Some(knob::Value::Number(n.into()));
+            scenario.settings = scenario.spec.with(&scenario.settings, name, any);
+        }
+        let bound = traitor_bound(&scenario);
         bound.and_then(|it| it.threshold).unwrap_or(0) as u16
     }
 

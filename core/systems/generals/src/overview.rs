@@ -8,9 +8,9 @@ pub(super) use attacks::ATTACKS;
 use quorumscope_engine::check::property::Guarantee;
 use quorumscope_engine::declarations::experiment::Experiment;
 use quorumscope_engine::declarations::overview::{Bound, Brief, Overview, Topic, byzantine_count};
-use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::model::knob::Value;
+use quorumscope_engine::scenario::{Scenario, tolerance};
 use quorumscope_engine::{t, text};
-use serde_json::json;
 
 pub(super) const OVERVIEW: Overview = Overview {
     bound: |scenario| Some(bound(scenario)),
@@ -36,8 +36,10 @@ pub(super) const EXPERIMENTS: &[Experiment] = &[
         changed.settings = changed.spec.with(&changed.settings, "m", None);
         Some(ATTACKS.with_count(&changed, (0, 3), &[]))
     }).promises("servers == 3 and holds == (scenario(\"settings.algorithm\") == \"sm\")"),
-    Experiment::rerun(text!("Sign the messages"), |_| {
-        Some(json!({ "settings": { "algorithm": "sm" } }))
+    Experiment::edit(text!("Sign the messages"), |scenario| {
+        let mut signed = scenario.clone();
+        signed.settings = signed.spec.with(&signed.settings, "algorithm", Some(Value::Name("sm")));
+        Some(tolerance::following(scenario, signed))
     }).promises("holds \
             and (rule(name = expose) or count(delivered(lie = true)) < before.count(delivered(lie = true)))"),
     Experiment::edit(text!("Play a Byzantine node"), |scenario| {
@@ -45,13 +47,25 @@ pub(super) const EXPERIMENTS: &[Experiment] = &[
     }).promises("awaited > 0"),
 ];
 
+/// The most traitors, beside these crashes, for which an attack leaves m high enough.
+fn most_configurable(scenario: &Scenario, most: u32, crashes: u32) -> u32 {
+    let plain = tolerance::lowered(scenario);
+    let is_enough = |f: &u32| {
+        let raised = tolerance::raised(&plain, *f as usize);
+        raised.is_ok_and(|it| settings(&it.settings, &it.cast).m >= f + crashes)
+    };
+    (1..=most - crashes).take_while(is_enough).count() as u32
+}
+
 /// The algorithm's bound on traitors, unless a setting voids it.
 fn bound(scenario: &Scenario) -> Bound {
     let settings = settings(&scenario.settings, &scenario.cast);
-    let bound = match settings.algorithm {
-        Algorithm::Sm => Bound::byzantine(scenario, 1, 2),
-        other => Bound::byzantine(scenario, other.generals_per_traitor(), 1),
-    };
+    let (factor, extra) = settings.algorithm.bound();
+    let mut bound = Bound::byzantine(scenario, factor, extra);
+    let most = settings.algorithm.most_traitors(scenario.total_nodes());
+    let crashes = most.saturating_sub(bound.threshold.unwrap_or(most));
+    let reachable = most_configurable(scenario, most, crashes);
+    bound.threshold = Some(reachable);
     let (n, m) = (
         scenario.total_nodes().into(),
         tolerated_by_rounds(&settings),
@@ -64,6 +78,19 @@ fn bound(scenario: &Scenario) -> Bound {
     };
     let says = if !bound.holds {
         return bound;
+    } else if tolerance::raised(scenario, traitors as usize).is_err() {
+        t!(
+            "{traitors:# traitor needs|# traitors need} m = {traitors}, too large to simulate: m stays {f}.",
+            traitors,
+            f
+        )
+    } else if crashes > 0 && traitors + crashes > f {
+        t!(
+            "Configured for f = {f}, but f = {faulty}, counting {crashes:a crash|# crashes}.",
+            f,
+            faulty = traitors + crashes,
+            crashes
+        )
     } else if traitors > f {
         t!(
             "The algorithm is configured for {f:# traitor|# traitors}, not {traitors}.",
@@ -81,7 +108,7 @@ fn bound(scenario: &Scenario) -> Bound {
             "Synchrony fails: a message can take longer than a round of {span}.",
             span = settings.round
         )
-    } else if let Some(most) = bound.threshold.filter(|most| f < *most) {
+    } else if f < most {
         let description = t!(
             "Configured for {f:# traitor|# traitors}; n = {n} allows {most}.",
             f,

@@ -11,7 +11,7 @@ use super::typed_link::Traitors;
 use quorumscope_core::analysis::outcome::slices::Sliced;
 use quorumscope_core::engine::base::problem::Problem;
 use quorumscope_core::engine::base::time::{Span, Time};
-use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::scenario::{Scenario, tolerance};
 
 /// A new value of a main setting.
 #[derive(Clone, Debug)]
@@ -92,6 +92,7 @@ impl Sliders<'_> {
             Move::Loss(per_mille) => setup.loss = *per_mille,
             Move::Other(changed) => {
                 let wanted = changed.clone().with_timeouts_following(before);
+                let wanted = tolerance::following(before, wanted);
                 check(&wanted)?;
                 setup.set_others(&wanted, self.preset)?;
             }

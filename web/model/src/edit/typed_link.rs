@@ -6,7 +6,7 @@
 use crate::edit::setup::{byzantine_nodes, current_behaviour, loss, with_loss, with_traitors};
 use quorumscope_core::analysis::opening::Opening;
 use quorumscope_core::engine::model::spec::Spec;
-use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::scenario::{Scenario, tolerance};
 use quorumscope_core::export::link::{differences, read_query};
 use quorumscope_core::systems::{self, presets};
 
@@ -112,10 +112,11 @@ impl TypedLink {
             return None;
         }
         // What an attack sets up needs no parameter.
-        let is_attack = traitors
-            .as_ref()
-            .is_some_and(|it| it.placement == Placement::Attack);
-        let target = if is_attack { &peaceful } else { run };
+        let target = &match traitors.as_ref().map(|it| it.placement) {
+            Some(Placement::Attack) => peaceful,
+            Some(Placement::FirstNodes) => tolerance::lowered(run),
+            None => run.clone(),
+        };
         // The size comes first, because other settings follow it.
         words.extend(
             differences(&base, target)

@@ -1,7 +1,7 @@
 //! Resolves symbolic nodes in a script action, such as `leader`, to node IDs when it begins.
 
 use crate::fault::NodeArgument::{self, Fixed, Reference};
-use crate::fault::reference::{lists, refers};
+use crate::fault::reference::{follower_index, lists, refers};
 use crate::fault::{FaultInjection, NodeReference};
 use crate::model::knob::{NodeFilter, ParameterType, Value};
 use crate::model::protocol::NodeId;
@@ -83,6 +83,10 @@ impl Run {
 
     /// The nodes that an ID or a reference such as `leader` currently denotes; never empty.
     fn referents(&self, nodes: &dyn Nodes, entry: NodeId) -> Result<Vec<NodeId>, ActionWarning> {
+        if let Some(index) = follower_index(entry) {
+            let all = self.referents(nodes, Reference(NodeReference::Followers).encode())?;
+            return Ok(vec![*all.get(index).ok_or(ActionWarning::NoFollower)?]);
+        }
         let node = match NodeArgument::decode(entry) {
             Fixed(node) => Ok(node),
             Reference(NodeReference::Leader) => self.leader(nodes).ok_or(ActionWarning::NoLeader),

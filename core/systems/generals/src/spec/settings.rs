@@ -10,6 +10,7 @@ use quorumscope_engine::model::knob::{
 };
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::scenario::tolerance;
 use quorumscope_engine::{t, text};
 
 /// The agreement algorithm.
@@ -40,6 +41,20 @@ impl Algorithm {
     #[deprecated = "use `rounds_per_phase`"]
     pub const fn phase(self) -> u32 {
         self.rounds_per_phase()
+    }
+
+    /// The numbers a and b in its bound n ≥ af + b.
+    pub(crate) const fn bound(self) -> (u32, u32) {
+        match self {
+            Self::Sm => (1, 2),
+            _ => (self.generals_per_traitor(), 1),
+        }
+    }
+
+    /// The most traitors that it tolerates with enough rounds.
+    pub(crate) fn most_traitors(self, generals: u16) -> u32 {
+        let (factor, extra) = self.bound();
+        u32::from(generals).saturating_sub(extra) / factor
     }
 
     /// The factor k in the bound n > km, without signatures.
@@ -125,7 +140,7 @@ pub(super) const PARAMETERS: &[Parameter] = &[
             },
             "The number of traitors that the algorithm is configured for. Default: the largest m with n \
                 > 3m (n > 4m for two-round phase king), lowered if it would take thousands of messages, and \
-                at least 1.",
+                at least 1. An attack within the bound raises it to its number of traitors.",
     )
     .titled("Traitors tolerated, m"),
     Parameter::setting(
@@ -252,7 +267,13 @@ pub(crate) fn is_signed(args: &Args) -> bool {
 pub(super) fn effective_value(name: &str, args: &Args, membership: &Membership) -> Option<Value> {
     let settings = read(args, membership);
     match name {
-        "m" => Some(Value::Number(settings.m.into())),
+        "m" => {
+            let most = settings.algorithm.most_traitors(membership.total());
+            // More rounds cannot help beyond the bound, and given rounds are not overruled.
+            let helps = |f: &i64| *f <= i64::from(most) && !args.0.contains_key("rounds");
+            let traitors = args.number(tolerance::TRAITORS).filter(helps);
+            Some(Value::Number(traitors.unwrap_or(0).max(settings.m.into())))
+        }
         "rounds" => Some(Value::Number(
             (settings.rounds / settings.algorithm.rounds_per_phase()).into(),
         )),

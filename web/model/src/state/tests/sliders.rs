@@ -375,3 +375,33 @@ fn every_position_has_a_link_and_a_result_of_the_protocol() {
     }
     assert!(objections.is_empty(), "{objections:#?}");
 }
+
+#[test]
+fn the_generals_m_follows_the_slider_and_stays_out_of_the_link() {
+    for form in ["attack", "behaviour"] {
+        let link = |f| format!("?preset=four-generals-liar&n=11&f={f}&{form}=split");
+        let mut page = Page::open(&link(3));
+        for (f, m) in [(2, None), (3, Some(3))] {
+            slide(&mut page, Move::Traitors(f));
+            assert_eq!(page.state.view.scenario.settings.number("m"), m);
+            assert_eq!(query(&page), link(f));
+        }
+    }
+}
+
+#[test]
+fn the_generals_m_follows_the_algorithm() {
+    let link = "?preset=four-generals-liar&f=2&attack=split";
+    let mut page = Page::open(link);
+    for (algorithm, m, words) in [("sm", Some(2), "&algorithm=sm"), ("om", None, "")] {
+        let mut run = Scenario::clone(&page.state.view.scenario);
+        run.settings = run.spec.with(
+            &run.settings,
+            "algorithm",
+            Some(knob::Value::Name(algorithm)),
+        );
+        slide(&mut page, Move::Other(Box::new(run)));
+        assert_eq!(page.state.view.scenario.settings.number("m"), m);
+        assert_eq!(query(&page), [link, words].concat());
+    }
+}

@@ -1,0 +1,62 @@
+//! The members of a group such as `servers` or `followers`, for readers that repeat an action.
+
+use super::action::ParseContext;
+use super::node::NodeParser;
+use super::{names, read};
+use crate::base::json::Field;
+use crate::fault::reference::{follower_name, indexed_follower};
+use crate::fault::{NodeArgument, NodeReference};
+use crate::model::knob::NodeFilter;
+use crate::model::spec::Spec;
+use serde_json::Value;
+
+/// The groups of one document.
+#[derive(Clone, Copy, Debug)]
+pub struct Groups(ParseContext);
+
+impl Groups {
+    /// Reads only the sizes and names of a document; `None` if they are invalid.
+    #[must_use]
+    pub fn of(document: &Value, spec: &'static Spec) -> Option<Self> {
+        let from = Field::new(document, "").object().ok()?;
+        let membership = names::read(&from, read::membership(&from, spec).ok()?).ok()?;
+        Some(Self(ParseContext { membership, spec }))
+    }
+
+    /// A name for each member; `None` if the text is no group.
+    #[must_use]
+    pub fn members(&self, text: &str) -> Option<Vec<String>> {
+        let nodes = self
+            .parser()
+            .entry(&Field::new(&text.into(), ""), true)
+            .ok()?;
+        if NodeArgument::decode(nodes[0]).reference() == Some(NodeReference::Followers) {
+            // A lone leader still gets one action, which reports that it found no follower.
+            let count = usize::from(self.0.membership.servers().max(2) - 1);
+            return Some((0..count).map(follower_name).collect());
+        }
+        // A bare number could be mistaken for an identifier, and would get a warning.
+        (nodes.len() > 1).then(|| nodes.iter().map(|it| format!("node {}", it.0)).collect())
+    }
+
+    /// Whether a text names one member of `followers`.
+    #[must_use]
+    pub fn is_follower(text: &str) -> bool {
+        indexed_follower(text).is_some()
+    }
+
+    /// Whether two values name the same node, however they spell it.
+    #[must_use]
+    pub fn are_same(&self, one: &Value, other: &Value) -> bool {
+        let node = |it| self.parser().node(&Field::new(it, "")).ok();
+        !one.is_null() && !other.is_null() && node(one).is_some_and(|it| Some(it) == node(other))
+    }
+
+    const fn parser(&self) -> NodeParser<'_> {
+        NodeParser {
+            context: &self.0,
+            among: NodeFilter::Any,
+            references: true,
+        }
+    }
+}

@@ -1,0 +1,97 @@
+//! Configures an algorithm for its traitors, if it must be told how many to tolerate.
+//!
+//! `Spec::meant` gives the default of a setting. Where that default differs once the system is told
+//! the number of traitors, the setting follows them, unless the scenario has a value for it.
+
+use super::Scenario;
+use super::action::ParseContext;
+use super::parameter::{read_value, write_value};
+use super::resize::is_initial_corruption;
+use crate::base::json::Field;
+use crate::base::problem::Problem;
+use crate::model::knob::{Parameter, Value};
+use crate::t;
+
+/// The entry beside the settings that tells `Spec::meant` the number of traitors.
+pub const TRAITORS: &str = "traitor_count";
+
+/// The setting whose default is too low for `count` traitors, and the value that they need.
+fn needed(scenario: &Scenario, count: usize) -> Option<(&'static Parameter, Value)> {
+    let spec = scenario.spec;
+    spec.knobs.iter().find_map(|setting| {
+        let mut args = spec.with(&scenario.settings, setting.name, None);
+        let usual = (spec.meant)(setting.name, &args, &scenario.cast)?;
+        args.0.insert(TRAITORS, Value::Number(count as i64));
+        let value = (spec.meant)(setting.name, &args, &scenario.cast)?;
+        (value != usual).then_some((setting, value))
+    })
+}
+
+/// The scenario, configured for `count` traitors.
+///
+/// # Errors
+/// Says which limit of the system the setting would exceed.
+pub fn raised(scenario: &Scenario, count: usize) -> Result<Scenario, Problem> {
+    let (spec, membership, mut changed) = (scenario.spec, scenario.cast, scenario.clone());
+    if let Some((setting, value)) = needed(scenario, count)
+        && !scenario.settings.0.contains_key(setting.name)
+    {
+        let context = ParseContext { membership, spec };
+        read_value(
+            Field::new(&write_value(&value), setting.name),
+            setting.takes,
+            &context,
+        )?;
+        changed.settings = spec.with(&scenario.settings, setting.name, Some(value));
+        (spec.check)(&changed.settings, &membership)
+            .map_err(|it| Problem::new(it.knob, t(&it.message)))?;
+    }
+    Ok(changed)
+}
+
+/// The scenario without the value that [`raised`] gives it for its initial traitors.
+#[must_use]
+pub fn lowered(scenario: &Scenario) -> Scenario {
+    let (mut changed, mut plans) = (scenario.clone(), Vec::new());
+    for action in &scenario.script {
+        if is_initial_corruption(action, &scenario.cast) {
+            let mut plan = action.unbound().args;
+            plan.0.remove("node");
+            plans.push(plan);
+        }
+    }
+    // Traitors with plans of their own were written by hand, and so was the setting.
+    if !plans.is_empty()
+        && plans.iter().all(|it| *it == plans[0])
+        && let Some((setting, value)) = needed(scenario, plans.len())
+        && scenario.settings.0.get(setting.name) == Some(&value)
+    {
+        changed.settings = scenario.spec.with(&scenario.settings, setting.name, None);
+    }
+    changed
+}
+
+/// A scenario after an edit of another setting, such as its algorithm: if it was configured for its
+/// traitors before, it is so again.
+#[must_use]
+pub fn following(before: &Scenario, edited: Scenario) -> Scenario {
+    let count = before
+        .script
+        .iter()
+        .filter(|it| is_initial_corruption(it, &before.cast))
+        .count();
+    let plain = lowered(before);
+    if raised(&plain, count).is_ok_and(|it| it.settings != before.settings) {
+        return edited;
+    }
+    let mut changed = edited.clone();
+    for (name, value) in &before.settings.0 {
+        if !plain.settings.0.contains_key(name) {
+            if edited.settings.0.get(name) != Some(value) {
+                return edited;
+            }
+            changed.settings = changed.spec.with(&changed.settings, name, None);
+        }
+    }
+    raised(&changed, count).unwrap_or(changed)
+}
