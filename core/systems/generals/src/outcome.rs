@@ -4,7 +4,7 @@ mod count;
 
 use crate::order::Order;
 use crate::path::Path;
-use crate::spec::Algorithm;
+use crate::spec::{Algorithm, Tie};
 use crate::{AlgorithmState, General};
 use count::{Count, Counts};
 use quorumscope_engine::check::property::{Property, Witness};
@@ -35,15 +35,19 @@ fn generals(world: &dyn World) -> &[General] {
     world.node_states().unwrap_or_default()
 }
 
+/// How many decisions a general makes in a whole run.
+fn decisions_due(world: &dyn World, general: &General) -> usize {
+    match general.state {
+        _ if general.context.settings.each => world.nodes() - 1,
+        AlgorithmState::King(_) => 1,
+        _ => usize::from(!general.is_commander()),
+    }
+}
+
 /// The loyal generals who take part and have a decision left to make.
 fn waiting(world: &dyn World) -> Vec<NodeId> {
     let is_undecided = |general: &&General| {
-        let due = match general.state {
-            _ if general.context.settings.each => world.nodes() - 1,
-            AlgorithmState::King(_) => 1,
-            _ => usize::from(!general.is_commander()),
-        };
-        general.round > 0 && general.decisions.len() < due
+        general.round > 0 && general.decisions.len() < decisions_due(world, general)
     };
     let undecided = generals(world).iter().filter(is_undecided);
     let undecided = undecided.map(|general| general.context.id());
@@ -51,6 +55,11 @@ fn waiting(world: &dyn World) -> Vec<NodeId> {
 }
 
 fn achieved(world: &dyn World) -> String {
+    let has_stake =
+        |it: &General| world.node_status(it.context.id()).honest && decisions_due(world, it) > 0;
+    if !generals(world).iter().any(has_stake) {
+        return t!("No lieutenant is loyal, so nobody is left to mislead.").into();
+    }
     let loyal = generals(world)
         .iter()
         .filter(|it| world.node_status(it.context.id()).honest);
@@ -129,6 +138,8 @@ fn why_they_agree(
     let is_within_bound =
         (crate::overview::OVERVIEW.bound)(world.scenario()).is_none_or(|it| it.holds);
     let has_tie = counts.all.iter().any(|it| it.is_tied);
+    let all_take_default = generals(world)[0].context.settings.tie == Tie::Retreat
+        && counts.all.iter().all(|it| it.is_tied);
     let is_unanimous = |count: &Count| count.votes.iter().all(|it| it.1 == count.decision);
     let is_uncontested = counts.all.iter().all(is_unanimous);
     let are_alike = shown.iter().all(|it| it.totals() == shown[0].totals());
@@ -145,6 +156,10 @@ fn why_they_agree(
         Algorithm::Om if is_commander_loyal => t!(
             "The loyal lieutenants relay the commander's true order, and outvote what is false or missing."
         ),
+        Algorithm::Om if all_take_default => {
+            t!("No order has a majority for any loyal lieutenant, so all take the default.")
+        }
+        Algorithm::Om if has_tie && are_alike => "",
         Algorithm::Om if are_alike => t!(
             "The lieutenants tell each other what the commander told them, so they count the same votes and find the same majority."
         ),

@@ -13,6 +13,8 @@ use quorumscope_engine::t;
 /// The names of the orders.
 const ORDERS: &[&str] = &["ATTACK", "RETREAT", "HOLD"];
 
+const RESTARTED: &str = "A general who restarts takes no further part, so he counts as faulty.";
+
 /// All properties, in the order in which reports list them.
 pub(super) const ALL: &[&Property] = &[&agreement::IC1, &validity::IC2, &unanimity::UNANIMITY];
 
@@ -32,7 +34,12 @@ fn traitors(assumptions: &FaultAssumptions) -> Result<(Setup, u32), Guarantee> {
 }
 
 /// Withdraws the guarantee after a fault that the model lacks. Too many traitors are named before it.
-fn untolerated_fault(assumptions: &FaultAssumptions) -> Option<Guarantee> {
+///
+/// A general who restarts takes no further part, so `given` is asked again as if he had stayed down.
+fn untolerated_fault(
+    assumptions: &FaultAssumptions,
+    given: fn(&FaultAssumptions) -> Guarantee,
+) -> Option<Guarantee> {
     if assumptions.adrift > 0 {
         let why = "The algorithm assumes synchronized clocks: with clock drift or skew, a message can miss \
             its round.";
@@ -47,9 +54,15 @@ fn untolerated_fault(assumptions: &FaultAssumptions) -> Option<Guarantee> {
         && assumptions.may_have(FaultEffect::Restart)
         && !on_links.iter().any(|it| assumptions.may_have(*it))
     {
-        let why = "The algorithm assumes that a loyal general takes part in every round, but one who \
-            restarts has missed messages.";
-        return Some(Guarantee::NotNow(t(why).into()));
+        let mut stopped = assumptions.clone();
+        stopped.gone += assumptions
+            .ever_crashed()
+            .saturating_sub(assumptions.down_among(|_| true));
+        stopped.disturbed = false;
+        if given(&stopped).is_guaranteed() {
+            return None;
+        }
+        return Some(Guarantee::NotNow(t(RESTARTED).into()));
     }
     if assumptions.disturbed {
         let why = "The algorithm assumes reliable links: a lost or late message is indistinguishable from a \

@@ -21,3 +21,22 @@ fn a_withdrawn_guarantee_names_the_assumption_that_matters() {
         }
     }
 }
+
+#[test]
+fn a_restart_within_the_bound_keeps_agreement_guaranteed() {
+    for algorithm in ["om", "sm", "king3", "king2"] {
+        for (node, at_ms) in [(0, 0), (0, 58), (1, 0), (1, 58), (1, 150)] {
+            let script = json!([{"do": "corrupt", "node": 3, "behaviour": "split"},
+                {"at_ms": at_ms, "do": "restart", "node": node}]);
+            let report = report_on(&json!({"protocol": "generals", "nodes": 9,
+                "settings": {"algorithm": algorithm}, "script": script}));
+            for property in 0..=node {
+                let found = &report["properties"][property];
+                assert!(
+                    found["guaranteed"] == true && found["holds"] == true,
+                    "{algorithm} {script}: {found}"
+                );
+            }
+        }
+    }
+}

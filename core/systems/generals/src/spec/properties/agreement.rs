@@ -42,7 +42,7 @@ fn given(assumptions: &FaultAssumptions) -> Guarantee {
         Algorithm::Sm => too_few_rounds(traitors, m),
         _ => phase_king_bound(&settings, n, traitors).or_else(|| too_few_rounds(traitors, m)),
     };
-    why.or_else(|| untolerated_fault(assumptions))
+    why.or_else(|| untolerated_fault(assumptions, given))
         .unwrap_or(Guarantee::Promised)
 }
 

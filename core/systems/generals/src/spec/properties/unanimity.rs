@@ -31,6 +31,6 @@ fn given(assumptions: &FaultAssumptions) -> Guarantee {
     }
     let n = u32::from(assumptions.cast.total());
     phase_king_bound(&settings, n, traitors)
-        .or_else(|| untolerated_fault(assumptions))
+        .or_else(|| untolerated_fault(assumptions, given))
         .unwrap_or(Guarantee::Promised)
 }

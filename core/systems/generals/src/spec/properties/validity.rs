@@ -5,7 +5,7 @@ use super::{phase_king_bound, tolerated_by_rounds, too_few_generals, traitors, u
 use crate::Setup;
 use crate::order::Order;
 use crate::path::Path;
-use quorumscope_engine::check::assumptions::FaultAssumptions;
+use quorumscope_engine::check::assumptions::{FaultAssumptions, FaultEffect};
 use quorumscope_engine::check::property::{
     CheckContext, Checker, ClaimFilter, EnvironmentChange, Evaluation, EvaluationContext,
     Guarantee, Property, Witness,
@@ -48,8 +48,16 @@ fn given(assumptions: &FaultAssumptions) -> Guarantee {
         }
         _ => phase_king_bound(&settings, n, traitors),
     };
-    why.or_else(|| untolerated_fault(assumptions))
+    why.or_else(|| untolerated_fault(assumptions, given))
+        .or_else(|| restarted_commander(assumptions, &settings))
         .unwrap_or(Guarantee::Promised)
+}
+
+/// A commander who restarts at once is never seen to be down, yet he may not have sent his order.
+fn restarted_commander(assumptions: &FaultAssumptions, settings: &Setup) -> Option<Guarantee> {
+    let has_stopped = assumptions.may_have_crashed(|it| settings.each || it.0 == 0);
+    (has_stopped && assumptions.may_have(FaultEffect::Restart))
+        .then(|| Guarantee::NotNow(t(super::RESTARTED).into()))
 }
 
 #[derive(Clone, Debug)]
