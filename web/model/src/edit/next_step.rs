@@ -59,7 +59,12 @@ impl NextStep {
         }
     }
 
-    async fn keeps_promise(&self, original: &Scenario, trials: &Trials) -> bool {
+    async fn keeps_promise(
+        &self,
+        original: &Scenario,
+        needs_faults: bool,
+        trials: &Trials,
+    ) -> bool {
         use OutcomeKind::{NoQuorum, NotAttacked, Recovered, Stuck};
         if *self.scenario == original.unannotated() || check(&self.scenario).is_err() {
             return false;
@@ -70,7 +75,7 @@ impl NextStep {
         let kind = kind_within(&*world, trials).await;
         let is_kept = match self.promise {
             Promise::Finishes => !is_unfinished(&*world),
-            Promise::Cures => kind >= Recovered,
+            Promise::Cures => kind >= Recovered && !(needs_faults && kind == NotAttacked),
             Promise::Survives => kind > NoQuorum && !matches!(kind, Stuck | NotAttacked),
             Promise::Harms => kind <= NoQuorum,
             Promise::Acts => kind != NotAttacked,
@@ -107,9 +112,11 @@ pub async fn next_step(scenario: &Scenario, outcome: &Outcome) -> Option<NextSte
         OutcomeKind::Unguaranteed => &[restore_rule, show_attack, more_servers],
         _ => &[add_traitor],
     };
+    // With longer timeouts, a fault of the leader can come before the first election, and miss.
+    let needs_faults = has_faulty_cause && outcome.kind() == OutcomeKind::TimeoutTooShort;
     let trials = Trials::default();
     for step in sources.iter().flat_map(|source| source(scenario)) {
-        if step.keeps_promise(scenario, &trials).await {
+        if step.keeps_promise(scenario, needs_faults, &trials).await {
             return Some(step);
         }
     }
@@ -120,7 +127,7 @@ pub async fn next_step(scenario: &Scenario, outcome: &Outcome) -> Option<NextSte
     for experiment in fitting(scenario).into_iter().filter(|_| went_well) {
         if let Some(changed) = with_experiment(scenario, experiment).await {
             let step = NextStep::new(t(experiment.title), &changed, Promise::Acts);
-            if step.keeps_promise(scenario, &trials).await {
+            if step.keeps_promise(scenario, needs_faults, &trials).await {
                 return Some(step);
             }
         }
