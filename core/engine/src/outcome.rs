@@ -63,7 +63,7 @@ pub enum OutcomeKind {
     Recovered,
     /// There are faults, but none had an effect on the work.
     NotAttacked,
-    /// No property is violated, but theory does not guarantee that, or none could be checked.
+    /// No property is violated, but theory does not guarantee that, or a check was not possible.
     Unguaranteed,
     /// Faults acted, and a rule or a quorum stopped them.
     Tolerated,
@@ -156,7 +156,7 @@ impl Outcome {
         self.is_confirmed
     }
 
-    /// False if no property was checked.
+    /// False if no property was checked, or not the one that the run is about.
     #[doc(hidden)]
     #[must_use]
     pub const fn is_checked(&self) -> bool {

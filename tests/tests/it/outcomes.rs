@@ -1,6 +1,7 @@
 //! The outcome of a run: its kind, and its reason against the trace.
 
 mod causes;
+mod evidence;
 mod oracle;
 mod replays;
 mod twins;
@@ -164,7 +165,12 @@ fn pbft_has_each_kind_with_its_reason() {
             "not-attacked",
             "Replica 3 is Byzantine",
         ),
-        (silent(6, 4..6), "unguaranteed", "may share only 2"),
+        (silent(6, 4..6), "tolerated", "5 of 5"),
+        (
+            attacked("pbft", 6, 2, "replay"),
+            "unguaranteed",
+            "may share only 2",
+        ),
         (
             attacked("pbft", 4, 1, "two-faced"),
             "tolerated",

@@ -4,6 +4,7 @@ pub(super) mod bottleneck;
 pub(super) mod causes;
 pub(super) mod diagnosis;
 pub(super) mod factors;
+mod patience;
 pub mod reaction;
 pub(super) mod sequel;
 
@@ -14,12 +15,13 @@ use super::trials::Trials;
 use super::{OutcomeKind, explainer};
 use crate::analysis::operations::Operations;
 use crate::analysis::requests::Requests;
-use crate::base::time::Time;
+use crate::base::time::{Span, Time};
 use crate::check::property::{Property, Witness};
 use crate::world::World;
 use bottleneck::Bottleneck;
 use causes::{Contrast, Inquiry};
 use diagnosis::Finding;
+use std::cell::OnceCell;
 
 /// All that a reason may state.
 pub(crate) struct Evidence {
@@ -44,6 +46,8 @@ pub(crate) struct Seen {
     pub(super) reaction: Option<reaction::Reaction>,
     /// What the slowest request waited for.
     pub(super) wait: Option<Wait>,
+    /// A round trip, and the name of the timeout that is shorter.
+    pub(super) short_timeout: Option<(Span, &'static str)>,
     pub(super) bottleneck: Option<Bottleneck>,
     /// After a violation, the requests of the whole run.
     pub(super) aftermath: Option<Requests>,
@@ -64,6 +68,7 @@ impl Evidence {
             scenario,
             run: &run,
             finding: &finding,
+            broken: OnceCell::new(),
             explainer,
             trials: if finding.kind().is_failure() {
                 trials
@@ -105,7 +110,7 @@ impl Evidence {
         }
         if !explainer.is_consensus && run.requests.asked > 0 {
             let whole = Trials::of_one_run().run(scenario).await;
-            seen.aftermath = whole.map(|it| work::requests(&*it));
+            seen.aftermath = whole.map(|it| work::issued(&*it));
         }
         Self::new(
             world,
@@ -143,6 +148,7 @@ impl Evidence {
         } else if !kind.is_failure() && run.acted().count() > 0 && !scenario.spec.is_programmable()
         {
             seen.reaction = reaction::to(world, &factors::actions(&run.faults), Time::ZERO).await;
+            seen.reaction.take_if(|it| it.is_attack);
         }
         let mut all = Self::new(world, run, finding, seen, &trials).await;
         if let (Some(slowest), [_, ..]) = (all.run.requests.slowest, &all.contrasts[..])
@@ -151,6 +157,12 @@ impl Evidence {
             && all.seen.reaction.is_none()
         {
             all.seen.wait = wait::longest(world, slowest).await;
+        }
+        if explainer.timeouts.is_empty()
+            && matches!(kind, OutcomeKind::RequestsFailed | OutcomeKind::Stuck)
+        {
+            all.seen.short_timeout =
+                patience::short_timeout(world, explainer, &all.contrasts).await;
         }
         all
     }

@@ -11,7 +11,8 @@ use super::trials::Trials;
 use crate::analysis::requests::Requests;
 use crate::base::time::Time;
 use crate::check::assumptions::FaultAssumptions;
-use crate::check::property::{Property, PropertyStatus};
+use crate::check::common_properties::PROGRESS;
+use crate::check::property::{Guarantee, Property, PropertyStatus};
 use crate::declarations::overview::Bound;
 use crate::fault::{Family, FaultInjection};
 use crate::model::protocol::NodeId;
@@ -30,6 +31,7 @@ pub(crate) struct Record {
     /// The result, in a sentence of its system.
     pub(super) achieved: String,
     pub(super) requests: Requests,
+    pub(super) issued: Requests,
     pub(super) is_unfinished: bool,
     /// The correct, running nodes that wait for work to finish.
     pub(super) waiting: Vec<NodeId>,
@@ -85,6 +87,7 @@ impl Record {
             end: world.now(),
             achieved: (explainer.achieved)(world),
             requests: work::requests(world),
+            issued: work::issued(world),
             is_unfinished: work::is_unfinished(world, explainer),
             properties: world.properties().to_vec(),
             assumptions: FaultAssumptions::of(world),
@@ -111,6 +114,35 @@ impl Record {
     /// The faults that had an effect.
     pub(super) fn acted(&self) -> impl Iterator<Item = &Fault> {
         self.faults.iter().filter(|it| it.has_acted)
+    }
+
+    /// Whether a fault acted and its counterpart in a replay did not. The replay has the same script.
+    pub(super) fn loses_in(&self, replay: &Self, matters: impl Fn(&Fault) -> bool) -> bool {
+        let acts = |index| replay.acted().any(|it| it.indices.contains(&index));
+        self.acted().any(|it| matters(it) && !acts(it.indices[0]))
+    }
+
+    /// How many faults had a target such as `leader` that named nobody.
+    pub(super) fn untargeted(&self) -> usize {
+        self.faults
+            .iter()
+            .filter(|it| !it.action.is_resolved())
+            .count()
+    }
+
+    /// The violated properties, apart from `progress` and those that a system gives up by design,
+    /// as a cache does with fresh reads.
+    pub(super) fn broken(&self, explainer: &Explainer) -> Vec<&'static str> {
+        let violated = self.properties.iter().filter(|it| !it.holds());
+        let counts = |it: &&Property| {
+            let is_given_up = matches!(self.assumptions.guarantee(it), Guarantee::Never(_));
+            it.name != PROGRESS.name && (explainer.is_consensus || !is_given_up)
+        };
+        violated
+            .map(|it| it.promise)
+            .filter(counts)
+            .map(|it| it.name)
+            .collect()
     }
 
     /// Whether work waits at the end, and too few correct voters answer.

@@ -42,7 +42,12 @@ pub(super) fn outcome(evidence: &Evidence) -> Outcome {
     });
     rest.retain(|it| !it.is_empty());
     reason.cause = rest.join(" ");
-    let causes = evidence.contrasts.iter().filter(|_| kind.is_failure());
+    // What only adds to the wait is no cause of an outage.
+    let has_cure = kind == OutcomeKind::Recovered && evidence.contrasts.iter().any(|it| it.is_cure);
+    let causes = evidence
+        .contrasts
+        .iter()
+        .filter(|it| kind.is_failure() && (it.is_cure || !has_cure));
     let mut causes = Vec::from_iter(causes.flat_map(|it| it.removed.clone()));
     // A restart with an intact disk ends a stall, and is no cause of it.
     for fault in run
@@ -58,7 +63,7 @@ pub(super) fn outcome(evidence: &Evidence) -> Outcome {
         kind,
         title: match finding {
             Finding::Violated(..) if !evidence.explainer.is_consensus => text!("Property violated"),
-            Finding::Unchecked => text!("Not checked"),
+            Finding::Unchecked(_) => text!("Not checked"),
             _ => kind.title(),
         },
         brief: joined(&[&reason.fact, rest.first().map_or("", |it| it)]),
@@ -67,7 +72,7 @@ pub(super) fn outcome(evidence: &Evidence) -> Outcome {
         remedy: remedy.map_or(Vec::new(), |it| {
             [&it.removed[..], &factors::idle(run, finding)].concat()
         }),
-        is_checked: !matches!(finding, Finding::Unchecked),
+        is_checked: !matches!(finding, Finding::Unchecked(_)),
         is_confirmed: evidence.is_confirmed,
         bottleneck,
     }

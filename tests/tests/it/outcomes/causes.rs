@@ -35,7 +35,7 @@ fn traitor(node: u16, behaviour: &str) -> Value {
 }
 
 #[test]
-fn a_crash_counts_towards_f_and_an_omission_is_an_effect() {
+fn a_crash_can_cost_the_quorum_and_an_omission_is_an_effect() {
     let document = json!({ "script": [traitor(3, "two-faced"), crash(1, 0)] });
     assert_outcome(
         &document,

@@ -1,19 +1,25 @@
 //! Decides which kind of outcome a run without a violation has.
 
+use super::causes::exceeds;
+use super::factors::{actions, without};
+use super::patience::are_timeouts_to_blame;
 use super::sequel::{Sequel, sequel};
 use crate::analysis::no_effect;
-use crate::base::time::Time;
+use crate::analysis::verdict::verdicts;
+use crate::base::time::{Span, Time};
 use crate::check::assumptions::FaultAssumptions;
+use crate::check::common_properties::PROGRESS;
 use crate::check::property::Property;
 use crate::fault::Family;
+use crate::model::programmable;
+use crate::network::latency::Latency;
 use crate::outcome::OutcomeKind;
 use crate::outcome::explainer::Explainer;
-use crate::outcome::measure::leaders::{self, Leaders};
 use crate::outcome::measure::{Record, work};
-use crate::outcome::timeouts::{fitting_factor, headroom, scaled};
-use crate::outcome::trials::{Trials, longer};
+use crate::outcome::trials::Trials;
 use crate::scenario::Scenario;
-use crate::world::World;
+use crate::trace::event_log::RequestRecord;
+use crate::world::{World, issued_requests};
 
 /// A kind of outcome, with what the record of its run does not hold.
 pub(crate) enum Finding {
@@ -30,8 +36,8 @@ pub(crate) enum Finding {
     TooLate,
     /// The property that theory does not guarantee; without one, the bound is exceeded.
     Unguaranteed(Option<&'static Property>),
-    /// Faults acted, and nothing shows that they were tolerated.
-    Unchecked,
+    /// Nothing shows that the run went well: the property that would, and why it went unchecked.
+    Unchecked(Option<(&'static Property, String)>),
     Tolerated,
     Normal,
 }
@@ -47,7 +53,7 @@ impl Finding {
             Self::RequestsFailed => OutcomeKind::RequestsFailed,
             Self::Recovered => OutcomeKind::Recovered,
             Self::NotAttacked(..) | Self::TooLate => OutcomeKind::NotAttacked,
-            Self::Unguaranteed(_) | Self::Unchecked => OutcomeKind::Unguaranteed,
+            Self::Unguaranteed(_) | Self::Unchecked(_) => OutcomeKind::Unguaranteed,
             Self::Tolerated => OutcomeKind::Tolerated,
             Self::Normal => OutcomeKind::Normal,
         }
@@ -70,11 +76,16 @@ pub(crate) async fn diagnose(
         return (run, Finding::NoQuorum(sequel));
     }
     run.add_history(world, explainer, trials).await;
+    if let Some(outage) = &run.voters.outage
+        && sequel.is_none()
+        && run.requests.asked > 0
+        && is_unfelt(world, &run, outage.to).await
+    {
+        run.voters.outage = None;
+    }
     // Longer timeouts would also outlast an outage.
     let has_recovered = sequel.is_none() && run.voters.outage.is_some();
-    if !has_recovered
-        && are_timeouts_to_blame(world, explainer, (&run.leaders, sequel), trials).await
-    {
+    if !has_recovered && are_timeouts_to_blame(world, explainer, (&run, sequel), trials).await {
         return (run, Finding::TimeoutTooShort);
     }
     let finding = match sequel {
@@ -82,49 +93,62 @@ pub(crate) async fn diagnose(
         _ if run.requests.failed > 0 => Finding::RequestsFailed,
         Some(it) => Finding::OutOfTime(it),
         None if has_recovered => Finding::Recovered,
-        None => finished(world, explainer, &run, trials).await,
+        None => match finished(world, explainer, &run, trials).await {
+            good @ (Finding::Tolerated | Finding::Normal) if !explainer.is_consensus => {
+                unchecked(world, &run).await.unwrap_or(good)
+            }
+            other => other,
+        },
     };
     (run, finding)
 }
 
-/// Whether longer timeouts prevent the replacement of correct leaders, or let the run finish.
-async fn are_timeouts_to_blame(
-    world: &dyn World,
-    explainer: &Explainer,
-    (leaders, sequel): (&Leaders, Option<Sequel>),
-    trials: &Trials,
-) -> bool {
-    let (scenario, timeouts) = (world.scenario(), explainer.timeouts);
-    let is_tight = headroom(scenario, timeouts).is_some_and(|it| it < 1000);
-    let fitting = fitting_factor(scenario, timeouts);
-    match sequel {
-        _ if timeouts.is_empty() => return false,
-        _ if leaders.needless > 0 => {}
-        Some(Sequel::Stalls(_) | Sequel::Advances(_)) => {}
-        Some(_) if is_tight => {
-            let trial = trials.run(&scaled(scenario, timeouts, fitting)).await;
-            return trial.is_some_and(|it| !work::is_unfinished(&*it, explainer));
-        }
-        _ => return false,
-    }
-    // If the latency alone is no reason, one trial might be spared by chance.
-    let factors: &[u64] = if is_tight { &[2] } else { &[4, 16] };
-    for factor in factors {
-        let patient = longer(
-            &scaled(scenario, timeouts, fitting * factor),
-            fitting * factor,
-        );
-        let Some(trial) = trials.run(&patient).await else {
-            return false;
+/// The run without its faults.
+async fn calm(world: &dyn World, run: &Record) -> Option<Box<dyn World>> {
+    let mut scenario = without(world.scenario(), &actions(&run.faults))?;
+    scenario.script.retain(|it| it.fault.name != "heal");
+    Trials::of(world).run(&scenario).await
+}
+
+/// Whether each request that was open at an instant took no longer than it does without faults.
+async fn is_unfelt(world: &dyn World, run: &Record, at: Time) -> bool {
+    let Some(calm) = calm(world, run).await else {
+        return false;
+    };
+    let latency = |it: &RequestRecord| Some(it.answered?.0.since(it.at).0);
+    let mut open = issued_requests(world)
+        .filter(|it| it.at <= at && it.answered.is_none_or(|end| end.0 >= at));
+    open.all(|request| {
+        let mut usual = calm.event_log().asked[request.op.client.index()].iter();
+        let usual = usual.find(|it| it.op.number == request.op.number);
+        latency(request)
+            .zip(usual.and_then(latency))
+            .is_some_and(|(own, usual)| !exceeds(own, usual))
+    })
+}
+
+/// The finding if no responses show that the work was done, and the property that would show it went
+/// unchecked: one of a program's workload, or one of the final state that is checked without faults.
+async fn unchecked(world: &dyn World, run: &Record) -> Option<Finding> {
+    let own = run.properties.iter().take(run.setup.spec.promises.len());
+    let mut open = own.enumerate().filter(|(_, it)| {
+        run.requests.asked == 0 && !it.judged && it.promise.name != PROGRESS.name
+    });
+    let (index, status) = if run.setup.spec.is_programmable() {
+        // A high latency prevents a check, but the workload still asks for it.
+        let prompt = Scenario {
+            latency: Latency::Constant(Span::ZERO),
+            ..run.setup.clone()
         };
-        let needless = leaders::history(&*trial, explainer, trials).await.needless;
-        let has_fewer = needless == 0 || is_tight && 2 * needless < leaders.needless;
-        let must_finish = leaders.needless == 0 || sequel.is_some_and(Sequel::is_stuck);
-        if !has_fewer || must_finish && work::is_unfinished(&*trial, explainer) {
-            return false;
-        }
-    }
-    !trials.is_exceeded()
+        open.find(|it| programmable::applies(&prompt, it.1.promise))?
+    } else {
+        let mut open = open.filter(|it| it.1.promise.is_state_based()).peekable();
+        open.peek().and(run.acted().next())?;
+        let calm = calm(world, run).await?;
+        open.find(|it| calm.properties()[it.0].judged)?
+    };
+    let why = verdicts(world)[index].status.reason()?.into();
+    Some(Finding::Unchecked(Some((status.promise, why))))
 }
 
 /// The finding for a run that has done its work without trouble.
@@ -157,9 +181,10 @@ async fn finished(
         return Finding::TooLate;
     }
     let has_evidence = run.requests.answered > 0 || run.properties.iter().any(|it| it.judged);
-    unguaranteed(run, explainer, true).unwrap_or(match has_evidence && !run.voters.is_partial {
-        true => Finding::Tolerated,
-        false => Finding::Unchecked,
+    unguaranteed(run, explainer, true).unwrap_or(if has_evidence && !run.voters.is_partial {
+        Finding::Tolerated
+    } else {
+        Finding::Unchecked(None)
     })
 }
 

@@ -1,6 +1,7 @@
 //! The inputs of a scenario that can be the cause of an outcome, and the scenario without them.
 
 use super::diagnosis::Finding;
+use crate::base::time::Span;
 use crate::fault::FaultInjection;
 use crate::model::removable;
 use crate::model::workload::{CONCURRENCY, RATE, REQUEST_BYTES};
@@ -51,6 +52,11 @@ pub(crate) fn actions<'a>(faults: impl IntoIterator<Item = &'a Fault>) -> Factor
     indices.map(|it| Cause::Action(*it)).collect()
 }
 
+/// Whether a fault is one of these causes.
+pub(crate) fn is_among(fault: &Fault, causes: &[Cause]) -> bool {
+    causes.contains(&Cause::Action(fault.indices[0]))
+}
+
 /// The faults that had no effect. A traitor counts towards f all the same, and at a violation, a
 /// fault may still be to act.
 pub(crate) fn idle(run: &Record, finding: &Finding) -> Factor {
@@ -85,7 +91,7 @@ pub(crate) fn faults(run: &Record) -> Vec<Factor> {
 
 /// The settings that differ from their defaults. If the failure `needs_faults`, they are only those
 /// that decide how many faults are tolerated. Of the workload only the load counts: the rest is the task.
-pub(crate) fn settings(run: &Record, needs_faults: bool) -> Vec<Factor> {
+pub(crate) fn settings(run: &Record, finding: &Finding, needs_faults: bool) -> Vec<Factor> {
     let (setup, document) = (&run.setup, run.setup.canonical());
     let fields = top_level::ALL.iter().filter(|it| {
         it.purpose == Purpose::SetUp
@@ -110,9 +116,27 @@ pub(crate) fn settings(run: &Record, needs_faults: bool) -> Vec<Factor> {
         {
             false
         }
+        // A timeout is short only in relation to the latency.
+        _ if path == "latency" && matches!(finding, Finding::TimeoutTooShort) => true,
         _ => !needs_faults || path == "quorum",
     });
     Vec::from_iter(paths.into_iter().map(|it| vec![Cause::Setting(it)]))
+}
+
+/// The scenario in which these actions never begin, if dropping them would renumber a random fault.
+/// Its draws depend on its index, so it would then strike other messages.
+pub(crate) fn postponed(scenario: &Scenario, causes: &[Cause]) -> Option<Scenario> {
+    let (mut changed, mut has_gap, mut is_redrawn) = (scenario.unannotated(), false, false);
+    for (index, action) in changed.script.iter_mut().enumerate() {
+        action.unbind();
+        if causes.contains(&Cause::Action(index)) {
+            (action.at, action.until, has_gap) = (scenario.until + Span(1), None, true);
+        } else {
+            let is_random = action.args.number("per_mille").is_some_and(|it| it < 1000);
+            is_redrawn |= has_gap && (is_random || action.fault.name == "wear");
+        }
+    }
+    is_redrawn.then_some(changed)
 }
 
 /// The index of the role whose size a path sets.

@@ -17,6 +17,8 @@ const QUIET_DELAYS: u64 = 4;
 pub(crate) struct Reaction {
     pub(crate) from: Time,
     pub(crate) to: Time,
+    /// Whether the first rule is a traitor's, and so part of the attack.
+    pub(crate) is_attack: bool,
     /// The first rule, in its own sentence.
     pub(crate) says: String,
 }
@@ -50,6 +52,7 @@ pub(crate) async fn to(world: &dyn World, faults: &[Cause], since: Time) -> Opti
                 found = Some(Reaction {
                     from: now,
                     to: now,
+                    is_attack: !past.node_status(node).honest,
                     says,
                 });
             }

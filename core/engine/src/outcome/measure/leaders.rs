@@ -1,8 +1,9 @@
 //! The history of a run's leaders: who was replaced, and whether a fault explains it.
 
+use super::voters::roll_for;
 use crate::analysis::voters::roll;
 use crate::base::time::Time;
-use crate::model::protocol::NodeId;
+use crate::model::protocol::{Claim, NodeId};
 use crate::outcome::explainer::{Explainer, Leadership, is_working};
 use crate::outcome::replay::{replay, until};
 use crate::outcome::trials::Trials;
@@ -59,6 +60,15 @@ struct Reader<'a> {
     suspicions: Vec<(u32, Suspicion)>,
     /// The failed leader that has no working successor yet.
     failed: Option<NodeId>,
+    /// When the current leader came back from a crash or an isolation, unless it has served a request
+    /// since; [`Time::NEVER`] while it is away.
+    returned: Option<Time>,
+    /// The latest round that a node has asked for because it was cut off from the leader.
+    stray_round: u32,
+    /// For each node, until when it was last cut off from the leader; [`Time::NEVER`] while it is.
+    cut_off: Vec<Time>,
+    /// Whether such a round has made the current leader step down. Timeouts then replace nobody.
+    is_deposed: bool,
     /// For each node, when each of its timers was last set.
     timers: Vec<Vec<(&'static str, Time)>>,
     /// For each node, when its last expired timer was set, and when it expired.
@@ -91,6 +101,10 @@ pub(crate) async fn history(world: &dyn World, explainer: &Explainer, trials: &T
         current: None,
         suspicions: Vec::new(),
         failed: None,
+        returned: None,
+        stray_round: 0,
+        cut_off: vec![Time::ZERO; world.nodes()],
+        is_deposed: false,
         timers: vec![Vec::new(); world.nodes()],
         expired: vec![None; world.nodes()],
     };
@@ -139,9 +153,75 @@ impl Reader<'_> {
             if let Some(leadership) = (self.explainer.leadership)(past, event)
                 && past.node_status(event.node).honest
             {
+                let before = self.current;
                 self.follow(past, event, leadership);
+                if self.current != before {
+                    (self.returned, self.is_deposed) = (None, false);
+                    for until in self.cut_off.iter_mut().filter(|it| **it == Time::NEVER) {
+                        *until = Time::ZERO;
+                    }
+                    self.note_absence(past);
+                }
             }
+            self.watch_leader(past, event);
         }
+    }
+
+    /// A leader that is back when its successor takes over was still replaced for its absence.
+    fn watch_leader(&mut self, past: &dyn World, event: &Event) {
+        match event.what {
+            EventKind::Ordered(index) => {
+                let action = &past.scenario().script[index as usize];
+                let leader = self.current.map(|it| it.1);
+                if action.fault.name == "restart" && action.args.node("node") == leader {
+                    self.returned = Some(event.at);
+                }
+                self.note_absence(past);
+            }
+            EventKind::Lifted(_) | EventKind::WornOut | EventKind::Repaired => {
+                self.note_absence(past)
+            }
+            EventKind::Delivered(_)
+                if self.suspicions.is_empty() && !self.explainer.collects_votes =>
+            {
+                self.is_deposed |= self.current.is_some_and(|(round, leader)| {
+                    event.node == leader
+                        && self.stray_round > round
+                        && past.sketch(leader).round > round
+                });
+            }
+            EventKind::Claimed(Claim::Answered { op, .. }) => {
+                let mut requests = past.event_log().asked[op.client.index()].iter().rev();
+                self.returned.take_if(|back| {
+                    requests
+                        .find(|it| it.op.number == op.number)
+                        .is_some_and(|it| it.at >= *back)
+                });
+            }
+            _ => {}
+        }
+    }
+
+    fn note_absence(&mut self, past: &dyn World) {
+        let network = Connectivity::of(past);
+        for (node, until) in (0..).map(NodeId).zip(&mut self.cut_off) {
+            let is_cut_off = self
+                .current
+                .is_some_and(|it| !network.connected(node, it.1));
+            *until = if is_cut_off {
+                Time::NEVER
+            } else {
+                past.now().min(*until)
+            };
+        }
+        let others_can = || roll_for(past, self.explainer, &[]).is_some_and(|it| !it.is_short());
+        let is_away =
+            |(_, leader)| !is_working(past, leader) || !self.can_lead(past, leader) && others_can();
+        self.returned = if self.current.is_some_and(is_away) {
+            Some(Time::NEVER)
+        } else {
+            self.returned.min(Some(past.now()))
+        };
     }
 
     fn follow(&mut self, past: &dyn World, event: &Event, leadership: Leadership) {
@@ -149,7 +229,7 @@ impl Reader<'_> {
         match leadership {
             Leadership::Entered(round, leader) if slot > self.slot => {
                 (self.slot, self.current) = (slot, Some((round, leader)));
-                self.failed = None;
+                (self.failed, self.stray_round) = (None, 0);
                 self.suspicions.clear();
                 self.leaders.rounds.clear();
             }
@@ -175,7 +255,11 @@ impl Reader<'_> {
         let (Some((_, leader)), Some(timer)) = (self.current, self.expired[node.index()]) else {
             return;
         };
-        if !Connectivity::of(past).connected(node, leader) || !self.can_lead(past, leader) {
+        if self.cut_off[node.index()] > timer.0 || !Connectivity::of(past).connected(node, leader) {
+            self.stray_round = self.stray_round.max(round);
+            return;
+        }
+        if self.is_deposed || !self.can_lead(past, leader) {
             return;
         }
         let mut late = Vec::new();
@@ -216,7 +300,7 @@ impl Reader<'_> {
         let Some((_, old)) = self.current.replace((round, new)) else {
             return;
         };
-        if self.can_lead(past, old) {
+        if self.returned.is_none() && self.can_lead(past, old) {
             self.leaders.needless += u32::from(suspicion.is_some());
             self.leaders.first_needless = self.leaders.first_needless.take().or(suspicion);
         } else if !is_working(past, old) || self.can_lead(past, new) {

@@ -1,7 +1,6 @@
 //! The voters of a run over time.
 
 use super::Record;
-use crate::analysis::requests::Requests;
 use crate::analysis::voters::{Roll, best_roll};
 use crate::base::time::Time;
 use crate::model::protocol::NodeId;
@@ -9,7 +8,7 @@ use crate::outcome::explainer::Explainer;
 use crate::outcome::replay::{replay, until};
 use crate::outcome::trials::{LONGEST_RUN, Trials};
 use crate::trace::EventKind::{Lifted, Ordered, Repaired, WornOut};
-use crate::world::World;
+use crate::world::{World, issued_requests};
 
 /// How many voters answered in the course of a run.
 #[derive(Default)]
@@ -18,6 +17,8 @@ pub(crate) struct Voters {
     pub(crate) worst: Option<Roll>,
     /// The longest outage that has ended, of those for whose end work had to wait.
     pub(crate) outage: Option<Outage>,
+    /// The intervals without a quorum that have ended, whether or not work waited.
+    pub(crate) shortages: Vec<(Time, Time)>,
     /// Whether a fault ended too late for a replay to reach it.
     pub(crate) is_partial: bool,
 }
@@ -95,7 +96,8 @@ pub(super) async fn history(
             } else if let Some((from, roll)) = current.take() {
                 // Traitors are not counted, although their votes may have kept the work going.
                 let has_waited = !waiting.is_empty()
-                    && Requests::of(past).last_response < Some(Time(from.0.midpoint(to.0)));
+                    && !issued_requests(past).any(|it| it.at >= from && it.answered.is_some());
+                found.shortages.push((from, to));
                 let longest = found.outage.as_ref().map(|it| it.to.since(it.from));
                 if has_waited && to.since(from) > longest.unwrap_or_default() {
                     found.outage = Some(Outage { from, to, roll });

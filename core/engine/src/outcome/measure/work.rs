@@ -1,6 +1,6 @@
 //! What a run was asked to do, and how much of it is done.
 
-use crate::analysis::requests::Requests;
+use crate::analysis::requests::{Requests, unissued};
 use crate::check::common_properties::PROGRESS;
 use crate::check::property::Witness;
 use crate::outcome::explainer::{Backlog, Explainer};
@@ -34,6 +34,13 @@ pub(crate) fn requests(world: &dyn World) -> Requests {
         true => Requests::default(),
         false => Requests::of(world),
     }
+}
+
+/// [`requests`] without those that were never issued, and so could not fail.
+pub(crate) fn issued(world: &dyn World) -> Requests {
+    let mut all = requests(world);
+    all.asked = all.asked.saturating_sub(unissued(world));
+    all
 }
 
 /// How many requests got a response, as a sentence; `None` if there are no requests.

@@ -5,7 +5,7 @@ use crate::model::stage::duration;
 use crate::outcome::compare::Evidence;
 use crate::outcome::compare::causes::{Contrast, Gain};
 use crate::outcome::compare::diagnosis::Finding;
-use crate::outcome::compare::factors::Cause;
+use crate::outcome::compare::factors::{Cause, is_among};
 use crate::outcome::figure::Figure;
 use crate::outcome::measure::{Fault, Record};
 use crate::t;
@@ -20,14 +20,22 @@ pub(super) fn sentences(evidence: &Evidence) -> Vec<String> {
         (evidence.contrasts.iter()).partition(|it| matches!(it.removed[0], Cause::Action(_)));
     // The system's own reason has taken the place of the result that would be compared.
     faults.retain(|it| evidence.seen.own.is_none() || !matches!(it.gain, Gain::Achieved(_)));
-    while !faults.is_empty() && all.len() < MAX_TOLD {
-        let (first, count) = (faults.remove(0), faults.len());
+    for _ in 0..MAX_TOLD {
+        if faults.is_empty() {
+            break;
+        }
+        let first = faults.remove(0);
+        let count = faults.iter().filter(|it| it.is_cure).count();
         let some = phrase(run, |it| is_among(it, &first.removed));
         all.push(t!("Without {some}, {what}", some, what = result(first)));
-        let alike = faults.extract_if(.., |it| it.is_cure || it.gain == first.gain);
+        let alike = faults.extract_if(.., |it| {
+            it.is_cure || !first.is_cure && it.gain == first.gain
+        });
         let alike = Vec::from_iter(alike.flat_map(|it| it.removed.clone()));
         match phrase(run, |it| is_among(it, &alike)) {
-            _ if first.is_joint => all.push(t!("Removing only one of them does not help.").into()),
+            _ if first.is_joint && first.is_cure => {
+                all.push(t!("Removing only one of them does not help.").into())
+            }
             some if some.is_empty() => {}
             _ if first.is_cure && count > MAX_TOLD => {
                 all.push(t!("The failure also needs {count} other faults.", count));
@@ -65,14 +73,10 @@ pub(super) fn sentences(evidence: &Evidence) -> Vec<String> {
     all
 }
 
-fn is_among(fault: &Fault, causes: &[Cause]) -> bool {
-    causes.contains(&Cause::Action(fault.indices[0]))
-}
-
 fn phrase(run: &Record, test: impl Fn(&Fault) -> bool) -> String {
     list(&naming::faults(
         &run.setup,
-        &Vec::from_iter(run.acted().filter(|it| test(it))),
+        &Vec::from_iter(run.faults.iter().filter(|it| test(it))),
     ))
 }
 

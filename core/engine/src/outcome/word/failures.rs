@@ -1,6 +1,6 @@
 //! The sentences and the picture for a run that has violated a property, stalled or lost requests.
 
-use super::naming::since_start;
+use super::naming::{setting, since_start};
 use super::{fields, held, joined, not_guaranteed, roll_fields};
 use crate::analysis::requests::Requests;
 use crate::base::time::Time;
@@ -12,8 +12,8 @@ use crate::outcome::compare::diagnosis::Finding;
 use crate::outcome::compare::sequel::Sequel;
 use crate::outcome::explainer::Reason;
 use crate::outcome::figure::{Bar, Figure, Timeline};
-use crate::outcome::measure::Record;
 use crate::outcome::measure::leaders::Suspicion;
+use crate::outcome::measure::{Fault, Record};
 use crate::t;
 use crate::text::template::say;
 
@@ -29,14 +29,44 @@ pub(super) fn reason(evidence: &Evidence) -> Option<Reason> {
         Finding::TimeoutTooShort => timeout_too_short(evidence),
         Finding::OutOfTime(sequel) | Finding::Stuck(sequel) => unfinished(evidence, sequel),
         Finding::RequestsFailed => Reason::new(
-            failed_requests(&run.requests)?,
-            seen.awaited.clone().unwrap_or_default(),
+            failed_requests(&run.issued)?,
+            seen.awaited
+                .as_ref()
+                .map_or(String::new(), |some| t!("At that time: {some}", some)),
         ),
         Finding::Recovered => recovered(run)?,
         _ => return None,
     };
-    reason.details = joined(&[&reason.details, &held::cost(evidence).unwrap_or_default()]);
+    let more = [
+        short_timeout(evidence),
+        too_many_traitors(evidence),
+        held::cost(evidence),
+    ];
+    for sentence in more.iter().flatten() {
+        reason.details = joined(&[&reason.details, sentence]);
+    }
     Some(reason)
+}
+
+fn short_timeout(Evidence { run, seen, .. }: &Evidence) -> Option<String> {
+    let (trip, name) = seen.short_timeout?;
+    let some = setting(&run.setup, &format!("settings.{name}"));
+    Some(t!(
+        "A round trip can take {time}, but {some}.",
+        time = duration(trip),
+        some
+    ))
+}
+
+/// The bound, if the traitors exceed it and the other sentences do not show that.
+fn too_many_traitors(Evidence { run, finding, .. }: &Evidence) -> Option<String> {
+    let is_shown = match finding {
+        Finding::Violated(..) => true,
+        Finding::NoQuorum(_) => run.assumptions.liars == 0,
+        _ => false,
+    };
+    let bound = run.exceeded_bound().filter(|it| it.threshold.is_some())?;
+    (!is_shown && run.acted().any(Fault::is_traitor)).then(|| bound.description.clone())
 }
 
 fn violated(Evidence { run, seen, .. }: &Evidence, property: &Property) -> Option<Reason> {
@@ -56,7 +86,7 @@ fn violated(Evidence { run, seen, .. }: &Evidence, property: &Property) -> Optio
 fn more_time(run: &Record, sequel: Sequel) -> String {
     let now = since_start(run.end);
     match sequel {
-        Sequel::Idle => t!("Since {now}, no message or timer is pending.", now),
+        Sequel::Idle => t!("At the end, no message or timer is pending.").into(),
         Sequel::Finishes(limit) => t!(
             "With a time limit of {limit} instead of {now}, the run finishes.",
             limit = since_start(limit),

@@ -15,7 +15,13 @@ use crate::text::template::say;
 /// It leads with the system's own reason, or else with a failover, or else with the result.
 pub(super) fn reason(evidence: &Evidence) -> Reason {
     let (run, own) = (&evidence.run, evidence.seen.own.clone());
-    let roll = run.voters.worst.clone().map(Figure::Roll);
+    let is_tolerated = matches!(evidence.finding, Finding::Tolerated);
+    let roll = run
+        .voters
+        .worst
+        .clone()
+        .filter(|it| !(is_tolerated && it.is_short()))
+        .map(Figure::Roll);
     let figure = own.as_ref().and_then(|it| it.figure.clone()).or(roll);
     let result = (own.is_none() || run.requests.asked > 0).then(|| run.achieved.clone());
     let (lead, mut why) = match own {
@@ -38,7 +44,11 @@ pub(super) fn reason(evidence: &Evidence) -> Reason {
                 .or_else(|| not_guaranteed(run, (*property)?))
                 .or_else(|| Some(run.bound.as_ref()?.description.clone()));
         }
-        Finding::Unchecked => {
+        Finding::Unchecked(Some((property, reason))) => {
+            let some = run.setup.spec.property_title(property.name);
+            why = Some(joined(&[&t!("“{some}” was not checked.", some), reason]));
+        }
+        Finding::Unchecked(None) => {
             why = (!run.voters.is_partial).then(|| t!("No property could be checked.").into());
         }
         _ => {}
@@ -110,7 +120,12 @@ fn failover(run: &Record) -> Option<String> {
 
 /// How near the run came to losing its quorum, if any voter was missing.
 fn voters(run: &Record) -> Option<String> {
-    let roll = run.voters.worst.as_ref()?;
+    // A voter that loses some of its messages is neither reachable nor absent.
+    if run.acted().any(|it| it.action.fault.name == "omit") {
+        return None;
+    }
+    // A shortage that no work had to wait for explains nothing.
+    let roll = run.voters.worst.as_ref().filter(|it| !it.is_short())?;
     let template = "At worst, {count} of {n} {many} {count:was|were} correct and reachable, and a quorum is {quorum}.";
     (roll.answering() < roll.members.len()).then(|| say(template, &roll_fields(run, roll)).text)
 }
@@ -122,9 +137,12 @@ fn idle_traitors(run: &Record) -> Option<String> {
             .faults
             .iter()
             .filter(move |it| it.is_traitor() && it.has_acted == has_acted);
-        all.filter_map(|it| it.action.args.node("node"))
+        all.filter_map(|it| it.action.args.fixed_node("node"))
     };
-    let idle = Vec::from_iter(traitors(false).filter(|node| traitors(true).all(|it| it != *node)));
+    let mut idle =
+        Vec::from_iter(traitors(false).filter(|node| traitors(true).all(|it| it != *node)));
+    idle.sort_unstable();
+    idle.dedup();
     let template = "{Who} {who:is|are} Byzantine, but never deviated.";
     (!idle.is_empty()).then(|| say(template, &fields(&run.setup).nodes("who", &idle)).text)
 }
@@ -135,7 +153,17 @@ fn possible_attack(run: &Record) -> Option<String> {
         .filter(|bound| bound.threshold.is_some())?;
     let sizes = run.setup.quorums().filter(|it| it.overlap() > 0)?;
     let traitors = run.roll.as_ref()?.count(Presence::Traitor) as u32;
-    let template = if !sizes.safe_with(traitors) {
+    let behaviours = run
+        .faults
+        .iter()
+        .filter_map(|it| it.action.args.name("behaviour"));
+    let false_repliers = behaviours.filter(|it| *it == "corrupt-reply").count() as u32;
+    // It takes two correct nodes to disagree.
+    let can_fork = !run.assumptions.safe() && !sizes.safe_with(traitors) && sizes.n - traitors >= 2;
+    let template = if false_repliers >= sizes.weak() && run.requests.answered > 0 {
+        "But a client accepts a result from {weak:one node|# nodes that agree}, so \
+            {traitors:a traitor|# traitors} could fool it; here the true replies came first."
+    } else if can_fork {
         "But two quorums of {quorum} among {n} {many} may share only {overlap}, so \
             {traitors:a traitor|# traitors} could get two values decided."
     } else if !sizes.live_with(sizes.n - traitors) {
@@ -147,6 +175,7 @@ fn possible_attack(run: &Record) -> Option<String> {
     let fields = fields(&run.setup)
         .number("quorum", sizes.quorum)
         .number("n", sizes.n)
+        .number("weak", sizes.weak())
         .number("overlap", sizes.overlap().unsigned_abs())
         .number("traitors", traitors);
     Some(say(template, &fields).text)

@@ -22,19 +22,23 @@ pub(super) fn since_start(time: Time) -> String {
     duration(time.since(Time::ZERO))
 }
 
-/// A phrase for each fault. Those that differ only in their node share one.
+/// A phrase for each fault. Those whose phrases differ only in their node share one.
 pub(super) fn faults(setup: &Scenario, faults: &[&Fault]) -> Vec<String> {
-    let mut groups: Vec<(&Fault, Vec<NodeId>)> = Vec::new();
-    for fault in faults {
-        let node = fault.action.args.node("node");
-        match groups.iter_mut().find(|it| it.0.is_like(fault)) {
-            Some((_, nodes)) => nodes.extend(node),
-            None => groups.push((fault, Vec::from_iter(node))),
+    let mut groups: Vec<(String, &Fault, Vec<NodeId>)> = Vec::new();
+    for each in faults {
+        // A reference that named nobody is left out; the warning about its action says so.
+        let node = each.action.args.fixed_node("node");
+        let shared = fault(setup, each, node.map(|_| NodeId(0)).as_slice());
+        match groups.iter_mut().find(|it| it.0 == shared) {
+            Some((.., nodes)) if node.is_some_and(|it| nodes.contains(&it)) => {}
+            Some((.., nodes)) => nodes.extend(node),
+            None => groups.push((shared, each, Vec::from_iter(node))),
         }
     }
-    let mut all = Vec::from_iter(groups.iter().map(|(it, nodes)| fault(setup, it, nodes)));
+    let mut all = Vec::from_iter(groups.iter().map(|(_, it, nodes)| fault(setup, it, nodes)));
     if all.len() > MAX_PHRASES {
-        let left = all.drain(MAX_PHRASES - 1..).count();
+        // The last fault is often the one that the user has added to a preset.
+        let left = all.drain(MAX_PHRASES - 2..all.len() - 1).count();
         all.push(t!("{left} others", left));
     }
     all
@@ -50,8 +54,17 @@ fn fault(
     nodes: &[NodeId],
 ) -> String {
     let groups = action.args.groups("groups").iter();
-    let smallest = groups.min_by_key(|it| it.len());
-    let node = |name| Vec::from_iter(action.args.node(name));
+    let smallest = if action.is_resolved() {
+        groups.min_by_key(|it| it.len())
+    } else {
+        None
+    };
+    let receives = action.args.name("direction") == Some("receive");
+    let far_end = if receives { "from" } else { "to" };
+    let node = |end| {
+        let is_peer = end == far_end && action.args.node("peer").is_some();
+        Vec::from_iter(action.args.fixed_node(if is_peer { "peer" } else { end }))
+    };
     let behaviour = action
         .args
         .name("behaviour")
@@ -127,7 +140,7 @@ pub(super) fn settings([run, replay]: [&Scenario; 2], causes: &[Cause]) -> Strin
     })))
 }
 
-fn setting(setup: &Scenario, path: &str) -> String {
+pub(super) fn setting(setup: &Scenario, path: &str) -> String {
     let (section, name) = path.split_once('.').unwrap_or(("", path));
     let parameters = if section == "workload" {
         setup.spec.workload
