@@ -11,17 +11,17 @@ pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
     Some(
         match metrics::attackers(world).next().map(|(_, it)| it.strategy) {
             None => t!(
-                "The chain has {height:# block|# blocks}, and {count:# block is|# blocks are} stale",
+                "The longest chain has {height:# block|# blocks}, and {count:# block is|# blocks are} stale",
                 height,
                 count = metrics::blocks(world) - height
             ),
             Some(Strategy::Selfish) => t!(
-                "The chain has {height:# block|# blocks}, and the attacker mined {share} of them",
+                "The longest chain has {height:# block|# blocks}, and the attacker mined {share} of them",
                 height,
                 share = percentage(metrics::attacker_share(world).unwrap_or(0.0))
             ),
             Some(Strategy::DoubleSpend { .. }) => t!(
-                "The chain has {height:# block|# blocks}, and {count} of {all:# attempt|# attempts} to double-spend succeeded",
+                "The longest chain has {height:# block|# blocks}, and {count} of {all:# attempt|# attempts} to double-spend succeeded",
                 height,
                 count = metrics::double_spends(world),
                 all = metrics::attacks(world)
