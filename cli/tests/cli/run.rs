@@ -133,6 +133,13 @@ fn every_preset_has_a_short_summary_without_templates() {
 }
 
 #[test]
+fn a_fault_does_not_appoint_the_commander_again() {
+    let crash = json!({ "at_ms": 10, "do": "crash", "node": 2 });
+    let text = summary(&json!({ "protocol": "generals", "script": [crash] }));
+    assert!(!text.contains("becomes the commander"), "{text}");
+}
+
+#[test]
 fn the_summary_tells_who_led_and_has_the_authors_words_and_the_link() {
     let scenario = json!({ "protocol": "raft", "nodes": 3, "until_ms": 6000,
         "title": "A lost leader", "description": "Who takes over?", "names": ["Oslo", "Lima", "Pune"],

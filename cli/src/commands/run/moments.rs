@@ -123,7 +123,11 @@ impl Moments {
     fn notable(&mut self, world: &dyn World, event: &Event) -> Option<Moment> {
         match &event.what {
             EventKind::Ordered(index) => {
-                self.leader = self.leader.filter(|_| event.at == Time::ZERO);
+                // Without clients, rounds are steps of one algorithm, and no terms of office.
+                let has_terms = world.scenario().spec.roles.iter().any(|role| role.asks);
+                if has_terms && event.at > Time::ZERO {
+                    self.leader = None;
+                }
                 self.action = Some((event.id, self.stored.len()));
                 Some(Moment::Began(*index as usize, None))
             }
