@@ -245,6 +245,12 @@ impl Network {
         })
     }
 
+    /// The arrival rate of requests, relative to the normal one; 0 while the clients pause.
+    pub(crate) fn arrival_rate(&self) -> f64 {
+        let factors = self.load_spikes.iter().map(|it| f64::from(it.1) / 1000.0);
+        factors.product()
+    }
+
     /// Scales an inter-arrival time by the active load spikes.
     #[must_use]
     pub fn scale_inter_arrival(&self, distance: Span) -> Span {

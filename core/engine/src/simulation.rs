@@ -7,6 +7,7 @@
 //! The engine is compiled once; only `nodes::typed`, `nodes::effect_sink`, `visuals` and half of
 //! `messages::absorb` are instantiated for each protocol.
 
+mod arrivals;
 mod counters;
 mod item;
 mod liveness;

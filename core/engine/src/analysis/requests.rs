@@ -78,9 +78,25 @@ pub(crate) fn waiting_clients(world: &dyn World) -> Vec<NodeId> {
     clients
 }
 
+/// Whether the clients pause, and the script never lets them return.
+fn is_paused_for_good(world: &dyn World) -> bool {
+    let script = &world.scenario().script;
+    script.iter().enumerate().any(|(index, pause)| {
+        let mut all = script.iter().enumerate();
+        pause.fault.name == "surge"
+            && pause.args.number("per_mille") == Some(0)
+            && pause.at <= world.now()
+            && pause.until.is_none()
+            && !all.any(|(other, it)| it.fault.name == "heal" && (it.at, other) > (pause.at, index))
+    })
+}
+
 /// How many requests correct clients have yet to issue; none under a steady load.
 #[must_use]
 pub fn unissued(world: &dyn World) -> usize {
+    if is_paused_for_good(world) {
+        return 0;
+    }
     let each = per_client(world);
     let clients = world.scenario().cast.matching(NodeFilter::Asking);
     let clients = clients.filter(|it| each < STEADY_LOAD && world.node_status(*it).honest);

@@ -89,6 +89,8 @@ pub(super) struct State {
     pub(super) servers: Option<Box<Queues>>,
     pub(super) network: Network,
     pub(super) held: Vec<Held>,
+    /// While the clients pause: each pending request's client, and its wait at the normal rate.
+    pub(super) paused_requests: Vec<(NodeId, Span)>,
     /// The messages that user-controlled Byzantine nodes hold until the user decides.
     pub(super) awaited: Vec<Intercepted>,
     pub(super) deviations: Deviations,
@@ -367,6 +369,7 @@ impl State {
                 .then(|| Box::new(Queues::new(scenario))),
             network,
             held: Vec::new(),
+            paused_requests: Vec::new(),
             awaited: Vec::new(),
             deviations: Deviations::default(),
             next_action: 0,

@@ -43,6 +43,7 @@ impl Run {
     /// Runs the next end or start of a script action, due at `at`.
     pub(super) fn run_action(&mut self, nodes: &mut dyn Nodes, at: Time) {
         nodes.watch_clocks(self);
+        let arrival_rate = self.state.network.arrival_rate();
         match self.state.endings.pop_if(|(end, _)| *end == at) {
             Some((_, action)) => self.end_action(nodes, action),
             None => {
@@ -51,6 +52,7 @@ impl Run {
                 self.begin_action(nodes, index);
             }
         }
+        self.retime_requests(arrival_rate);
         nodes.watch_clocks(self);
         self.update_next_change();
     }
@@ -452,7 +454,7 @@ impl Run {
         self.annotate((node, 0), Annotation::Up);
         self.step_all(nodes, node, &StepInput::Start, event);
         for _ in 0..missed {
-            self.schedule(self.state.now, Item::Request(node));
+            self.schedule_request(node, Span::ZERO);
         }
     }
 

@@ -3,6 +3,7 @@
 use super::envelopes::Envelope;
 use crate::audit::Instant;
 use crate::base::time::{Span, Time};
+use crate::check::property::Deed;
 use crate::model::protocol::{NodeId, Op};
 use crate::model::workload::Arrivals;
 use crate::network::{Arrival, Packet};
@@ -320,6 +321,7 @@ impl Run {
         let messages = self.state.counters.messages;
         for twin in (0..twins).filter(|_| up) {
             let event = self.timer_fired(node, timer, NO_CAUSE);
+            self.state.monitor.overhear(node, Deed::EarlyTimer);
             nodes.step(self, (node, twin), StepInput::EarlyTimer, event);
         }
         if self.state.counters.messages != messages {
@@ -356,8 +358,7 @@ impl Run {
         if self.state.nodes[client.index()].requests_left > 0
             && let Some(gap) = self.workload.inter_arrival_time(client, next)
         {
-            let at = self.state.now + self.state.network.scale_inter_arrival(gap);
-            self.schedule(at, Item::Request(client));
+            self.schedule_request(client, gap);
         }
     }
 

@@ -4,6 +4,7 @@ use super::TwinId;
 use super::timers::Timer;
 use crate::audit::Instant;
 use crate::base::time::Span;
+use crate::check::property::Deed;
 use crate::model::protocol::{Claim, Label, NodeId, Op, Rule};
 use crate::model::workload::Arrivals;
 use crate::simulation::counters::{Tag, words};
@@ -81,7 +82,7 @@ impl Run {
         }
     }
 
-    /// Records a node's `Claim` and, if the node is correct, passes it to the property checkers.
+    /// Records a node's `Claim` and passes it to the checkers, which check only correct nodes.
     pub(crate) fn claim(&mut self, (node, twin): TwinId, claim: Claim, cause: EventId) {
         let (a, b) = words(hash_label(&claim));
         let event = self.count(Tag::Claimed, node, a, b);
@@ -93,6 +94,10 @@ impl Run {
                 Claim::RolledBack { .. } => self.check_rollback(node, &claim),
                 _ => self.check_claim(node, &claim),
             }
+        } else {
+            self.state
+                .monitor
+                .overhear(node, Deed::Claim(&claim, self.state.now));
         }
         if self.recording {
             self.log_event(event, node, cause, EventKind::Claimed(claim));
@@ -219,8 +224,7 @@ impl Run {
             && let Arrivals::Closed(gap) = self.workload.arrivals
             && host.requests_left > 0
         {
-            let gap = self.state.network.scale_inter_arrival(gap);
-            self.schedule(now + gap, Item::Request(client));
+            self.schedule_request(client, gap);
         }
     }
 }

@@ -9,16 +9,22 @@ pub(crate) const SURGE: Fault = Fault {
     title: "Load spike",
     noun: "the load spike",
     says: "The arrival rate of requests rises or falls.",
-    tells: |_| "Requests arrive at {per_mille} of their normal rate.",
-    ends: |_| "The load spike ends.",
+    tells: |args| match args.number("per_mille") {
+        Some(0) => "The clients pause: they make no new requests.",
+        _ => "Requests arrive at {per_mille} of their normal rate.",
+    },
+    ends: |args| match args.number("per_mille") {
+        Some(0) => "The pause of the clients ends.",
+        _ => "The load spike ends.",
+    },
     family: Family::Control,
     knobs: &[Parameter::required(
         "per_mille",
         ParameterType::Number {
-            min: 1,
+            min: 0,
             max: 1_000_000,
         },
-        "The arrival rate, relative to the normal rate.",
+        "The arrival rate, relative to the normal rate; 0 pauses the clients.",
     )],
     lasts: true,
     fits: |spec| spec.roles.iter().any(|role| role.asks),

@@ -73,8 +73,8 @@ fn ineffective_fault_is_explained() {
         ),
         (
             system("service"),
-            250,
-            json!({ "do": "surge", "per_mille": 10_000, "until_ms": 300 }),
+            50,
+            json!({ "do": "surge", "per_mille": 10_000, "until_ms": 100 }),
             "the load spike ends before another request is scheduled",
         ),
         (

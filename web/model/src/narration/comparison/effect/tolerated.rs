@@ -193,6 +193,7 @@ fn tolerance_reason(runs: &Runs<'_>, assumptions: &FaultAssumptions) -> Option<S
     let (scenario, fault) = (runs.with.scenario(), runs.fault);
     let (membership, name) = (&scenario.cast, fault.fault.name);
     match name {
+        "surge" if fault.args.number("per_mille") < Some(1000) => return None,
         "surge" if scenario.workload.name(ARRIVALS.name) == Some("closed") => {
             return Some(t!(
                 "each client waits for its response (closed loop): the spike only shortens the \

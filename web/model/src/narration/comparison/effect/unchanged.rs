@@ -27,7 +27,7 @@ pub(super) fn reason(runs: &Runs<'_>) -> String {
     special.unwrap_or_else(|| t!("the same events happen with and without this fault").into())
 }
 
-/// A load spike shortens only the think times that begin during it.
+/// A load spike changes only the waits for requests that it overlaps.
 fn surge_reason(runs: &Runs<'_>) -> &'static str {
     let mut events = runs.events[0].iter();
     if runs.fault.args.number("per_mille") == Some(1000) {
@@ -37,7 +37,7 @@ fn surge_reason(runs: &Runs<'_>) -> &'static str {
     } else if runs.fault_end().is_some() {
         t!("the load spike ends before another request is scheduled")
     } else {
-        t!("the remaining requests were already scheduled")
+        t!("the remaining requests are sent without a think time")
     }
 }
 
