@@ -11,6 +11,17 @@ use std::rc::Rc;
 /// An attempt is lost once this many consecutive heartbeats omit it [4].
 const MAX_MISSES: u8 = 2;
 
+/// What the NameNode has learnt from the attempts that a DataNode's heartbeats omitted [4].
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(super) enum Omissions {
+    #[default]
+    None,
+    /// It has given up such an attempt.
+    TakenAsLost,
+    /// A heartbeat then listed an attempt that was given up, so omissions prove no loss.
+    OnlyLate,
+}
+
 /// The NameNode's record of one DataNode.
 #[derive(Clone, Debug, Default)]
 pub(in super::super) struct DataNodeInfo {
@@ -26,6 +37,7 @@ pub(in super::super) struct DataNodeInfo {
     /// The completed maps whose output it stores, each with the number of consecutive heartbeats
     /// that omitted that map.
     map_outputs: Rc<Vec<(Attempt, u8)>>,
+    pub(super) omissions: Omissions,
     /// Its last block report.
     blocks: Option<Rc<[Block]>>,
     /// At a standby: the blocks that the DataNode has announced since its last block report. The
@@ -318,7 +330,7 @@ impl DataNodes {
         let mut update = |attempt: &Attempt, missed: u8| {
             let missed = if is_reported(attempt) { 0 } else { missed + 1 };
             missing.extend((missed >= MAX_MISSES).then_some(*attempt));
-            missed
+            missed % MAX_MISSES
         };
         for (attempt, missed) in &mut info.attempts {
             *missed = update(attempt, *missed);

@@ -1,12 +1,10 @@
 //! Early shuffle: reduces that begin, and fetch, before the last map has finished [22].
 
-use super::super::message::Input;
+use super::super::Hadoop;
 use super::super::names::Attempt;
-use super::super::{Hadoop, Msg};
 use super::NameNode;
 use super::jobs::Phase;
 use quorumscope_engine::model::protocol::{NodeId, Out};
-use std::rc::Rc;
 
 /// The share of maps that must be done: the default of `mapreduce.job.reduce.slowstart.completedmaps`.
 const SLOWSTART_PERCENT: usize = 5;
@@ -32,7 +30,6 @@ impl NameNode {
         let Some(job) = job.filter(|job| job.phases[0].finished()) else {
             return;
         };
-        let sources = Rc::clone(&job.sources);
         let mut runs = job
             .task(&attempt)
             .into_iter()
@@ -43,12 +40,7 @@ impl NameNode {
         };
         *idle += 1;
         if idle.is_multiple_of(IDLE_HEARTBEATS) {
-            let assignment = Msg::Assign {
-                attempt,
-                input: Input::Reduce { sources },
-                jobs: self.jobs.iter().map(|job| job.id).collect(),
-            };
-            out.send(datanode, assignment);
+            self.send_assignment(datanode, attempt, out);
         }
     }
 }

@@ -3,6 +3,7 @@
 use super::super::message::HeartbeatStatus;
 use super::super::names::{Attempt, Block};
 use super::super::{Hadoop, Msg, flaw, rules};
+use super::datanodes::Omissions;
 use super::{Deadline, NameNode, kill};
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::model::protocol::{Claim, Label, Moment, NodeId, Out};
@@ -120,6 +121,7 @@ impl NameNode {
         }
         for (attempt, tenths) in &heartbeat.running {
             if !self.record_progress(from, attempt, *tenths) {
+                self.note_unwanted(from, attempt);
                 out.send(from, kill(*attempt));
             } else if attempt.reduce && *tenths == 0 {
                 self.resend_sources(from, *attempt, out);
@@ -181,7 +183,32 @@ impl NameNode {
         }
     }
 
-    /// Drops the attempts and map outputs that two consecutive heartbeats omit [4].
+    /// Notices that an attempt was given up too early: it runs, and its task is still open [4].
+    fn note_unwanted(&mut self, from: NodeId, attempt: &Attempt) {
+        let task = self.job_mut(attempt.job).and_then(|job| job.task(attempt));
+        if task.is_some_and(|task| task.done.is_none())
+            && let Some(info) = self.datanodes.info_mut(from)
+            && info.omissions == Omissions::TakenAsLost
+        {
+            info.omissions = Omissions::OnlyLate;
+        }
+    }
+
+    /// Handles an attempt or a map output that two consecutive heartbeats omit [4].
+    fn on_omitted(&mut self, from: NodeId, attempt: Attempt, out: &mut Out<Hadoop>) {
+        let Some(info) = self.datanodes.info_mut(from) else {
+            return;
+        };
+        if info.omissions != Omissions::OnlyLate {
+            info.omissions = Omissions::TakenAsLost;
+            self.fail_attempt(from, attempt, out);
+        } else if info.is_running(&attempt) {
+            // A new attempt would be given up in its turn, before a heartbeat could list it.
+            self.send_assignment(from, attempt, out);
+        }
+    }
+
+    /// Compares a heartbeat's attempts and map outputs with the expected ones [4].
     fn reconcile_attempts(
         &mut self,
         from: NodeId,
@@ -199,7 +226,7 @@ impl NameNode {
         };
         let missing = self.datanodes.missing_attempts(from, is_reported);
         for attempt in missing {
-            self.fail_attempt(from, attempt, out);
+            self.on_omitted(from, attempt, out);
         }
     }
 }

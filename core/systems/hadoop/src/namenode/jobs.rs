@@ -12,6 +12,7 @@ use super::super::{Hadoop, Msg, flaw, rules, stages};
 use super::datanodes::DataNodeInfo;
 use super::pending_tasks::PendingTasks;
 use super::{NameNode, claim_stage, kill};
+use litemap::LiteMap;
 use quorumscope_engine::base::persistent_list::PersistentList;
 use quorumscope_engine::model::protocol::{Moment, NodeId, Out};
 use quorumscope_engine::skips;
@@ -31,6 +32,8 @@ pub(in super::super) struct Task {
     fetch_failures: u8,
     /// The DataNode to avoid for the next attempt.
     avoid_node: Option<NodeId>,
+    /// How often each DataNode failed to read its input [21].
+    read_failures: LiteMap<NodeId, u32>,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -157,7 +160,7 @@ impl NameNode {
             Msg::ReduceDone { attempt, block } => {
                 self.on_attempt_done(from, attempt, block, moment, out);
             }
-            Msg::MapFailed { attempt } => self.fail_attempt(from, attempt, out),
+            Msg::MapFailed { attempt } => self.on_map_failed(from, attempt, out),
             Msg::FetchFailed {
                 attempt,
                 map,
@@ -215,7 +218,6 @@ impl NameNode {
         datanode: NodeId,
         out: &mut Out<Hadoop>,
     ) {
-        let jobs = self.jobs.iter().map(|job_state| job_state.id).collect();
         let job_state = &mut self.jobs[job];
         let early = reduce && !job_state.phases[0].finished();
         let phase = &mut job_state.phases[usize::from(reduce)];
@@ -236,23 +238,38 @@ impl NameNode {
             idle: early.then_some(0),
         });
         let attempt = job_state.attempt(reduce, task, number);
-        let input = match reduce {
-            true => Input::Reduce {
-                sources: Rc::clone(&job_state.sources),
-            },
-            false => {
-                let block = job_state.input[task as usize];
-                let holders: Nodes = self.replicas.holders(block).collect();
-                self.stats.non_local_maps += u64::from(!holders.contains(&datanode));
-                Input::Map { block, holders }
-            }
-        };
+        if !reduce {
+            let block = job_state.input[task as usize];
+            self.stats.non_local_maps += u64::from(!self.replicas.has(block, datanode));
+        }
         self.stats.extra_attempts += u64::from(number > 1);
         self.datanodes.add_attempt(datanode, attempt);
         out.because(
             if reduce { rules::REDUCE } else { rules::MAP },
             task_label(task),
         );
+        self.send_assignment(datanode, attempt, out);
+    }
+
+    /// Tells a DataNode to run an attempt; a repetition does not start it twice.
+    pub(super) fn send_assignment(
+        &self,
+        datanode: NodeId,
+        attempt: Attempt,
+        out: &mut Out<Hadoop>,
+    ) {
+        let Some(job_state) = self.jobs.iter().find(|it| it.id == attempt.job) else {
+            return;
+        };
+        let input = if attempt.reduce {
+            let sources = Rc::clone(&job_state.sources);
+            Input::Reduce { sources }
+        } else {
+            let block = job_state.input[attempt.task as usize];
+            let holders = self.replicas.holders(block).collect();
+            Input::Map { block, holders }
+        };
+        let jobs = self.jobs.iter().map(|job_state| job_state.id).collect();
         out.send(
             datanode,
             Msg::Assign {
@@ -425,6 +442,14 @@ impl NameNode {
             self.namespace.set_state(block, super::BlockState::Deleted);
             self.on_state_change(&[block], out);
         }
+    }
+
+    /// Handles a map that could read no replica of its block [21].
+    fn on_map_failed(&mut self, from: NodeId, attempt: Attempt, out: &mut Out<Hadoop>) {
+        if let Some(task) = self.job_mut(attempt.job).and_then(|job| job.task(&attempt)) {
+            *task.read_failures.entry(from).or_default() += 1;
+        }
+        self.fail_attempt(from, attempt, out);
     }
 
     /// Reschedules a task whose attempt failed or whose output is lost.

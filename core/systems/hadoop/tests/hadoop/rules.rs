@@ -130,3 +130,37 @@ fn a_standby_takes_over_with_the_file_metadata() {
         assert!(world.sketch(NodeId(1)).leads);
     }
 }
+
+#[test]
+fn one_slow_node_does_not_stop_the_job() {
+    for node in 0..5 {
+        for extra in [600, 1000, 3000, 10_000] {
+            for (side, at) in [("from", 0), ("from", 700), ("to", 0), ("to", 700)] {
+                let fields = json!({ "until_ms": 20_000 + 40 * extra,
+                    "script": [{ "at_ms": at, "do": "slow", side: node, "extra_ms": extra }] });
+                let world = recorded(&fields);
+                assert_eq!(metric(&*world, "answered"), 1.0, "{fields}");
+                assert!(world.properties().iter().all(|it| it.holds()), "{fields}");
+            }
+        }
+    }
+}
+
+#[test]
+fn late_heartbeats_do_not_stop_the_job() {
+    let world = recorded(
+        &json!({ "until_ms": 60_000, "settings": { "dead_after_ms": 10_000 },
+        "script": [{ "do": "slow", "kinds": ["heartbeat"], "extra_ms": 3000 }] }),
+    );
+    assert_eq!(metric(&*world, "answered"), 1.0);
+}
+
+#[test]
+fn a_map_leaves_a_datanode_that_cannot_read_its_input() {
+    let world = recorded(
+        &json!({ "seed": 2, "settings": { "replication": 1, "blocks": 1 },
+        "script": [{ "do": "omit", "node": 1, "kinds": ["read"] }] }),
+    );
+    assert_eq!(metric(&*world, "answered"), 1.0);
+    assert_eq!(rule_times(&*world, "again").len(), 2);
+}

@@ -5,6 +5,9 @@ use crate::names::Block;
 use crate::{Hadoop, flaw};
 use quorumscope_engine::model::protocol::{NodeId, Out};
 
+/// A task avoids a DataNode on which it has failed this much more often than on another [21].
+const MAX_EXTRA_FAILURES: u32 = 2;
+
 impl NameNode {
     /// Assigns pending tasks to DataNodes with free slots, in node order [20].
     pub(in crate::namenode) fn schedule(&mut self, out: &mut Out<Hadoop>) {
@@ -83,9 +86,21 @@ impl NameNode {
 
     /// Whether the task should avoid this DataNode and another is live.
     fn avoids(&self, phase: &Phase, task: u32, datanode: NodeId) -> bool {
-        let task = phase.tasks.get(task as usize);
-        task.is_some_and(|task| task.avoid_node == Some(datanode))
-            && self.datanodes.live_count() > 1
+        let Some(task) = phase.tasks.get(task as usize) else {
+            return false;
+        };
+        if task.avoid_node == Some(datanode) {
+            return self.datanodes.live_count() > 1;
+        }
+        let failures = |node| task.read_failures.get(&node).copied().unwrap_or(0);
+        let Some(fewer) = failures(datanode).checked_sub(MAX_EXTRA_FAILURES) else {
+            return false;
+        };
+        self.datanodes.all().any(|other| {
+            self.datanodes.is_live(other)
+                && task.avoid_node != Some(other)
+                && failures(other) <= fewer
+        })
     }
 
     /// The distance to the nearest replica: 0 node-local, 1 rack-local, 2 remote; `None` if no
