@@ -195,6 +195,7 @@ impl Server {
             snapshot_bytes: RECORD * self.snapshot.machine.records(),
             last_index: self.log.last_index(),
             entry_bytes: RECORD + self.context.settings.request_bytes,
+            is_bandwidth_limited: self.context.has_limited_bandwidth(),
         }
     }
 

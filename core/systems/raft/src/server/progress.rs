@@ -38,6 +38,8 @@ pub(crate) struct Extent {
     pub(crate) snapshot_bytes: u64,
     pub(crate) last_index: u64,
     pub(crate) entry_bytes: u64,
+    /// Whether repeated entries would take bandwidth from new ones [10].
+    pub(crate) is_bandwidth_limited: bool,
 }
 
 /// An unacknowledged batch or snapshot [17].
@@ -158,6 +160,7 @@ impl FollowerProgress {
         let entries = log.last_index - log.snapshot_index.max(self.next_index - 1);
         let snapshots = u64::from(self.next_index <= log.snapshot_index);
         entries * log.entry_bytes + snapshots * log.snapshot_bytes <= SMALL_BACKLOG
+            && (entries <= 1 || !log.is_bandwidth_limited)
     }
 
     /// Whether the follower is behind, and no batch is on its way [17].

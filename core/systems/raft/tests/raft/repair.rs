@@ -1,6 +1,7 @@
 //! Repair traffic leaves room for a light load [16, 17].
 
 use super::{run, with};
+use quorumscope_engine::declarations::metric::THROUGHPUT;
 use quorumscope_testkit::assertions::metric;
 use serde_json::{Value, json};
 
@@ -73,4 +74,23 @@ fn a_huge_bandwidth_is_as_fast_as_an_unlimited_one() {
         metric(&*world, "latency_p50_ms")
     };
     assert!(median(json!(100_000)) < 1.03 * median(json!("unlimited")));
+}
+
+#[test]
+fn neither_smaller_requests_nor_more_in_flight_lower_the_throughput() {
+    let throughput = |bytes: u64, concurrency: u64| {
+        let world = run(
+            &json!({ "bandwidth_mbit": 1, "latency": { "model": "constant", "ms": 5 },
+            "workload": { "requests": 2000, "concurrency": concurrency, "gap_ms": 0,
+                "request_bytes": bytes } }),
+        );
+        metric(&*world, THROUGHPUT.name)
+    };
+    let by_size = [300, 100, 32, 8, 0].map(|bytes| throughput(bytes, 16));
+    assert!(by_size.is_sorted(), "{by_size:?}");
+    let by_load = [1, 4, 8, 16, 32].map(|concurrency| throughput(0, concurrency));
+    assert!(
+        by_load.is_sorted_by(|less, more| 0.98 * less < *more),
+        "{by_load:?}"
+    );
 }
