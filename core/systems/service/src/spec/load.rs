@@ -220,12 +220,26 @@ impl Load {
 
     /// Whether responses and health checks are well within their timeouts at this message delay.
     pub(super) fn meets_timeouts(&self, hop: Span) -> bool {
+        let margin = if self.deterministic && self.is_stable() {
+            3.0
+        } else {
+            3.0 / (1.0 - self.utilization(1.0)).max(0.01)
+        };
+        self.fits_timeouts(hop, margin)
+    }
+
+    /// Whether lasting failures are a retry storm: retries can overload the servers, and a request
+    /// that finds no backlog is in time.
+    pub(super) fn can_storm(&self, hop: Span) -> bool {
+        self.settings.attempts > 1
+            && self.retry_storm_risk().is_some()
+            && self.fits_timeouts(hop, 1.0)
+    }
+
+    /// Whether no timeout expires if all work takes `margin` times its mean.
+    fn fits_timeouts(&self, hop: Span, margin: f64) -> bool {
         let settings = &self.settings;
         let hops = |count: u64| hop.0 as f64 * count as f64;
-        let margin = match self.deterministic && self.is_stable() {
-            true => 3.0,
-            false => 3.0 / (1.0 - self.utilization(1.0)).max(0.01),
-        };
         let call = match self.membership.count(PROVIDERS) {
             0 => 0.0,
             _ => hops(2) + settings.provider_work.0 as f64 * margin,

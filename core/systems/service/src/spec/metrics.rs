@@ -31,6 +31,7 @@ pub(crate) const ALL: &[&Metric] = &[
     &RENTED,
     &CRASHES,
     &AVAILABILITY,
+    &SERVICE_AVAILABILITY,
 ];
 
 const DEGRADED: Metric = Metric {
@@ -158,6 +159,19 @@ const AVAILABILITY: Metric = Metric {
         let time = world.now().ms() * servers.len() as f64;
         let down = servers.map(|node| world.node_status(NodeId(node)).down.ms());
         (time > 0.0).then(|| 1.0 - down.sum::<f64>() / time)
+    },
+};
+
+const SERVICE_AVAILABILITY: Metric = Metric {
+    name: "service_availability",
+    title: "Service availability",
+    says: "Availability as the clients see it: the fraction of completed requests that got a response \
+        or a fallback.",
+    unit: Unit::Share,
+    measure: |world| {
+        let served = (ANSWERED.measure)(world)? + degraded_or_failed(world, true);
+        let completed = served + degraded_or_failed(world, false);
+        (completed > 0.0).then(|| served / completed)
     },
 };
 

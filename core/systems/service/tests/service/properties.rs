@@ -204,3 +204,25 @@ fn a_crash_is_not_blamed_for_earlier_timeouts() {
         assert!(!broken(&*world).contains(&"no-single-point"), "{document}");
     }
 }
+
+#[test]
+fn a_lasting_retry_storm_is_named_and_a_pause_of_the_clients_ends_it() {
+    let outage = json!({ "at_ms": 5000, "until_ms": 7000, "do": "isolate", "node": 0 });
+    let pause = json!({ "at_ms": 10_000, "until_ms": 25_000, "do": "surge", "per_mille": 0 });
+    for arrivals in ["poisson", "even"] {
+        let witness = |script: Value| {
+            let world = run(&scenario(
+                &json!({ "cast": { "servers": 2 }, "until_ms": 60_000,
+                "settings": { "attempts": 3, "timeout_ms": 500 }, "script": script,
+                "workload": { "requests": 480, "arrivals": arrivals, "rate_per_s": 32, "work_ms": 50 } }),
+            ));
+            let mut all = world.properties().iter();
+            let state = all.find(|it| it.promise.name == "recovery").unwrap();
+            assert!(state.judged, "{arrivals} {script}");
+            state.witnesses.first().map(|it| it.says.clone())
+        };
+        assert_eq!(witness(json!([])), None);
+        assert!(witness(json!([outage])).unwrap().contains("retry storm"));
+        assert_eq!(witness(json!([outage, pause])), None);
+    }
+}

@@ -53,7 +53,7 @@ fn why_inapplicable(load: &Load, hop: Span) -> Option<&'static str> {
         Some("Autoscaling changes the capacity, so the time to drain a backlog is not known.")
     } else if !load.is_stable() {
         Some("The load can reach the capacity even without retries, so a backlog may never drain.")
-    } else if !load.meets_timeouts(hop) {
+    } else if !load.meets_timeouts(hop) && !load.can_storm(hop) {
         Some("A timeout is so short that requests may fail even without a fault.")
     } else {
         None
@@ -67,6 +67,7 @@ const MIN_SAMPLES: usize = 8;
 struct Recovery {
     load: Rc<Load>,
     inapplicable: Option<&'static str>,
+    can_storm: bool,
     spare_capacity: f64,
     /// When the last fault ended; `None` while one is active.
     faults_end: Option<Time>,
@@ -92,6 +93,7 @@ impl Recovery {
         let load = Load::new(&scenario.settings, &scenario.workload, &scenario.cast);
         Self {
             inapplicable: why_inapplicable(&load, scenario.p999_delay()),
+            can_storm: load.can_storm(scenario.p999_delay()),
             spare_capacity: load.spare_capacity(),
             load: Rc::new(load),
             faults_end: Some(Time::ZERO),
@@ -182,7 +184,8 @@ impl Checker for Recovery {
             0 => recovered_early(context, faults_end),
             _ => all.answered > all.failed,
         };
-        let violation = self.failure(context, faults_end, all).and_then(witness);
+        let failure = self.failure(context, faults_end, all);
+        let violation = failure.and_then(|it| witness(it, self.can_storm));
         Some(Evaluation {
             judged: recovered || violation.is_some(),
             breaks: violation.into_iter().collect(),
@@ -201,20 +204,32 @@ impl Checker for Recovery {
     }
 }
 
-fn witness((from, tally): (Time, Tally)) -> Option<Witness> {
+fn witness((from, tally): (Time, Tally), is_storm: bool) -> Option<Witness> {
     let op = tally.first_failed?;
+    let (failed, answered) = (tally.failed, tally.answered);
+    let says = if is_storm {
+        t!(
+            "a retry storm persists: the backlog should have drained by {from}, but of the requests that \
+                followed, {failed} failed and {answered} got a response",
+            from,
+            failed,
+            answered
+        )
+    } else {
+        t!(
+            "the backlog should have drained by {from}, but of the requests that followed, {failed} failed \
+                and {answered} got a response",
+            from,
+            failed,
+            answered
+        )
+    };
     Some(Witness {
         at: from,
         nodes: vec![op.client],
         sequence: 0,
         values: vec![op.to_string()],
-        says: t!(
-            "the backlog should have drained by {from}, but of the requests that followed, {failed} failed \
-                and {answered} got a response",
-            from,
-            failed = tally.failed,
-            answered = tally.answered
-        ),
+        says,
     })
 }
 
