@@ -28,7 +28,7 @@ pub struct Ignored {
     pub reason: String,
 }
 
-/// Every input of a scenario that is ignored: the settings, the workload, then the script.
+/// Every input of a scenario that is ignored: the settings, the workload, the sizes, the script.
 #[must_use]
 pub fn inputs(scenario: &Scenario) -> Vec<Ignored> {
     let own = deferred::lookup(registry().needs, scenario.spec.name, |it| it.needs);
@@ -56,6 +56,18 @@ pub fn inputs(scenario: &Scenario) -> Vec<Ignored> {
             };
             found.push(Ignored { path, reason });
         }
+    }
+    let mut sizes = Args::default();
+    for (role, nodes) in scenario.cast.role_ranges() {
+        if nodes.len() != usize::from(role.usual) {
+            sizes
+                .0
+                .insert(role.plural, Value::Number(nodes.len() as i64));
+        }
+    }
+    for (name, reason) in unmet(scenario, [own, &[]], "cast.", &sizes) {
+        let path = format!("cast.{name}");
+        found.push(Ignored { path, reason });
     }
     for (index, action) in scenario.script.iter().enumerate() {
         let prefix = format!("{}.", action.fault.name);

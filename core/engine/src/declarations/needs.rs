@@ -9,6 +9,7 @@ use crate::{t, text};
 ///
 /// An input is a setting or a workload parameter (`lease_ms`), or an argument of a script action
 /// (`acquire.timestamp`). With `=value` appended, only that value is meant (`broken=no-fencing`).
+/// The size of a role is an input too (`cast.edges`).
 /// An input that is in several needs has to meet them all.
 #[derive(Clone, Copy, Debug)]
 pub struct Need {

@@ -1,7 +1,11 @@
 //! What the settings, arguments and removable rules need in order to have an effect.
 
-use quorumscope_engine::declarations::needs::Condition::{Is, On};
+use crate::EDGES;
+use quorumscope_engine::declarations::needs::Condition::{Is, On, When};
 use quorumscope_engine::declarations::needs::{Need, need};
+use quorumscope_engine::fault::Family;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::text;
 
 pub(crate) const ALL: &[Need] = &[
     need(
@@ -10,4 +14,23 @@ pub(crate) const ALL: &[Need] = &[
     ),
     need(&["points"], &[Is("routing", &["ring"])]),
     need(&["broken=herd"], &[On("coalesce")]),
+    need(
+        &["cast.edges"],
+        &[When(
+            may_use_every_edge,
+            text!(
+                "Some edge caches are idle, because each client asks only its nearest: add clients, or change routing."
+            ),
+        )],
+    ),
 ];
+
+/// After a fault, a client can turn to a spare edge cache [7].
+fn may_use_every_edge(scenario: &Scenario) -> bool {
+    scenario.settings.name("routing") != Some("near")
+        || scenario.cast.count(EDGES) <= scenario.clients()
+        || scenario
+            .script
+            .iter()
+            .any(|it| it.fault.family != Family::Control)
+}

@@ -1,5 +1,6 @@
 //! Invalid settings are rejected with the field's path and a hint.
 
+use quorumscope_engine::declarations::ignored;
 use quorumscope_engine::scenario::Scenario;
 use serde_json::json;
 
@@ -47,4 +48,16 @@ fn invalid_settings_are_rejected_with_their_path() {
             problem.message
         );
     }
+}
+
+#[test]
+fn idle_edge_caches_get_a_warning() {
+    let warnings = |clients: u16, routing: &str| {
+        let scenario = super::scenario(&json!({ "cast": { "edges": 8, "clients": clients },
+            "settings": { "routing": routing } }));
+        Vec::from_iter(ignored::inputs(&scenario).into_iter().map(|it| it.path))
+    };
+    assert_eq!(warnings(3, "near"), ["cast.edges"]);
+    assert!(warnings(8, "near").is_empty());
+    assert!(warnings(3, "ring").is_empty());
 }
