@@ -12,11 +12,13 @@ use quorumscope_core::analysis::sweep::{
     DEFAULT_SEEDS, Execution, MAX_EVENTS, Results, Row, Status, Sweep, written,
 };
 use quorumscope_core::engine::base::problem::Problem;
+use quorumscope_core::engine::check::ignored;
+use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::export::Size;
 use quorumscope_core::export::sweep::{Figure, csv_header, csv_line, link, usual_metric};
 use quorumscope_core::systems::closed_forms;
 use serde_json::{Value, json};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, IsTerminal};
 use std::ops::ControlFlow;
 use std::process::ExitCode;
@@ -207,13 +209,22 @@ fn refusal(problem: &Problem) -> String {
     style::plain(&format!("--{flag}: {}", problem.message))
 }
 
+/// The values of a cell, such as `n=4, loss=2`.
+fn combination(sweep: &Sweep, cell: u64) -> String {
+    let values = sweep.varied().iter().zip(sweep.values(cell));
+    let values = values.map(|(it, value)| format!("{}={}", it.field.path, written(value)));
+    values.collect::<Vec<_>>().join(", ")
+}
+
 /// What went wrong with single runs.
 #[derive(Default)]
 struct Remarks {
     /// The causes of rejections without their digits, so that each is reported once.
     causes: BTreeSet<String>,
     warnings: Vec<String>,
-    last_rejected: Option<u64>,
+    /// The first warning for each varied field that lacks its full effect in some cell.
+    ignored: BTreeMap<String, String>,
+    last_cell: Option<u64>,
     rejected: u64,
     cut_short: u64,
 }
@@ -222,28 +233,43 @@ impl Remarks {
     fn note(&mut self, sweep: &Sweep, row: &Row) {
         self.cut_short += u64::from(row.status == Status::CutShort);
         let cell = row.run / sweep.seeds();
-        if row.status != Status::Rejected || self.last_rejected.replace(cell) == Some(cell) {
+        if self.last_cell.replace(cell) == Some(cell) {
             return;
         }
+        let cause = match sweep.cell(cell) {
+            Ok(scenario) => return self.note_ignored(sweep, cell, &scenario),
+            Err(problem) => problem.to_string(),
+        };
         self.rejected += 1;
-        let cause = sweep
-            .cell(cell)
-            .err()
-            .map(|it| it.to_string())
-            .unwrap_or_default();
         if self
             .causes
             .insert(cause.replace(|it: char| it.is_ascii_digit() || it == '.', ""))
         {
-            let values = sweep.varied().iter().zip(sweep.values(cell));
-            let values = values.map(|(it, value)| format!("{}={}", it.field.path, written(value)));
-            let values = values.collect::<Vec<_>>().join(", ");
+            let values = combination(sweep, cell);
             self.warnings.push(format!("{values} is rejected: {cause}"));
         }
     }
 
+    fn note_ignored(&mut self, sweep: &Sweep, cell: u64, scenario: &Scenario) {
+        for input in ignored::inputs(scenario) {
+            if sweep
+                .varied()
+                .iter()
+                .any(|it| it.field.standard_path() == input.path)
+            {
+                let warning = format!(
+                    "with {}, {}: {}",
+                    combination(sweep, cell),
+                    input.path,
+                    input.reason
+                );
+                self.ignored.entry(input.path).or_insert(warning);
+            }
+        }
+    }
+
     fn warn(&self) {
-        for warning in &self.warnings {
+        for warning in self.ignored.values().chain(&self.warnings) {
             style::warn(&style::plain(warning));
         }
         if self.rejected > self.warnings.len() as u64 {

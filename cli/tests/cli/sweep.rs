@@ -1,5 +1,7 @@
 //! A user sweeps settings on the command line.
 
+mod sizes;
+
 use quorumscope_core::analysis::sweep::{Results, Sweep, fields};
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::export::link;
@@ -201,6 +203,7 @@ fn bad_input_names_its_flag_and_its_cause() {
             "--title: must be one line",
         ),
         ("--vary seed=1..3", "number of seeds"),
+        ("--vary attack=silent", r#"vary "behaviour""#),
         (
             "--vary settings.election_min_ms=900,1000",
             "no combination is a valid scenario: settings",
@@ -362,6 +365,7 @@ fn a_link_parameter_means_the_same_in_a_sweep() {
         ("pbft", "f=1&quorum=2&gap=7&requests=2"),
         ("raft", "latency=12&timeout=700&until=900&heartbeat_ms=30"),
         ("store", "N=5&r=1&w=4"),
+        ("generals", "n=11&f=3"),
     ] {
         let base = format!("?protocol={system}");
         assert_eq!(

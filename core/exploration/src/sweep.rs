@@ -11,6 +11,7 @@ mod parameter;
 mod protocol;
 mod results;
 mod row;
+mod sizes;
 mod values;
 
 #[allow(deprecated)]
@@ -24,14 +25,16 @@ pub use row::{Row, Status};
 #[allow(deprecated)]
 pub use values::{MAX_VALUES, MOST_VALUES, written};
 
+use parameter::LinkParameter;
 use quorumscope_engine::base::json::{Field, MAX_WHOLE, quoted};
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::declarations::metric::{Metric, Unit};
 use quorumscope_engine::declarations::metric::{THROUGHPUT, throughput_caveat};
+use quorumscope_engine::declarations::overview::byzantine_count;
 use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::registry::metrics_of;
-use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::scenario::costs::PROCESSING;
+use quorumscope_engine::scenario::{Scenario, tolerance};
 use quorumscope_engine::{t, text};
 use serde_json::{Value, json};
 
@@ -117,12 +120,16 @@ impl Sweep {
         let from = Field::new(document, "").object()?;
         from.only(&["scenario", "vary", "seeds", "metrics", "heat_map", "title"])?;
         let scenario = scenario.unannotated();
-        let mut base = scenario.canonical();
+        let varied = varied(from.need("vary", "a list")?, &scenario)?;
+        let mut base = if varies_traitors(&varied) {
+            tolerance::lowered(&scenario).canonical()
+        } else {
+            scenario.canonical()
+        };
         if base["latency"].is_null() {
             base["latency"] = scenario.to_value()["latency"].take();
         }
         let seeds = |it: Field<'_>| Ok(it.whole(1, MAX_SEEDS as i64)?.unsigned_abs());
-        let varied = varied(from.need("vary", "a list")?, &scenario)?;
         let systems = protocol::systems(&scenario, &varied)?;
         let mut known = metrics_of(systems[0].name).to_vec();
         known.retain(|metric| systems.iter().all(|spec| metric_in(spec, metric).is_some()));
@@ -287,6 +294,7 @@ impl Sweep {
             protocol::set(&mut document, &self.scenario, system);
             other = Some(Scenario::from_value(&document)?);
         }
+        let mut fields = Vec::new();
         for (Varied { field, .. }, value) in changes {
             // A name such as `timeout` stands for another field in another system.
             let theirs = other
@@ -294,9 +302,23 @@ impl Sweep {
                 .map(|it| SweepField::find(it, &field.path))
                 .transpose();
             let theirs = theirs.map_err(|why| Problem::new("", why))?;
-            theirs.as_ref().unwrap_or(field).set(&mut document, value)?;
+            fields.push((theirs.unwrap_or_else(|| field.clone()), value));
         }
-        Scenario::from_value(&document)
+        let (plain, parameters) =
+            fields.split_at(fields.partition_point(|it| it.0.parameter.is_none()));
+        sizes::set_all(
+            &mut document,
+            other.as_ref().unwrap_or(&self.scenario),
+            plain,
+        )?;
+        for (field, value) in parameters {
+            field.set(&mut document, value)?;
+        }
+        let scenario = Scenario::from_value(&document)?;
+        if varies_traitors(&self.varied) {
+            return tolerance::raised(&scenario, byzantine_count(&scenario) as usize);
+        }
+        Ok(scenario)
     }
 
     /// The scenario of a run.
@@ -319,6 +341,13 @@ impl Sweep {
         while !execution.advance() {}
         Row::measured(self, run, &execution)
     }
+}
+
+/// Whether `f` is varied, so that a setting which tells the algorithm of it must follow.
+fn varies_traitors(varied: &[Varied]) -> bool {
+    varied
+        .iter()
+        .any(|it| it.field.parameter == Some(LinkParameter::Byzantine))
 }
 
 /// A system's own way to measure a metric.

@@ -29,6 +29,8 @@ pub struct SweepField {
     /// Its canonical path in the document; differs from `path` if the user gave an alias.
     pub(super) document_path: String,
     pub(super) parameter: Option<LinkParameter>,
+    /// The index of the role whose size it is.
+    pub(super) role: Option<usize>,
 }
 
 impl SweepField {
@@ -36,6 +38,7 @@ impl SweepField {
         Self {
             document_path: path.clone(),
             parameter: None,
+            role: None,
             path,
             title,
             value: value.as_f64(),
@@ -193,6 +196,13 @@ fn unknown(all: &[SweepField], path: &str) -> String {
         return t!("the seed is not a varied field: give a number of seeds").into();
     }
     let paths: Vec<&str> = all.iter().map(|it| it.path.as_str()).collect();
+    if path.eq_ignore_ascii_case("attack") && paths.contains(&"behaviour") {
+        return t!(
+            "an attack is not a varied field, because each chooses its own traitors, clients and \
+                settings: vary \"behaviour\", or sweep each attack's link"
+        )
+        .into();
+    }
     let names: Vec<&str> = paths.iter().map(|it| last(it)).collect();
     let by_name =
         closest(last(path), &names).and_then(|name| paths.iter().find(|it| last(it) == name));
@@ -227,7 +237,10 @@ fn counts(scenario: &Scenario, document: &Value) -> Vec<SweepField> {
         let min = role.bounds.0.max(if path == "nodes" { 3 } else { 1 });
         let max = count.saturating_mul(2).max(12).min(role.bounds.1);
         let range = integer_range(min.min(count.max(1)).into(), max.into());
-        SweepField::new(path, t(role.title).into(), &count.into(), range)
+        SweepField {
+            role: Some(index),
+            ..SweepField::new(path, t(role.title).into(), &count.into(), range)
+        }
     });
     fields.collect()
 }

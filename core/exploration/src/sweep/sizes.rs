@@ -1,0 +1,124 @@
+//! The size of a role as a varied field: the nodes of later roles get other numbers.
+
+use super::SweepField;
+use quorumscope_engine::base::json::Field;
+use quorumscope_engine::base::problem::Problem;
+use quorumscope_engine::fault::FaultInjection;
+use quorumscope_engine::model::knob;
+use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::scenario::resize::{ScriptLoss, resized};
+use quorumscope_engine::t;
+use serde_json::Value;
+use std::ops::Range;
+
+/// Writes values into a scenario's document. Where they change a size, faults, names and regions
+/// stay with their nodes.
+pub(super) fn set_all(
+    document: &mut Value,
+    scenario: &Scenario,
+    changes: &[(SweepField, &Value)],
+) -> Result<(), Problem> {
+    let membership = membership(scenario, changes)?;
+    let mut shared = shared_wear(scenario);
+    shared.retain(|(role, _)| membership.count(*role) != scenario.cast.count(*role));
+    if membership != scenario.cast {
+        // Until the values are written, each action keeps its index, by which fields name it.
+        let mut scenario = scenario.clone();
+        for index in shared.iter().flat_map(|it| it.1.clone()) {
+            scenario.script[index].args.0.remove("node");
+        }
+        renumber(document, &scenario, membership)?;
+    }
+    for (field, value) in changes {
+        field.set(document, value)?;
+    }
+    if let Some(Value::Array(script)) = document.get_mut("script") {
+        for (role, actions) in shared.into_iter().rev() {
+            let (later, nodes) = (script.split_off(actions.end), membership.nodes_of(role));
+            script.resize(actions.start + nodes.len(), script[actions.end - 1].clone());
+            for (action, node) in script[actions.start..].iter_mut().zip(nodes) {
+                action["node"] = node.into();
+            }
+            script.extend(later);
+        }
+    }
+    Ok(())
+}
+
+/// The scenario's nodes, with the sizes among `changes`.
+fn membership(
+    scenario: &Scenario,
+    changes: &[(SweepField, &Value)],
+) -> Result<Membership, Problem> {
+    let mut membership = scenario.cast;
+    for (field, value) in changes {
+        let Some(index) = field.role else {
+            continue;
+        };
+        let role = &scenario.spec.roles[index];
+        let count = if value.is_null() {
+            role.usual
+        } else {
+            let (min, max) = role.bounds;
+            Field::new(value, &field.document_path).whole(min.into(), max.into())? as u16
+        };
+        membership = membership.with(index, count);
+    }
+    Ok(membership)
+}
+
+/// The ranges of the script that give each node of a role the same random crashes, with that role.
+/// They describe a kind of machine and not an incident, so they hold at every size.
+fn shared_wear(scenario: &Scenario) -> Vec<(usize, Range<usize>)> {
+    let (script, mut found) = (&scenario.script, Vec::new());
+    for (start, first) in script.iter().enumerate() {
+        let Some(node) = first
+            .args
+            .fixed_node("node")
+            .filter(|_| first.fault.name == "wear")
+        else {
+            continue;
+        };
+        let role = scenario.cast.role_index(node);
+        let nodes = scenario.cast.nodes_of(role);
+        let actions = start..start + nodes.len();
+        let is_alike = |(action, node): (&FaultInjection, u16)| {
+            let mut expected = first.clone();
+            expected
+                .args
+                .0
+                .insert("node", knob::Value::Node(NodeId(node)));
+            *action == expected
+        };
+        if script
+            .get(actions.clone())
+            .is_some_and(|it| it.iter().zip(nodes).all(is_alike))
+        {
+            found.push((role, actions));
+        }
+    }
+    found
+}
+
+/// Gives the nodes in a scenario's document their numbers in `membership`.
+fn renumber(
+    document: &mut Value,
+    scenario: &Scenario,
+    membership: Membership,
+) -> Result<(), Problem> {
+    let (changed, lost) = resized(scenario, membership, &[]);
+    // Without one of its faults, the cell would be another experiment.
+    if let Some(ScriptLoss::Dropped(index) | ScriptLoss::Reduced(index)) = lost.first() {
+        let message = t!("names a node that a cluster of this size does not have");
+        return Err(Problem::new(format!("script[{index}]"), message));
+    }
+    let (before, mut after) = (scenario.canonical(), changed.canonical());
+    for name in ["script", "names", "latency"] {
+        if after[name] != before[name] {
+            document[name] = after[name].take();
+        }
+    }
+    Ok(())
+}
