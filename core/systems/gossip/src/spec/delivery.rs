@@ -38,6 +38,8 @@ pub(crate) struct Delivery {
     deadline: Deadline,
     has_active_fault: bool,
     is_drained: bool,
+    /// Whether the run ended with an update that no live node has, so that their agreement is vacuous.
+    has_lost_update: bool,
 }
 
 impl Delivery {
@@ -63,6 +65,7 @@ impl Delivery {
             ),
             has_active_fault: false,
             is_drained: false,
+            has_lost_update: false,
         }
     }
 
@@ -83,6 +86,13 @@ impl Delivery {
     pub(crate) fn rounds(&self) -> Option<u64> {
         self.round_at(self.last_news)
             .filter(|_| self.updates > 0 && self.lacking() == 0)
+    }
+
+    /// The states of the nodes that are up.
+    pub(crate) fn live_states(&self) -> impl Iterator<Item = &State> {
+        let all = (0..self.settings.nodes).map(NodeId);
+        let live = all.filter(|it| !self.deadline.down.contains(it));
+        live.map(|it| &*self.states[it.index()])
     }
 
     /// An update that only some live nodes have seen.
@@ -149,6 +159,7 @@ impl Checker for Delivery {
     }
 
     fn settle(&mut self, context: &EvaluationContext<'_>) -> Option<Evaluation> {
+        self.has_lost_update = false;
         let Some(period) = self.settings.period.filter(|_| self.deadline.is_over) else {
             return Some(Evaluation::default());
         };
@@ -159,7 +170,11 @@ impl Checker for Delivery {
         let undelivered = self.undelivered(context);
         let is_conclusive =
             undelivered.is_none() || self.has_active_fault || self.deadline.has_passed(context.now);
-        let judged = has_died_out || is_due && is_conclusive;
+        let is_delivered = self.updates > 0 && undelivered.is_none();
+        self.has_lost_update =
+            is_delivered && self.live_states().all(|it| it.seen.len() < self.updates);
+        let judged =
+            !self.has_lost_update && (is_delivered || has_died_out || is_due && is_conclusive);
         Some(Evaluation {
             judged,
             breaks: Vec::from_iter(undelivered.filter(|_| judged)),
@@ -169,6 +184,7 @@ impl Checker for Delivery {
     fn why_unchecked(&self) -> Option<String> {
         Some(match self.settings.period {
             None => t!("Periodic gossip is off.").into(),
+            Some(_) if self.has_lost_update => t!("An update is lost: no live node has it.").into(),
             Some(_) => t!(
                 "It is checked at the end of the run. Gossip gets {count} rounds after the last update or fault, or more if messages are slow.",
                 count = self.settings.rounds_to_deliver()

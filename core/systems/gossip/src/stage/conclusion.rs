@@ -5,17 +5,24 @@ use crate::spec::delivery::Delivery;
 use quorumscope_engine::text;
 use quorumscope_engine::text::template::{Fields, say};
 
-/// How many nodes are up to date.
+/// How many live nodes are up to date.
 pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
-    let (delivery, all) = (run.world.checker::<Delivery>()?, run.nodes.len());
+    let delivery = run.world.checker::<Delivery>()?;
+    let all = delivery.live_states().count();
+    let current = delivery
+        .live_states()
+        .filter(|it| it.seen.len() >= delivery.updates);
     let mut fields = Fields::new(run.membership())
-        .number("count", (all - delivery.lacking()) as u64)
+        .number("count", current.count() as u64)
         .number("all", all as u64);
     if let Some(round) = delivery.rounds() {
         fields = fields.number("round", round);
     }
     let template = match delivery.updates {
         0 => text!("No node has made an update"),
+        _ if all < run.nodes.len() => {
+            text!("{count} of {all:# live node|# live nodes} {count:has|have} seen every update")
+        }
         _ => text!(
             "{count} of {all} nodes {count:has|have} seen every update[, since round {round}]"
         ),

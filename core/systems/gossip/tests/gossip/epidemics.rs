@@ -157,7 +157,7 @@ fn delivery_is_checked_after_its_rounds_and_only_among_live_nodes() {
             &json!({ "script": [act(0, action, 5)], "until_ms": until_ms }),
         )
     };
-    assert_eq!(verdict_letters(&*run("crash", 44 * 200 - 1)), "HHNN");
+    assert_eq!(verdict_letters(&*run("isolate", 44 * 200 - 1)), "HHnN");
     let crashed = &*run("crash", 44 * 200);
     assert_eq!(verdict_letters(crashed), "HHHN");
     assert_eq!(metric(crashed, "residue"), 1.0 / 64.0);

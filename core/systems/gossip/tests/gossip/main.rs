@@ -6,6 +6,7 @@ mod random;
 mod stage;
 mod values;
 
+use quorumscope_engine::outcome::{self, OutcomeKind};
 use quorumscope_engine::world::World;
 use quorumscope_gossip::SYSTEM;
 use quorumscope_testkit::assertions::assert_presets;
@@ -43,9 +44,8 @@ fn witness(world: &dyn World, property: usize) -> &str {
 fn every_preset_has_its_verdicts() {
     assert_presets(SYSTEM.presets, |name, world| {
         verdict_letters(world).starts_with(match name {
-            "gossip-push" | "gossip-pull" => "HHHN",
+            "gossip-push" | "gossip-pull" | "gossip-thousand" => "HHHN",
             "gossip-rumour" => "HHvN",
-            "gossip-thousand" => "HHNN",
             "gossip-counter" | "gossip-overdraft" | "gossip-residue" => "HHnN",
             "gossip-naive-set" => "vNnN",
             "gossip-beside-raft" => "H",
@@ -94,4 +94,18 @@ fn bad_input_names_its_field() {
 #[test]
 fn the_plain_simulator_agrees() {
     assert_agree::<quorumscope_gossip::Node>("{}");
+}
+
+#[test]
+fn an_update_that_is_lost_with_its_only_holder_is_not_delivered() {
+    for (at, kind, says) in [
+        (1, OutcomeKind::Unguaranteed, "0 of 15 live nodes"),
+        (500, OutcomeKind::Tolerated, "15 of 15 live nodes"),
+    ] {
+        let script = json!([{ "at_ms": at, "do": "crash", "node": 0 }]);
+        let world = run(&read(&json!({ "protocol": "gossip", "script": script })));
+        let outcome = outcome::of(&*world).unwrap();
+        assert_eq!(outcome.kind(), kind, "{}", outcome.says());
+        assert!(outcome.says().contains(says), "{}", outcome.says());
+    }
 }
