@@ -355,3 +355,21 @@ fn names_and_times_are_those_of_the_run() {
         }
     }
 }
+
+#[test]
+fn a_fault_after_the_last_decision_tests_nothing() {
+    let (vote, late) = ("?protocol=vote&seed=324", "done before any fault");
+    check(vote, &[at(117, "isolate", 0)], "not-attacked", late, &[]);
+    check(vote, &[at(10, "crash", 0)], "tolerated", "decided", &[late]);
+}
+
+#[test]
+fn a_fault_that_has_ended_is_not_said_to_go_on() {
+    check(
+        "?protocol=detector&seed=815",
+        &[at(323, "restart", 1)],
+        "unguaranteed",
+        "holds eventually",
+        &["no more messages"],
+    );
+}

@@ -9,7 +9,7 @@ use crate::analysis::verdict::verdicts;
 use crate::base::time::{Span, Time};
 use crate::check::assumptions::FaultAssumptions;
 use crate::check::common_properties::PROGRESS;
-use crate::check::property::Property;
+use crate::check::property::{Property, PropertyStatus};
 use crate::fault::Family;
 use crate::model::programmable;
 use crate::network::latency::Latency;
@@ -175,7 +175,7 @@ async fn finished(
             .unwrap_or(Finding::Normal);
     };
     if run.leaders.failover.is_none()
-        && explainer.is_consensus
+        && (explainer.is_consensus || work::termination(world).is_some())
         && is_done_before(world, explainer, first.action.at, trials).await
     {
         return Finding::TooLate;
@@ -200,11 +200,15 @@ async fn is_done_before(
     if at == Time::ZERO || has_input || work::requests(world).last_response >= Some(at) {
         return false;
     }
-    let past = trials
-        .run_until(world.scenario(), Time(at.0 - 1), &|_| false)
-        .await;
+    let (mut scenario, end) = (world.scenario().clone(), Time(at.0 - 1));
+    // Termination is judged only when a run ends.
+    if work::termination(world).is_some() {
+        scenario.until = end;
+    }
+    let past = trials.run_until(&scenario, end, &|_| false).await;
     past.is_some_and(|it| {
         !work::is_unfinished(&*it, explainer)
+            && work::termination(&*it).is_none_or(PropertyStatus::is_satisfied)
             && (explainer.achieved)(&*it) == (explainer.achieved)(world)
     })
 }

@@ -2,7 +2,7 @@
 
 use crate::analysis::requests::{Requests, unissued};
 use crate::check::common_properties::PROGRESS;
-use crate::check::property::Witness;
+use crate::check::property::{PropertyStatus, Witness};
 use crate::outcome::explainer::{Backlog, Explainer};
 use crate::t;
 use crate::text::template::{Fields, say};
@@ -21,11 +21,15 @@ pub(crate) fn late_response(world: &dyn World) -> Option<&Witness> {
         .first()
 }
 
+/// The property that the nodes reach their decision, if the system has it.
+pub(crate) fn termination(world: &dyn World) -> Option<&PropertyStatus> {
+    let mut all = world.properties().iter();
+    all.find(|it| it.promise.name == "termination")
+}
+
 /// Whether the time limit came before the nodes had decided.
 pub(crate) fn is_undecided(world: &dyn World) -> bool {
-    let mut all = world.properties().iter();
-    world.now() >= world.scenario().until
-        && all.any(|it| it.promise.name == "termination" && !it.judged)
+    world.now() >= world.scenario().until && termination(world).is_some_and(|it| !it.judged)
 }
 
 /// The requests that count. Those of a program include probes, and may fail by design.

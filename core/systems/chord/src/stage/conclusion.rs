@@ -20,7 +20,7 @@ pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
         fields = fields.number("hops", hops);
     }
     let template = text!(
-        "{count:# lookup was|# lookups were} answered[ within {hops:# hop|# hops}], and {right} of {all} nodes {right:has|have} the right successor"
+        "{count:# lookup was|# lookups were} answered[ within {hops:# hop|# hops}], and {right} of {all} members {right:has|have} the right successor"
     );
     Some(say(template, &fields).text)
 }

@@ -115,6 +115,12 @@ fn eventual_accuracy_guarantee(assumptions: &FaultAssumptions) -> Guarantee {
             t!("The timeout is too short and never grows, so false positives can recur.").into(),
         ),
         (true, 0) if !assumptions.disturbed => Guarantee::Promised,
+        (true, 0) if assumptions.adrift == 0 && !assumptions.may_have(FaultEffect::Ongoing) => {
+            Guarantee::NotNow(
+                t!("After a fault it holds eventually, which may be after the end of the run.")
+                    .into(),
+            )
+        }
         (true, 0) if assumptions.adrift == 0 => Guarantee::NotNow(
             t!("It is guaranteed only once no more messages are lost or late.").into(),
         ),
