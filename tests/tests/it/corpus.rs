@@ -78,7 +78,7 @@ fn every_stored_link_runs() {
 
 fn assert_run(entries: impl IntoIterator<Item = CorpusEntry>) {
     for CorpusEntry { link, .. } in entries {
-        let (scenario, _) = link::open(&link).unwrap();
+        let (scenario, _) = link::open(&link).expect("a stored link opens");
         let mut world = open(&scenario);
         world.run_until(Time::NEVER, 20_000);
         assert!(world.events() > 0, "nothing happens in {link}");

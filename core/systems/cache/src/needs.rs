@@ -1,10 +1,8 @@
 //! What the settings, arguments and removable rules need in order to have an effect.
 
-use crate::EDGES;
+use crate::spec::may_use_every_edge;
 use quorumscope_engine::declarations::needs::Condition::{Is, On, When};
 use quorumscope_engine::declarations::needs::{Need, need};
-use quorumscope_engine::fault::Family;
-use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::text;
 
 pub(crate) const ALL: &[Need] = &[
@@ -24,13 +22,3 @@ pub(crate) const ALL: &[Need] = &[
         )],
     ),
 ];
-
-/// After a fault, a client can turn to a spare edge cache [7].
-fn may_use_every_edge(scenario: &Scenario) -> bool {
-    scenario.settings.name("routing") != Some("near")
-        || scenario.cast.count(EDGES) <= scenario.clients()
-        || scenario
-            .script
-            .iter()
-            .any(|it| it.fault.family != Family::Control)
-}

@@ -5,10 +5,12 @@ pub(crate) mod metrics;
 mod properties;
 mod settings;
 
-use super::{Cache, kinds, rules};
+use super::{Cache, EDGES, kinds, rules};
+use quorumscope_engine::fault::Family;
 use quorumscope_engine::fault::behaviours::{DELAY, REPLAY, SILENT, WITHHOLD};
 use quorumscope_engine::model::membership::{Place, Role};
 use quorumscope_engine::model::spec::{Sentences, Spec, Stage, Words};
+use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::text;
 
 pub(super) use lessons::ALL as LESSONS;
@@ -104,3 +106,13 @@ const SENTENCES: Sentences = Sentences {
     slot: "key {slot}",
     ..Sentences::PLAIN
 };
+
+/// After a fault, a client can turn to a spare edge cache [7].
+pub(crate) fn may_use_every_edge(scenario: &Scenario) -> bool {
+    scenario.settings.name("routing") != Some("near")
+        || scenario.cast.count(EDGES) <= scenario.clients()
+        || scenario
+            .script
+            .iter()
+            .any(|it| it.fault.family != Family::Control)
+}

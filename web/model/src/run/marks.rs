@@ -244,7 +244,7 @@ impl Marks {
                 }
                 match tick(event) {
                     Some(tick @ (_, TickKind::ActionBegan | TickKind::ActionEnded)) => {
-                        self.actions.add(tick)
+                        self.actions.add(tick);
                     }
                     Some(tick) => self.ticks.add(tick),
                     None => {}

@@ -528,9 +528,9 @@ impl Session {
         self.depth = if back { self.depth - 1 } else { self.depth + 1 };
         previous.resume_at = if back { now } else { before };
         if back {
-            self.redo.push(previous)
+            self.redo.push(previous);
         } else {
-            self.undo.push(previous)
+            self.undo.push(previous);
         }
         true
     }

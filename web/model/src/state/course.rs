@@ -121,7 +121,7 @@ pub fn apply_in_course(state: &mut State, action: &CourseAction, library: &dyn L
 /// Opens the page that was asked for last, unless it still waits for a download.
 fn open_wanted(state: &mut State, library: &dyn Library) {
     let mut course = Course {
-        state: state,
+        state,
         library,
         is_return: false,
     };

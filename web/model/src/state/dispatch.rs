@@ -155,9 +155,9 @@ impl State {
         self.ui.tools.partitioning &= target.is_some();
         (self.ui.tools.stroke, self.ui.selection.sign) = (None, None);
         if target.is_none() && self.ui.tools.menu.is_some() {
-            pointer::set_menu(self, None)
+            pointer::set_menu(self, None);
         } else {
-            self.ui.selection.select(target)
+            self.ui.selection.select(target);
         }
         panels::leave_empty_inspector(self);
     }

@@ -41,7 +41,7 @@ impl State {
         match *navigation {
             // Play at the end starts again.
             Navigation::Toggle if plays && self.is_played_out() => {
-                self.track.session.seek(Time::ZERO)
+                self.track.session.seek(Time::ZERO);
             }
             Navigation::Toggle => {}
             Navigation::Step(unit, direction, count) => {

@@ -179,7 +179,7 @@ impl Reader<'_> {
                 self.note_absence(past);
             }
             EventKind::Lifted(_) | EventKind::WornOut | EventKind::Repaired => {
-                self.note_absence(past)
+                self.note_absence(past);
             }
             EventKind::Delivered(_)
                 if self.suspicions.is_empty() && !self.explainer.collects_votes =>

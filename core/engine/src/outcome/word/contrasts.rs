@@ -34,7 +34,7 @@ pub(super) fn sentences(evidence: &Evidence) -> Vec<String> {
         let alike = Vec::from_iter(alike.flat_map(|it| it.removed.clone()));
         match phrase(run, |it| is_among(it, &alike)) {
             _ if first.is_joint && first.is_cure => {
-                all.push(t!("Removing only one of them does not help.").into())
+                all.push(t!("Removing only one of them does not help.").into());
             }
             some if some.is_empty() => {}
             _ if first.is_cure && count > MAX_TOLD => {

@@ -1,6 +1,7 @@
 //! Tests of single protocol rules, each with its own scenario.
 
 use super::{metric, recorded, rule_times, sent};
+use quorumscope_engine::check::property::PropertyStatus;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::world::World;
 use serde_json::{Value, json};
@@ -140,7 +141,10 @@ fn one_slow_node_does_not_stop_the_job() {
                     "script": [{ "at_ms": at, "do": "slow", side: node, "extra_ms": extra }] });
                 let world = recorded(&fields);
                 assert_eq!(metric(&*world, "answered"), 1.0, "{fields}");
-                assert!(world.properties().iter().all(|it| it.holds()), "{fields}");
+                assert!(
+                    world.properties().iter().all(PropertyStatus::holds),
+                    "{fields}"
+                );
             }
         }
     }

@@ -207,7 +207,7 @@ impl Comparison {
             self.session.seek(now);
         }
         if self.session.busy() {
-            self.session.continue_move(more)
+            self.session.continue_move(more);
         } else {
             self.session.advance(now, more);
         }

@@ -1,6 +1,7 @@
 //! The space-time diagram of the main run: its time range, timestamps and scene.
 
 use crate::scene::Scene;
+use crate::scene::overlay::Overlay;
 use crate::scene::spacetime::{Extent, Sources, spacetime_with};
 use crate::state::{Controller, Signal, State};
 use crate::study::Study;
@@ -46,7 +47,7 @@ fn compress_idle_time(state: &mut State) {
 /// Fits the diagram's time range to the events that a lesson step highlights, or else to the runs.
 fn fit_window(state: &mut State) {
     let (ui, track) = (&mut state.ui, &mut state.track);
-    let interval = track.features.path.overlay().map(|it| it.interval());
+    let interval = track.features.path.overlay().map(Overlay::interval);
     if let Some(window) = interval.and_then(|it| ui.bottom.window.framing(it, &track.marks.scale)) {
         ui.bottom.window = window;
         return;

@@ -363,9 +363,9 @@ pub fn test_setup(state: &mut State) {
         study.runs.tested = 0;
     });
     if step.is_lab() {
-        state.lesson.evaluation = Some(Box::new(TestRequest))
+        state.lesson.evaluation = Some(Box::new(TestRequest));
     } else {
-        evaluate_attempt(state, &step)
+        evaluate_attempt(state, &step);
     }
 }
 
@@ -426,8 +426,8 @@ pub fn submit_event(state: &mut State) {
         progress.record_attempt(&step.name, right, None);
     });
     if right {
-        staging::show_result(state, Phase::Reached(None), None)
+        staging::show_result(state, Phase::Reached(None), None);
     } else {
-        set_phase(state, Phase::Missed)
+        set_phase(state, Phase::Missed);
     }
 }
