@@ -373,3 +373,45 @@ fn a_fault_that_has_ended_is_not_said_to_go_on() {
         &["no more messages"],
     );
 }
+
+#[test]
+fn a_cut_that_was_never_made_is_not_checked() {
+    let outage = [at(3, "crash", 0), at(1003, "restart", 0)];
+    check(
+        "?protocol=snapshot&seed=929",
+        &outage,
+        "unguaranteed",
+        "No property could be checked",
+        &[],
+    );
+}
+
+#[test]
+fn a_traitor_is_named_beside_another_fault() {
+    let script = [
+        at(105, "restart", 0),
+        json!({ "do": "corrupt", "node": 2, "behaviour": "flip" }),
+    ];
+    check(
+        "?protocol=generals&n=4&seed=434",
+        &script,
+        "unguaranteed",
+        "general 2 as a traitor",
+        &[],
+    );
+}
+
+#[test]
+fn a_round_trip_is_not_told_from_one_of_two_delays() {
+    let script = [
+        json!({ "at_ms": 1025, "do": "slow", "from": 0, "extra_ms": 1000, "until_ms": 2025 }),
+        json!({ "do": "corrupt", "node": 0, "behaviour": "delay" }),
+    ];
+    check(
+        "?protocol=service&seed=821",
+        &script,
+        "requests-failed",
+        "failed",
+        &["round trip"],
+    );
+}

@@ -4,6 +4,7 @@ use super::causes::Contrast;
 use super::factors::Cause;
 use super::sequel::Sequel;
 use crate::base::time::{Span, Time};
+use crate::fault::{Family, FaultInjection};
 use crate::model::knob::{Parameter, Value};
 use crate::model::protocol::NodeId;
 use crate::outcome::explainer::Explainer;
@@ -98,6 +99,12 @@ pub(super) async fn short_timeout(
     contrasts: &[Contrast],
 ) -> Option<(Span, &'static str)> {
     let (scenario, trials) = (world.scenario(), Trials::of(world));
+    // The round trip below has one extra delay, so it would understate that of several.
+    let may_delay =
+        |it: &&FaultInjection| matches!(it.fault.family, Family::Timing | Family::Byzantine);
+    if scenario.script.iter().filter(may_delay).count() > 1 {
+        return None;
+    }
     let delays = contrasts
         .iter()
         .flat_map(|it| &it.removed)

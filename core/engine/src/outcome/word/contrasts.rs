@@ -51,12 +51,12 @@ pub(super) fn sentences(evidence: &Evidence) -> Vec<String> {
         let some = naming::settings([&run.setup, &contrast.replay.setup], &contrast.removed);
         all.push(t!("With {some}, {what}", some, what = result(contrast)));
     }
-    // A table of votes shows the traitors.
+    // A table of votes shows the traitors. Beside another fault they are named all the same, or
+    // that one would seem to be alone.
     let has_table =
         (evidence.seen.own.iter()).any(|it| matches!(it.figure, Some(Figure::Votes(_))));
-    let others = run
-        .acted()
-        .filter(|it| !(is_among(it, &told) || has_table && it.is_traitor()));
+    let is_shown = has_table && run.acted().all(Fault::is_traitor);
+    let others = run.acted().filter(|it| !is_shown && !is_among(it, &told));
     let others = naming::faults(&run.setup, &Vec::from_iter(others));
     let (count, some) = (others.len(), list(&others));
     match evidence.finding {

@@ -94,6 +94,18 @@ impl Checker for ConsistentCut {
         Box::new(self.clone())
     }
 
+    /// Transfers alone make no cut.
+    fn settle(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
+        Some(Evaluation {
+            judged: !self.open.is_empty() || !self.closed.is_empty(),
+            breaks: Vec::new(),
+        })
+    }
+
+    fn why_unchecked(&self) -> Option<String> {
+        Some(t!("No snapshot has begun.").into())
+    }
+
     fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
         let node = context.node;
         match claimed(claim) {

@@ -288,7 +288,7 @@ fn guarantees_and_verdicts_follow_the_faults() {
         (under(order(0, "crash", 2)), "hnv"),
         (with(delayed.clone(), &json!({ "until_ms": 20 })), "HNN"),
         (delayed, "HHH"),
-        (scripted(&json!([transfer(0, 1, 0, 10)])), "HNN"),
+        (scripted(&json!([transfer(0, 1, 0, 10)])), "NNN"),
     ] {
         assert_eq!(
             verdict_letters(&*run(&read(&document))),
