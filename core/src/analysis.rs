@@ -11,7 +11,7 @@ pub use quorumscope_engine::analysis::{
 };
 #[doc(hidden)]
 pub use quorumscope_engine::declarations::{
-    attack, case, experiment, facts, failover, log_format, overview,
+    attack, case, cue, experiment, facts, failover, log_format, overview,
 };
 #[doc(inline)]
 pub use quorumscope_engine::declarations::{
@@ -39,4 +39,4 @@ pub mod chart {
     }
 }
 #[doc(hidden)]
-pub use quorumscope_engine::analysis::{requests, voters};
+pub use quorumscope_engine::analysis::{requests, staleness, voters};

@@ -9,7 +9,7 @@ test('before the first timeout, the caption claims no messages', async () => {
   const page = await openPage({ calm: true });
   await page.locator('.head .system').click();
   await page.getByRole('button', { name: 'Raft consensus' }).click();
-  await becomes(() => page.locator('.caption .says').innerText(), 'The nodes are waiting.');
+  await becomes(() => page.locator('.caption .says').innerText(), 'No message is in flight.');
 });
 
 test('a late event has its time in seconds, like the clock', async () => {

@@ -53,20 +53,21 @@ test('the paired preset opens side by side from the Scenarios tab, and the next 
   await second(page).waitFor({ state: 'hidden' });
 });
 
-test('a harmless fault is explained in the caption and announced, until it is undone', async () => {
+test('a fault is told in the caption and announced without its ending, until it is undone', async () => {
   for (const size of SIZES) {
     const page = await openPage({ ...size, path: '?autoplay=0&t=0.1' });
-    const why = /Tolerated: every request is still answered, because the remaining 3 of 4 replicas are still a quorum/;
+    const told = /Replica 3 crashes\./;
     await inject(page, 3, 'Crash');
-    await page.locator('.caption').getByText(why).waitFor();
-    await page.locator('[aria-live=polite]').getByText(why).waitFor({ state: 'attached' });
+    await page.locator('.caption').getByText(told).waitFor();
+    await page.locator('[aria-live=polite]').getByText(told).waitFor({ state: 'attached' });
+    assert.doesNotMatch(await page.locator('.caption').innerText(), /quorum/);
     assert.ok(await page.locator('.caption').evaluate((box) => box.scrollHeight <= box.clientHeight + 1));
     await page.locator('.ways').getByRole('button', { name: 'Compare' }).click();
     const tops = await page.locator('.ways button').evaluateAll((all) => all.map((one) => one.offsetTop));
     assert.deepEqual([tops.length, new Set(tops).size], [3, 1]);
     await accessible(page);
     await page.locator('.caption').getByRole('button', { name: 'Undo' }).click();
-    await page.locator('.caption .effect').waitFor({ state: 'hidden' });
+    await page.locator('.caption').getByText(told).waitFor({ state: 'detached' });
     await closePage(page);
   }
 });

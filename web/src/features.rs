@@ -41,6 +41,7 @@ mod screen;
 mod search;
 mod settings;
 mod share;
+mod stories;
 mod sweep;
 mod systems;
 mod tally;
@@ -56,6 +57,7 @@ use quorumscope_model::action::{Action, External};
 use quorumscope_model::state::State;
 use quorumscope_model::state::features::conflicts::may_show_conflict;
 use quorumscope_model::state::features::outcome::needs_outcome;
+use quorumscope_model::state::features::stories::needs_stories;
 use quorumscope_model::state::features::tally::has_votes;
 use quorumscope_model::ui::{BottomPanel, Dialog, EditorStart, Panel};
 use quorumscope_model::view::View;
@@ -86,6 +88,7 @@ loader::table! {
     charts:         GLOSSARY, [If(|it| matches!(it.ui.bottom.panel, BottomPanel::Chart(_)))];
     logs:           MAIN,     [If(|it| it.ui.bottom.panel.has(BottomPanel::Table))];
     critical_path:  MAIN,     [If(|it| it.ui.bottom.panel == BottomPanel::Path)];
+    stories:        MAIN,     [If(needs_stories)];
     outcome:        MAIN,     [If(needs_outcome), If(draws_other_instants)];
     conflicts:      MAIN,     [If(may_show_conflict), If(draws_other_instants)];
     tally:          MAIN,     [If(has_votes)];
@@ -130,6 +133,7 @@ pub(crate) fn likely_next(state: &State) -> impl Iterator<Item = Id> {
     [
         (Id::Screen, is_full_page && offers_tour(&state.view)),
         (Id::Editing, invites_edits),
+        (Id::Stories, invites_edits),
         (Id::Conflicts, invites_edits),
         (Id::Outcome, invites_edits || is_full_page),
         // It explains the terms in the caption of a paused run.

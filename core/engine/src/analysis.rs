@@ -13,6 +13,8 @@ pub mod operations;
 #[doc(hidden)]
 pub mod requests;
 pub mod space_time;
+#[doc(hidden)]
+pub mod staleness;
 pub mod stays;
 pub mod verdict;
 #[doc(hidden)]

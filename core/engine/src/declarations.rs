@@ -12,6 +12,8 @@ pub mod closed_form;
 pub mod common_charts;
 pub mod comparable;
 #[doc(hidden)]
+pub mod cue;
+#[doc(hidden)]
 pub mod experiment;
 #[doc(hidden)]
 pub mod facts;

@@ -21,6 +21,8 @@ use crate::t;
 
 pub use crate::network::{Network, NodeAction};
 pub use reference::{NodeArgument, NodeReference};
+#[doc(hidden)]
+pub use sentence::brief::{brief, first_clause};
 pub use sentence::{Sending, sentence};
 
 /// A type of script action: a fault, or an input such as a request.
@@ -189,6 +191,36 @@ impl FaultInjection {
     pub fn corrupts(&self, node: NodeId) -> Option<&'static str> {
         let behaviour = self.args.name("behaviour")?;
         (self.args.node("node") == Some(node) && self.is_resolved()).then_some(behaviour)
+    }
+
+    /// Whether it is a failure, and not an input, a choice of schedule, a repair, or the error that a clock starts with.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_failure(&self) -> bool {
+        match self.fault.name {
+            "drift" | "set-clock" => self.at > Time::ZERO,
+            "dictate" | "time-out" => false,
+            _ => self.fault.family != Family::Control,
+        }
+    }
+
+    /// The nodes that it is done to. Of a partition, they are those of its smallest group.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn subjects(&self) -> Vec<NodeId> {
+        let groups = self
+            .args
+            .groups("groups")
+            .iter()
+            .filter(|_| self.is_resolved());
+        match groups.min_by_key(|it| it.len()) {
+            Some(group) => group.clone(),
+            None => Vec::from_iter(
+                self.args
+                    .fixed_node("node")
+                    .or(self.args.fixed_node("from")),
+            ),
+        }
     }
 
     /// Whether it corrupts all nodes' messages without a checksum, so that any may seem Byzantine.

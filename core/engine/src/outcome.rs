@@ -16,6 +16,8 @@ pub mod replay;
 #[doc(hidden)]
 pub mod slices;
 #[doc(hidden)]
+pub mod story;
+#[doc(hidden)]
 pub mod time_limit;
 #[doc(hidden)]
 pub mod timeouts;

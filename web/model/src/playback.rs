@@ -22,7 +22,7 @@ mod command;
 mod frame;
 mod rest;
 
-pub use clock::{Pace, RATES, SPEEDS, Wait, format_speed, from_slider, to_slider};
+pub use clock::{Pace, RATES, SPEEDS, Tempo, Wait, format_speed, from_slider, to_slider};
 pub use command::{Command, Pacing};
 pub use frame::Limits;
 pub use rest::{Approach, Rest};

@@ -7,7 +7,6 @@ pub mod board;
 pub mod challenge;
 pub mod colours;
 pub mod conflict;
-pub mod delay;
 pub mod exercise;
 pub mod focus;
 mod idle;

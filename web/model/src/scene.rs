@@ -60,6 +60,7 @@ mod pen;
 
 mod recent;
 
+mod timer;
 mod token;
 
 mod traffic;

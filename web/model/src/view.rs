@@ -155,8 +155,8 @@ pub struct View {
     pub caption_is_edit: bool,
     /// Whether playback rests on the deciding event.
     pub is_resting: bool,
-    /// Why the last injected fault is harmless, if it is.
-    pub harmless: Option<Harmless>,
+    /// Why the script action of the present instant has no effect, if it has none.
+    pub action_warning: Option<Rc<str>>,
     /// The first violation of each property; empty in a node's local view.
     pub violations: Rc<[Violation]>,
     /// The outcome with its reason, at a violation and at the end.
@@ -176,17 +176,6 @@ pub struct View {
     /// The results so far of searching the possible choices of a Byzantine node that awaits the
     /// user's input.
     pub choice_outcomes: Option<SearchOutcome>,
-}
-
-/// Why a fault does no harm.
-#[derive(Clone, Debug)]
-pub struct Harmless {
-    /// The explanation.
-    pub explanation: Rc<str>,
-    /// Whether the fault began just now, so that the caption shows it.
-    pub recent: bool,
-    /// Whether it is about the fault that was injected last, rather than any action of the script.
-    pub of_last_change: bool,
 }
 
 /// The comparison run, at the main run's time.

@@ -1,6 +1,7 @@
 //! The count of voters: which of them answer, and whether they are a quorum.
 
-use super::requests::waiting_clients;
+use super::requests::{is_working, waiting_clients};
+use crate::base::time::Time;
 use crate::fault::behaviours::SILENT;
 use crate::model::protocol::NodeId;
 use crate::model::stage::Text;
@@ -128,6 +129,30 @@ pub fn lacks_quorum(world: &dyn World, members: &[NodeId], needed: usize) -> boo
     voting.retain(|it| may_vote(world, *it));
     rolls(world, voting.clone(), &(voting, needed))
         .all(|it| it.answering() + it.count(Presence::Traitor) < needed)
+}
+
+/// Whether servers that vote are still completing a request: a response is on its way, or, given a
+/// quorum, any other message of the normal case that follows the request.
+#[must_use]
+pub fn is_advancing(world: &dyn World) -> bool {
+    let scenario = world.scenario();
+    let (Some(quorums), [_, later @ ..]) = (scenario.quorums(), scenario.spec.path) else {
+        return false;
+    };
+    let servers = Vec::from_iter((0..scenario.servers()).map(NodeId));
+    let has_quorum = !lacks_quorum(world, &servers, quorums.quorum as usize);
+    let (kinds, mut found) = (scenario.spec.mask_of(later), false);
+    world.in_flight(&mut |it| {
+        found = found
+            || kinds >> it.transit.kind & 1 == 1
+                && it.lost.is_none()
+                && it.lands < Time::NEVER
+                && (has_quorum || scenario.cast.is_client(it.transit.to))
+                && [it.transit.from, it.transit.to]
+                    .iter()
+                    .all(|it| is_working(world, *it));
+    });
+    found && scenario.clients() > 0
 }
 
 /// The headline's alert if all servers vote, and they [lack a quorum](lacks_quorum).

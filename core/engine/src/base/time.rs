@@ -48,6 +48,13 @@ impl Time {
     pub fn since(self, earlier: Self) -> Span {
         Span(self.0.saturating_sub(earlier.0))
     }
+
+    /// The fraction of an interval that lies after this instant; `None` if the interval is empty.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn share_left(self, start: Self, end: Self) -> Option<f32> {
+        (end > start).then(|| end.since(self).0 as f32 / end.since(start).0 as f32)
+    }
 }
 
 impl Span {

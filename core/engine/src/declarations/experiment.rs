@@ -2,6 +2,7 @@
 //!
 //! Each states its outcome as a query, which a test evaluates wherever the page offers it.
 
+use crate::fault::Family;
 use crate::model::protocol::NodeId;
 use crate::model::workload::REQUESTS;
 use crate::scenario::{Scenario, action_from_value};
@@ -18,6 +19,8 @@ pub struct Experiment {
     pub ready: fn(&dyn World) -> bool,
     change: Change,
     target: fn(&dyn World) -> Option<NodeId>,
+    /// The fields to replace, so that the run violates nothing before a fault is injected.
+    calm: fn() -> Option<Value>,
     promise: &'static str,
 }
 
@@ -35,7 +38,7 @@ enum Change {
 /// What an experiment does to a scenario.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Plan {
-    /// Adds this script action, as soon as the run is ready for it.
+    /// Adds this script action to the run of [`Experiment::start`], as soon as that is ready for it.
     Inject(Value),
     /// Plays this scenario from its start.
     Rerun(Box<Scenario>),
@@ -48,6 +51,7 @@ impl Experiment {
             ready: |_| true,
             change,
             target: |_| None,
+            calm: || None,
             promise: "",
         }
     }
@@ -82,6 +86,39 @@ impl Experiment {
         Self { target, ..self }
     }
 
+    /// Replaces these fields before the fault is injected, for a run that violates a property by itself.
+    #[must_use]
+    pub const fn after_replacing(self, fields: fn() -> Option<Value>) -> Self {
+        Self {
+            calm: fields,
+            ..self
+        }
+    }
+
+    /// The scenario into which it injects its action. An experiment changes one thing, so a fault
+    /// goes into a run without the other faults, and without their repairs.
+    #[must_use]
+    pub fn start(&self, scenario: &Scenario) -> Scenario {
+        self.calm_start(scenario)
+            .unwrap_or_else(|| scenario.clone())
+    }
+
+    fn calm_start(&self, scenario: &Scenario) -> Option<Scenario> {
+        let Change::Action(action) = self.change else {
+            return None;
+        };
+        let mut calm = scenario.unannotated();
+        calm.script
+            .retain(|it| !it.is_failure() && !matches!(it.fault.name, "heal" | "dictate"));
+        if let Some(fields) = (self.calm)() {
+            let mut whole = calm.to_value();
+            merge(&mut whole, fields);
+            calm = Scenario::from_value(&whole).ok()?;
+        }
+        let added = action_from_value(&action(&calm)?, &calm, "").ok()?;
+        (added.fault.family != Family::Control && calm != scenario.unannotated()).then_some(calm)
+    }
+
     /// States its outcome, in the query language of lessons. Only tests evaluate it, so a wasm build
     /// leaves the text out.
     ///
@@ -114,7 +151,11 @@ impl Experiment {
         // The author's notes describe the original run.
         let original = scenario.unannotated();
         let whole = match self.change {
-            Change::Action(action) => return injection(action(scenario)?, scenario),
+            Change::Action(action) => {
+                let offered = injection(action(scenario)?, scenario)?;
+                let calm = self.calm_start(scenario);
+                return calm.map_or(Some(offered), |it| injection(action(&it)?, &it));
+            }
             Change::Fields(fields) => {
                 let (patch, mut whole) = (fields(scenario)?, original.to_value());
                 merge(&mut whole, patch);

@@ -5,6 +5,8 @@
 //! `{settings}`, the arguments of a behaviour. If the message that an action refers to is known,
 //! the sentence gives its sender and those numbers instead of its `{message}` number.
 
+pub(super) mod brief;
+
 use super::reference::{lists, refers};
 use super::{Behaviour, FaultInjection, NodeArgument};
 use crate::base::json::quoted;

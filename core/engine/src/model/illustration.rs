@@ -98,7 +98,7 @@ pub struct Disc {
     pub crown: Option<Tone>,
     /// Whether it is only an outline, as for a node that has not joined.
     pub hollow: bool,
-    /// The remaining fraction of a timeout, drawn as an arc around it.
+    /// The remaining fraction of a timeout, for the ring around it; by default that of the node's own.
     pub meter: Option<f32>,
 }
 

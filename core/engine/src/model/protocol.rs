@@ -413,6 +413,12 @@ pub trait Protocol: Clone + Debug + 'static {
     #[doc(hidden)]
     const PRINCIPAL: fn(&Observer<'_, Self>, NodeId) -> Option<Principal> = |_, _| None;
 
+    /// The fraction that is left of a node's most urgent timeout, if it is not one of the
+    /// [`alarms`](Spec::alarms): a deadline in a queue, or the silence of a peer. The page asks for
+    /// that of every running node in every frame.
+    #[doc(hidden)]
+    const TIMEOUT: fn(&Observer<'_, Self>, NodeId) -> Option<f32> = |_, _| None;
+
     /// Its optional features, such as script actions of its own.
     const EXTENSIONS: &'static Extensions = &Extensions::NONE;
 

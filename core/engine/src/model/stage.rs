@@ -45,6 +45,11 @@ pub trait Visuals {
     fn principal(&self, node: NodeId) -> Principal {
         Principal::of_card(self.card(node))
     }
+    /// The fraction that is left of a node's timeout, if the system keeps it apart from its timers.
+    #[doc(hidden)]
+    fn timeout(&self, _node: NodeId) -> Option<f32> {
+        None
+    }
     /// The outcome of a run that has come to rest, if the system words its own.
     #[doc(hidden)]
     fn conclusion(&self) -> Option<String> {
@@ -129,6 +134,20 @@ impl<'a, P> Observer<'a, P> {
     #[must_use]
     pub fn timeout_left(&self, node: NodeId) -> Option<f32> {
         self.world.timeout_left(node)
+    }
+
+    /// The reading of a node's clock, in microseconds.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn local_time(&self, node: NodeId) -> i64 {
+        self.now().0.cast_signed() + self.world.node_status(node).ahead
+    }
+
+    /// The same without the steps by which the clock was set.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn monotonic_time(&self, node: NodeId) -> i64 {
+        self.local_time(node) - self.world.node_status(node).set_ahead
     }
 }
 

@@ -121,6 +121,19 @@ impl Latency {
     pub fn is_constant(&self) -> bool {
         self.constant().is_some()
     }
+
+    /// The mean delay, estimated by sampling. It sets the scale of a run's playback and pictures.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn sampled_mean(&self) -> Span {
+        const SAMPLES: u64 = 64;
+        let draw = |k: u64| {
+            let (from, to) = self.pair(k);
+            self.draw(from, to, crate::base::rng::mix(k)).0
+        };
+        let sum: u64 = (0..SAMPLES).map(draw).sum();
+        Span((sum / SAMPLES).max(1))
+    }
 }
 
 #[cfg(test)]

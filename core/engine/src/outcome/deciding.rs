@@ -5,6 +5,7 @@ use super::compare::factors::{Cause, actions, without};
 use super::compare::{Evidence, reaction};
 use super::measure::violated_at;
 use super::replay::{replay, until};
+use super::story::{Beat, Part, Story};
 use super::trials::Trials;
 use super::word::{self, clause, joined};
 use super::{Outcome, OutcomeKind, explainer, violations};
@@ -21,8 +22,12 @@ const BUDGET: u64 = 1_000_000;
 
 /// The deciding event of a run, and the outcome that it shows. With `action`, it is the event that
 /// this entry of the script leads to. `None` if the run is too long, or if consensus was violated
-/// before that action.
-pub async fn deciding_event(scenario: &Scenario, action: Option<usize>) -> Option<(Time, Outcome)> {
+/// before that action. Where one of the run's `stories` tells that event, it is its last beat.
+pub async fn deciding_event(
+    scenario: &Scenario,
+    action: Option<usize>,
+    stories: &[Story],
+) -> Option<(Time, Outcome)> {
     let trials = Trials::with_budget(BUDGET);
     let (world, explainer) = (&*trials.run(scenario).await?, explainer(scenario));
     let added = Vec::from_iter(action.map(Cause::Action));
@@ -51,7 +56,14 @@ pub async fn deciding_event(scenario: &Scenario, action: Option<usize>) -> Optio
     let new = violations(world).filter(|it| !is_old(it));
     if let Some(gravest) = new.max_by_key(|(property, _)| property.gravity) {
         let outcome = word::outcome(&Evidence::of_violation(world, gravest).await);
-        return Some((gravest.1.at, outcome));
+        // Work that stands still for good is found out only when the run ends.
+        let stall = story_of(stories, action, Time::ZERO).filter(|it| {
+            it.has(Part::NoRecovery) && gravest.0.is_state_based() && stories.last() == Some(it)
+        });
+        return Some((
+            stall.map_or(gravest.1.at, Story::end).min(gravest.1.at),
+            outcome,
+        ));
     }
     let mut evidence = Evidence::of_end(world).await;
     let changes = match action {
@@ -61,6 +73,7 @@ pub async fn deciding_event(scenario: &Scenario, action: Option<usize>) -> Optio
     let at = instant(world, &evidence, (changes, since))
         .await
         .unwrap_or(world.now());
+    let at = story_of(stories, action, at).map_or(at, Story::end);
     // The stage counts only up to that event.
     if evidence.run.requests.last_response > Some(at) {
         let what = clause(&evidence.run.achieved);
@@ -73,6 +86,20 @@ pub async fn deciding_event(scenario: &Scenario, action: Option<usize>) -> Optio
         outcome.reason.cause = joined(&[&outcome.reason.cause, &also]);
     }
     Some((at, outcome))
+}
+
+/// The story that begins with an action, or else the one that is under way at an instant. If a
+/// later fault cuts it short, it is the story in which it ends.
+fn story_of(stories: &[Story], action: Option<usize>, at: Time) -> Option<&Story> {
+    let first = match action {
+        Some(index) => stories.iter().position(|it| it.actions.contains(&index)),
+        None => stories.iter().rposition(|it| it.start() <= at),
+    }?;
+    let story = stories[first..].iter().find(|it| it.ending.is_some())?;
+    // A traitor's attack is told by the phases, unless it has led to a timeout by then.
+    let has_timeout = |it: &Beat| it.part == Part::Detection && it.during.start <= at;
+    let is_told = !story.is_attack || story.beats.iter().any(has_timeout);
+    (is_told && (action.is_some() || at <= story.end())).then_some(story)
 }
 
 /// When an outcome other than a violation shows, after the actions `changes`; `None` if it does only

@@ -2,6 +2,7 @@
 
 use super::slices::pause;
 use super::trials::SLICE;
+use crate::scenario::Scenario;
 use crate::trace::{Event, event_index};
 use crate::world::{World, open};
 use std::ops::ControlFlow;
@@ -15,9 +16,18 @@ pub type Reader<'a> = dyn FnMut(&dyn World, &[Event]) -> ControlFlow<()> + 'a;
 /// Replays a run up to its present, or until `read` breaks. Returns the replayed run, which knows
 /// the values behind the digests that it has met.
 pub async fn replay(world: &dyn World, read: &mut Reader<'_>) -> Box<dyn World> {
-    let mut again = open(world.scenario());
+    replay_from_start(world.scenario(), world.events(), read).await
+}
+
+/// Like [`replay`], for the run of a scenario up to this many events.
+pub(super) async fn replay_from_start(
+    scenario: &Scenario,
+    max_events: u64,
+    read: &mut Reader<'_>,
+) -> Box<dyn World> {
+    let mut again = open(scenario);
     again.record(true);
-    while again.events() < world.events() {
+    while again.events() < max_events {
         let first = again.events();
         if !again.step() {
             break;

@@ -110,7 +110,7 @@ impl Trials {
     }
 }
 
-fn event_cost(scenario: &Scenario) -> u64 {
+pub(super) fn event_cost(scenario: &Scenario) -> u64 {
     if scenario.spec.is_programmable() {
         PROGRAM_COST
     } else {

@@ -7,6 +7,7 @@ use super::Extras;
 use super::linked::Table;
 use crate::base::table;
 use crate::declarations::attack::Attacks;
+use crate::declarations::cue::Cue;
 use crate::declarations::experiment::Experiment;
 use crate::declarations::facts::{Facts, Violation};
 use crate::declarations::needs::Need;
@@ -25,6 +26,7 @@ pub struct Deferred {
     pub overview: Overview,
     pub experiments: &'static [Experiment],
     pub explainer: Option<&'static Explainer>,
+    pub cues: &'static [Cue],
     pub facts: fn(&Violation<'_>) -> Option<Facts>,
     pub timeouts: &'static [Timeout],
     pub rule_terms: Table<&'static str>,
@@ -43,6 +45,7 @@ impl Deferred {
             overview: extras.overview,
             experiments: extras.experiments,
             explainer: extras.explainer,
+            cues: extras.cues,
             facts: extras.facts,
             timeouts: extras.timeouts,
             rule_terms: extras.rule_terms,

@@ -7,6 +7,7 @@
 use super::System;
 use crate::audit::Accountability;
 use crate::declarations::comparable::Comparable;
+use crate::declarations::cue::Cue;
 use crate::declarations::needs::Need;
 use crate::declarations::opening::Opening;
 use crate::declarations::overview::Bound;
@@ -34,6 +35,7 @@ pub struct Registry {
     /// Whether its messages have sizes.
     pub has_sizes: Table<bool>,
     pub explainers: Table<Option<&'static Explainer>>,
+    pub cues: Table<&'static [Cue]>,
     pub bounds: Table<fn(&Scenario) -> Option<Bound>>,
     pub backlogs: Table<Backlog>,
     /// Empty in the page, which loads the auditor on demand.
@@ -105,6 +107,7 @@ macro_rules! define_registry {
                 families: &[$(($system::SPEC.name, $system::EXTRAS.family)),*],
                 has_sizes: &[$(($system::SPEC.name, $crate::model::workload::has_sizes($system::SPEC.workload))),*],
                 explainers: &[$(($linked::SPEC.name, $linked::EXTRAS.explainer)),*],
+                cues: &[$(($linked::SPEC.name, $linked::EXTRAS.cues)),*],
                 bounds: &[$(($linked::SPEC.name, $linked::EXTRAS.overview.bound)),*],
                 backlogs: &[$(($linked::SPEC.name, $crate::outcome::explainer::Backlog::of($linked::EXTRAS.explainer))),*],
                 accountability: match linked::loads_lazily($built_in) {

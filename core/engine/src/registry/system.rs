@@ -6,6 +6,7 @@ use crate::declarations::case::Cases;
 use crate::declarations::chart::Chart;
 use crate::declarations::closed_form::ClosedForm;
 use crate::declarations::comparable::{Comparable, Counterpart};
+use crate::declarations::cue::Cue;
 use crate::declarations::experiment::Experiment;
 use crate::declarations::facts::{Facts, Violation};
 use crate::declarations::failover::Failover;
@@ -81,6 +82,8 @@ pub struct Extras {
     pub closed_forms: &'static [ClosedForm],
     /// Its own reasons for outcomes, if those for all systems say too little.
     pub explainer: Option<&'static Explainer>,
+    /// Its words for the events in the story of a failure.
+    pub cues: &'static [Cue],
     /// The facts of a violation of one of its properties. `None` leaves them to the witness's values.
     pub facts: fn(&Violation<'_>) -> Option<Facts>,
     /// Its statements and offences, if it has the setting `audit`.
@@ -126,6 +129,7 @@ impl Extras {
         failover: None,
         closed_forms: &[],
         explainer: None,
+        cues: &[],
         facts: |_| None,
         accountability: None,
         timeouts: &[],

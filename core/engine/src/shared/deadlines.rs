@@ -9,7 +9,8 @@ use crate::model::protocol::{Out, Protocol};
 /// Pending deadlines, each with a key that identifies its purpose.
 #[derive(Clone, Debug)]
 pub struct Deadlines<K> {
-    all: Table<(i64, K), ()>,
+    /// Each with the span for which it was set.
+    all: Table<(i64, K), Span>,
     /// The deadline for which the timer is set, if any.
     armed: Option<i64>,
 }
@@ -31,7 +32,7 @@ impl<K: Ord + Copy> Deadlines<K> {
     /// Adds a deadline `span` after `now`, and returns it for use with [`Self::cancel`].
     pub fn set(&mut self, now: i64, span: Span, key: K) -> i64 {
         let due = now.saturating_add_unsigned(span.0);
-        self.all.insert((due, key), ());
+        self.all.insert((due, key), span);
         due
     }
 
@@ -52,6 +53,13 @@ impl<K: Ord + Copy> Deadlines<K> {
     pub fn awaited(&self) -> Option<(i64, K)> {
         let (due, key) = self.all.first()?;
         (due <= self.armed?).then_some((due, key))
+    }
+
+    /// The fraction that is left of the earliest deadline whose key is `wanted`, for the stage.
+    #[must_use]
+    pub fn left(&self, now: i64, wanted: impl Fn(K) -> bool) -> Option<f32> {
+        let ((due, _), span) = self.all.iter().find(|((_, key), _)| wanted(*key))?;
+        (span.0 > 0).then(|| due.saturating_sub(now).max(0) as f32 / span.0 as f32)
     }
 
     /// Removes the earliest deadline if it is due, and returns its key.

@@ -101,7 +101,11 @@ impl World for Simulation {
             ahead: network.reading(node, self.run.state.now) - self.run.state.now.0 as i64,
             set_ahead: network.set_ahead(node),
             faces: state.twins,
-            waits: self.run.timeout_interval(self.nodes.as_ref(), node),
+            waits: (self.run).timer_interval(
+                self.nodes.as_ref(),
+                node,
+                self.run.scenario.spec.alarms,
+            ),
         }
     }
 

@@ -343,7 +343,7 @@ impl Run {
         event: EventId,
     ) -> Option<NoEffectReason> {
         self.start_first(nodes, node);
-        let Some(number) = self.earliest_timeout(nodes, node) else {
+        let Some(number) = self.earliest_timer(nodes, node, self.scenario.spec.alarms) else {
             if self.scenario.spec.extensions().forced_timeouts && nodes.summary(node).waiting > 0 {
                 return self.own_action(nodes, node, ("time-out", &Args::default()), event);
             }
@@ -366,18 +366,25 @@ impl Run {
         }
     }
 
-    /// A node's earliest running timeout: a timer that detects a missing message.
-    fn earliest_timeout(&self, nodes: &dyn Nodes, node: NodeId) -> Option<u32> {
+    /// A node's earliest running timer with one of these names.
+    fn earliest_timer(&self, nodes: &dyn Nodes, node: NodeId, names: &[&str]) -> Option<u32> {
         let timers = &self.state.timers;
-        let timeouts = self.scenario.spec.alarms;
         let running = nodes.running_timers(node).into_iter();
-        let timeouts = running.filter(|number| timeouts.contains(&timers.get(*number).name));
-        timeouts.min_by_key(|number| timers.get(*number).due)
+        let named = running.filter(|number| names.contains(&timers.get(*number).name));
+        named.min_by_key(|number| timers.get(*number).due)
     }
 
-    /// When a node's earliest timeout was set, and when it expires.
-    pub(super) fn timeout_interval(&self, nodes: &dyn Nodes, node: NodeId) -> Option<(Time, Time)> {
-        let timer = self.state.timers.get(self.earliest_timeout(nodes, node)?);
+    /// When that timer was set, and when it expires.
+    pub(super) fn timer_interval(
+        &self,
+        nodes: &dyn Nodes,
+        node: NodeId,
+        names: &[&str],
+    ) -> Option<(Time, Time)> {
+        let timer = self
+            .state
+            .timers
+            .get(self.earliest_timer(nodes, node, names)?);
         Some((timer.since, timer.due))
     }
 

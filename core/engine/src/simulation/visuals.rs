@@ -46,6 +46,10 @@ impl<P: Protocol> Visuals for VisualsOf<'_, P> {
         (P::PRINCIPAL)(&self.run, node).unwrap_or_else(|| Principal::of_card(self.card(node)))
     }
 
+    fn timeout(&self, node: NodeId) -> Option<f32> {
+        (P::TIMEOUT)(&self.run, node)
+    }
+
     fn conclusion(&self) -> Option<String> {
         (P::CONCLUSION)(&self.run)
     }
@@ -66,5 +70,15 @@ impl dyn World {
             Some(simulation) => simulation.nodes.visuals(simulation),
             None => Box::new(self),
         }
+    }
+
+    /// The fraction that is left of a node's earliest running timer with one of these names.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn timer_left(&self, node: NodeId, names: &[&str]) -> Option<f32> {
+        let simulation = (self as &dyn Any).downcast_ref::<Simulation>()?;
+        let (since, due) =
+            (simulation.run).timer_interval(simulation.nodes.as_ref(), node, names)?;
+        self.now().share_left(since, due)
     }
 }

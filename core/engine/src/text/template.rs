@@ -190,6 +190,32 @@ pub fn filled(template: &str, values: &[(&'static str, &dyn Display)]) -> String
 }
 
 impl Rendered {
+    /// The sentence with the number of nodes in place of each list of more than `max_named`.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn counting(self, membership: &Membership, max_named: usize) -> String {
+        let Self { mut text, told } = self;
+        for (_, value) in &told {
+            if let Arg::Nodes(nodes) = value
+                && nodes.len() > max_named
+            {
+                let role = membership.role(nodes[0]).nouns();
+                let is_mixed = nodes.iter().any(|it| membership.role(*it).nouns() != role);
+                let noun = if is_mixed {
+                    crate::text!("nodes")
+                } else {
+                    role
+                };
+                let (list, count) = (
+                    value.text(membership),
+                    format!("{} {}", nodes.len(), t(noun)),
+                );
+                text = text.replace(&list, &count).replace(&capital(&list), &count);
+            }
+        }
+        text
+    }
+
     /// Appends a fragment that has no optional parts; returns whether all its fields have values.
     fn add(&mut self, mut part: &str, fields: &Fields<'_>) -> bool {
         let mut complete = true;

@@ -19,6 +19,7 @@ mod removable;
 mod rules;
 mod spec;
 mod stage;
+mod story;
 
 pub use message::{Broadcast, Msg};
 pub use node::Node;
@@ -42,6 +43,7 @@ pub const EXTRAS: Extras = Extras {
     opening: stage::OPENING,
     overview: overview::OVERVIEW,
     experiments: overview::EXPERIMENTS,
+    cues: story::CUES,
     aliases: &[
         ("multicast", ""),
         ("best-effort-broadcast", "algorithm=best-effort"),

@@ -30,6 +30,7 @@ mod route;
 mod rules;
 mod spec;
 mod stage;
+mod story;
 
 use labels::{claim_stage, key_label, label};
 pub use message::Msg;
@@ -57,6 +58,7 @@ pub const EXTRAS: Extras = Extras {
     opening: stage::OPENING,
     overview: overview::OVERVIEW,
     experiments: overview::EXPERIMENTS,
+    cues: story::CUES,
     closed_forms: charts::CLOSED_FORMS,
     aliases: &[("caching cdn", "")],
     rule_terms: rules::TERMS,

@@ -56,6 +56,12 @@ impl Protocol for Cache {
     const SPEC: &'static Spec = SPEC;
     const PRINCIPAL: fn(&Observer<'_, Self>, NodeId) -> Option<Principal> =
         |run, node| Some(stage::principal(run, node));
+    const TIMEOUT: fn(&Observer<'_, Self>, NodeId) -> Option<f32> = |run, node| match run.node(node)
+    {
+        Self::Origin(_) => None,
+        Self::Edge(edge) => edge.timeout_left(run.local_time(node)),
+        Self::Client(client) => client.timeout_left(run.local_time(node)),
+    };
     const STAGING: Staging<Self> = stage::STAGING;
 
     fn settings(args: &Args, membership: &Membership) -> Rc<Settings> {

@@ -5,7 +5,7 @@ use quorumscope_engine::declarations::experiment::{
 };
 use quorumscope_engine::declarations::overview::{Brief, Overview, Topic};
 use quorumscope_engine::text;
-use serde_json::json;
+use serde_json::{Value, json};
 
 pub(super) const OVERVIEW: Overview = Overview {
     violations: &[("fresh", text!("Stale read"))],
@@ -39,6 +39,7 @@ pub(super) const EXPERIMENTS: &[Experiment] = &[
         // Without the origin, requests fail anyway.
         on_spare(scenario, "crash", crate::EDGES).filter(|_| !is_scripted(scenario, "crash", 0))
     })
+    .after_replacing(only_reads)
     .when(has_requests_left)
     .promises(
         "lost(kind = get, to = target) \
@@ -47,6 +48,12 @@ pub(super) const EXPERIMENTS: &[Experiment] = &[
     Experiment::inject(text!("Crash the origin"), |scenario| {
         on_spare(scenario, "crash", 0)
     })
+    .after_replacing(only_reads)
     .when(has_requests_left)
     .promises("lost(kind = fetch, to = target) and failed > before.failed"),
 ];
+
+/// A write would make reads stale, with or without the fault.
+fn only_reads() -> Option<Value> {
+    Some(json!({ "workload": { "reads_per_mille": 1000 }, "script": [] }))
+}

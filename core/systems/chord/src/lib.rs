@@ -22,6 +22,7 @@ mod removable;
 mod rules;
 mod spec;
 mod stage;
+mod story;
 
 pub use node::Node;
 use quorumscope_engine::declarations::meaning::Meaning;
@@ -43,6 +44,7 @@ pub const EXTRAS: Extras = Extras {
     opening: stage::OPENING,
     overview: overview::OVERVIEW,
     experiments: overview::EXPERIMENTS,
+    cues: story::CUES,
     closed_forms: spec::metrics::CLOSED_FORMS,
     aliases: &[("dht distributed-hash-table", "")],
     rule_terms: rules::TERMS,

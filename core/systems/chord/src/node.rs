@@ -14,7 +14,7 @@ use quorumscope_engine::model::extensions::Extensions;
 use quorumscope_engine::model::knob::Args;
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::protocol::{
-    DiskState, Input, Moment, NodeContext, NodeDetails, NodeSummary, Out, Protocol, counted,
+    DiskState, Input, Moment, NodeContext, NodeDetails, NodeId, NodeSummary, Out, Protocol, counted,
 };
 use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::model::stage::{Observer, Staging};
@@ -75,6 +75,10 @@ impl Protocol for Node {
     type Timer = Timer;
     type Settings = Rc<Settings>;
     const SPEC: &'static Spec = SPEC;
+    const TIMEOUT: fn(&Observer<'_, Self>, NodeId) -> Option<f32> = |run, node| {
+        let timers = [Timer::Lookup(0), Timer::Query, Timer::Ping, Timer::Join];
+        run.world.timer_left(node, &timers.map(Self::timer_name))
+    };
     const STAGING: Staging<Self> = stage::STAGING;
     const CONCLUSION: fn(&Observer<'_, Self>) -> Option<String> = stage::conclusion::conclusion;
     const EXTENSIONS: &'static Extensions = EXTENSIONS;

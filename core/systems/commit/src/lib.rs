@@ -18,6 +18,7 @@ mod removable;
 mod rules;
 mod spec;
 mod stage;
+mod story;
 
 pub use message::{Msg, Phase};
 pub use node::{Node, Timer};
@@ -41,6 +42,7 @@ pub const EXTRAS: Extras = Extras {
     opening: stage::OPENING,
     overview: overview::OVERVIEW,
     experiments: overview::EXPERIMENTS,
+    cues: story::CUES,
     comparable: comparable::COMPARABLE,
     counterparts: comparable::COUNTERPARTS,
     aliases: &[

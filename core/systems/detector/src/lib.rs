@@ -28,6 +28,7 @@ mod removable;
 mod rules;
 mod spec;
 mod stage;
+mod story;
 
 #[allow(deprecated)]
 pub use gossip::{Gossip, MembershipUpdate, News};
@@ -57,6 +58,7 @@ pub const EXTRAS: Extras = Extras {
     opening: stage::OPENING,
     overview: overview::OVERVIEW,
     experiments: overview::EXPERIMENTS,
+    cues: story::CUES,
     closed_forms: charts::CLOSED_FORMS,
     aliases: &[
         ("failure-detector failure-detection", ""),

@@ -57,6 +57,7 @@ impl Protocol for Monitor {
     const SPEC: &'static Spec = SPEC;
     const PRINCIPAL: fn(&Observer<'_, Self>, NodeId) -> Option<Principal> =
         |run, node| Some(stage::principal(run, node));
+    const TIMEOUT: fn(&Observer<'_, Self>, NodeId) -> Option<f32> = stage::timeout_left;
     const STAGING: Staging<Self> = stage::STAGING;
     const CONCLUSION: fn(&Observer<'_, Self>) -> Option<String> = stage::conclusion::conclusion;
     const EXTENSIONS: &'static Extensions = stage::EXTENSIONS;

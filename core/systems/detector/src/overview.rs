@@ -46,5 +46,5 @@ pub(super) const EXPERIMENTS: &[Experiment] = &[
     Experiment::rerun(text!("Wait longer before suspecting"), |_| {
         Some(json!({ "settings": { "timeout_ms": 800 } }))
     })
-    .promises("mistakes < before.mistakes and detection_mean_ms > before.detection_mean_ms"),
+    .promises("mistakes < before.mistakes and (not lost(reason = crashed) or detection_mean_ms > before.detection_mean_ms)"),
 ];

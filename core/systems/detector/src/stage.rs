@@ -8,6 +8,7 @@ pub(super) use card::principal;
 
 use super::spec::{Mode, SPEC};
 use super::{Monitor, Msg};
+pub(crate) use card::timeout_left;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::declarations::opening::{Opening, Panel};
 use quorumscope_engine::model::extensions::Extensions;

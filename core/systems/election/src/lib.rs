@@ -18,6 +18,7 @@ mod removable;
 mod rules;
 mod spec;
 mod stage;
+mod story;
 
 pub use node::Node;
 use quorumscope_engine::declarations::meaning::Meaning;
@@ -39,6 +40,7 @@ pub const EXTRAS: Extras = Extras {
     opening: overview::OPENING,
     overview: overview::OVERVIEW,
     experiments: overview::EXPERIMENTS,
+    cues: story::CUES,
     closed_forms: spec::closed_forms::ALL,
     aliases: &[
         ("elections leader-election", ""),

@@ -34,6 +34,7 @@ mod removable;
 mod rules;
 mod spec;
 mod stage;
+mod story;
 
 use labels::label;
 use node::{AlgorithmState, NodeContext, Setup};
@@ -59,6 +60,7 @@ pub const EXTRAS: Extras = Extras {
     opening: stage::OPENING,
     overview: overview::OVERVIEW,
     experiments: overview::EXPERIMENTS,
+    cues: story::CUES,
     attacks: overview::ATTACKS,
     cases: cases::CASES,
     log_format: stage::LOG_FORMAT,

@@ -29,6 +29,7 @@ mod removable;
 mod rules;
 mod spec;
 mod stage;
+mod story;
 mod word_counts;
 
 pub use message::Msg;
@@ -54,6 +55,7 @@ pub const EXTRAS: Extras = Extras {
     opening: stage::OPENING,
     overview: overview::OVERVIEW,
     experiments: overview::EXPERIMENTS,
+    cues: story::CUES,
     aliases: &[("mapreduce hdfs", "")],
     rule_terms: rules::TERMS,
     facts: facts::of,

@@ -144,6 +144,19 @@ impl NameNode {
         self.journal.active()
     }
 
+    /// The fraction that is left of its most urgent timeout.
+    pub(super) fn timeout_left(&self, now: i64) -> Option<f32> {
+        let timeout = self.context.settings.dead_after.0.max(1) as f32;
+        let known = self
+            .datanodes
+            .all()
+            .filter_map(|it| self.datanodes.info(it));
+        let last_seen = known.filter(|it| it.live).map(|it| it.last_seen).min();
+        let heartbeat = last_seen.map(|at| 1.0 - now.saturating_sub(at).max(0) as f32 / timeout);
+        let failover = self.deadlines.left(now, |it| it == Deadline::Failover);
+        failover.or(heartbeat)
+    }
+
     /// Whether its deadline timer is set for a message that it still awaits.
     pub(super) fn awaits_message(&self) -> bool {
         match self.deadlines.awaited() {

@@ -69,6 +69,12 @@ impl Protocol for Hadoop {
     const SPEC: &'static Spec = SPEC;
     const PRINCIPAL: fn(&Observer<'_, Self>, NodeId) -> Option<Principal> =
         |run, node| Some(stage::principal(run, node));
+    const TIMEOUT: fn(&Observer<'_, Self>, NodeId) -> Option<f32> = |run, node| match run.node(node)
+    {
+        Self::Master(namenode) => namenode.timeout_left(run.local_time(node)),
+        Self::Worker(datanode) => datanode.timeout_left(run.local_time(node)),
+        Self::Client(client) => client.timeout_left(run.local_time(node)),
+    };
     const STAGING: Staging<Self> = stage::STAGING;
     const CONCLUSION: fn(&Observer<'_, Self>) -> Option<String> = stage::conclusion::conclusion;
     const EXTENSIONS: &'static Extensions = stage::EXTENSIONS;

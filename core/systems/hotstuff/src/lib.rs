@@ -26,6 +26,7 @@ mod replica;
 mod rules;
 mod spec;
 mod stage;
+mod story;
 
 #[cfg(test)]
 quorumscope_testkit::register!();
@@ -55,6 +56,7 @@ pub const EXTRAS: Extras = Extras {
     opening: stage::OPENING,
     overview: overview::OVERVIEW,
     experiments: overview::EXPERIMENTS,
+    cues: story::CUES,
     attacks: overview::ATTACKS,
     log_format: stage::LOG_FORMAT,
     comparable: comparable::COMPARABLE,

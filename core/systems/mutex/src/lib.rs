@@ -18,6 +18,7 @@ mod removable;
 mod rules;
 mod spec;
 mod stage;
+mod story;
 mod voting_sets;
 
 pub use message::Msg;
@@ -42,6 +43,7 @@ pub const EXTRAS: Extras = Extras {
     opening: stage::OPENING,
     overview: overview::OVERVIEW,
     experiments: overview::EXPERIMENTS,
+    cues: story::CUES,
     closed_forms: spec::metrics::CLOSED_FORMS,
     aliases: &[
         ("mutual-exclusion", ""),

@@ -21,6 +21,7 @@ mod rules;
 mod spec;
 mod stage;
 mod store;
+mod story;
 
 pub use node::Node;
 use quorumscope_engine::declarations::meaning::Meaning;
@@ -41,6 +42,7 @@ pub const EXTRAS: Extras = Extras {
     opening: overview::OPENING,
     overview: overview::OVERVIEW,
     experiments: overview::EXPERIMENTS,
+    cues: story::CUES,
     comparable: spec::comparable::COMPARABLE,
     counterparts: spec::comparable::COUNTERPARTS,
     closed_forms: spec::closed_forms::ALL,

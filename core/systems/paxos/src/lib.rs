@@ -24,6 +24,7 @@ mod removable;
 mod rules;
 mod spec;
 mod stage;
+mod story;
 mod value;
 mod votes;
 
@@ -51,6 +52,7 @@ pub const EXTRAS: Extras = Extras {
     opening: stage::OPENING,
     overview: overview::OVERVIEW,
     experiments: overview::EXPERIMENTS,
+    cues: story::CUES,
     comparable: comparable::COMPARABLE,
     counterparts: comparable::COUNTERPARTS,
     explainer: Some(&outcome::EXPLAINER),

@@ -40,6 +40,7 @@ mod replica;
 mod rules;
 mod spec;
 mod stage;
+mod story;
 
 pub use message::Msg;
 use node::NodeContext;
@@ -66,6 +67,7 @@ pub const EXTRAS: Extras = Extras {
     opening: stage::OPENING,
     overview: overview::OVERVIEW,
     experiments: overview::EXPERIMENTS,
+    cues: story::CUES,
     attacks: overview::ATTACKS,
     cases: cases::CASES,
     log_format: stage::LOG_FORMAT,

@@ -39,6 +39,7 @@ mod rules;
 mod server;
 mod spec;
 mod stage;
+mod story;
 
 use labels::{label, term_label};
 pub use message::Msg;
@@ -65,6 +66,7 @@ pub const EXTRAS: Extras = Extras {
     opening: stage::OPENING,
     overview: overview::OVERVIEW,
     experiments: overview::EXPERIMENTS,
+    cues: story::CUES,
     attacks: overview::ATTACKS,
     comparable: comparable::COMPARABLE,
     failover: Some(comparable::FAILOVER),

@@ -87,6 +87,11 @@ impl Client {
         }
     }
 
+    /// The fraction that is left of its most urgent timeout.
+    pub(super) fn timeout_left(&self, now: i64) -> Option<f32> {
+        self.deadlines.left(now, |_| true)
+    }
+
     /// Whether its deadline timer is set for a message that it still awaits.
     pub(super) fn awaits_message(&self) -> bool {
         self.deadlines.awaited().is_some()

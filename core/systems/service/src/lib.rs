@@ -30,6 +30,7 @@ mod rules;
 mod server;
 mod spec;
 mod stage;
+mod story;
 
 use labels::{NO_LABEL, label};
 pub use message::Msg;
@@ -55,6 +56,7 @@ pub const EXTRAS: Extras = Extras {
     opening: stage::OPENING,
     overview: overview::OVERVIEW,
     experiments: overview::EXPERIMENTS,
+    cues: story::CUES,
     closed_forms: charts::CLOSED_FORMS,
     aliases: &[("load-balancing load-balancer rpc", "")],
     rule_terms: rules::TERMS,

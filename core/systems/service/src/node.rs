@@ -61,6 +61,16 @@ impl Protocol for Service {
     const SPEC: &'static Spec = SPEC;
     const PRINCIPAL: fn(&Observer<'_, Self>, NodeId) -> Option<Principal> =
         |run, node| Some(stage::principal(run, node));
+    const TIMEOUT: fn(&Observer<'_, Self>, NodeId) -> Option<f32> = |run, node| match run.node(node)
+    {
+        Self::Balancer(balancer) => {
+            let probe = Self::timer_name(Timer::Probe);
+            balancer.patience_left(run.world.timer_left(node, &[probe])?)
+        }
+        Self::Server(server) => server.timeout_left(run.local_time(node)),
+        Self::Provider(_) => None,
+        Self::Client(client) => client.timeout_left(run.local_time(node)),
+    };
     const STAGING: Staging<Self> = stage::STAGING;
     const EXTENSIONS: &'static Extensions = stage::EXTENSIONS;
 

@@ -30,6 +30,7 @@ mod rules;
 mod siblings;
 mod spec;
 mod stage;
+mod story;
 mod version;
 
 use labels::{epoch_label, label};
@@ -58,6 +59,7 @@ pub const EXTRAS: Extras = Extras {
     opening: stage::OPENING,
     overview: overview::OVERVIEW,
     experiments: overview::EXPERIMENTS,
+    cues: story::CUES,
     aliases: &[
         ("kv key-value-store replicated-store", ""),
         ("dynamo quorum-replication", "mode=quorum"),

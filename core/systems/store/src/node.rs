@@ -57,6 +57,11 @@ impl Protocol for Store {
     const SPEC: &'static Spec = SPEC;
     const PRINCIPAL: fn(&Observer<'_, Self>, NodeId) -> Option<Principal> =
         |run, node| Some(stage::principal(run, node));
+    const TIMEOUT: fn(&Observer<'_, Self>, NodeId) -> Option<f32> = |run, node| match run.node(node)
+    {
+        Self::Replica(_) => None,
+        Self::Client(client) => client.timeout_left(run.monotonic_time(node)),
+    };
     const STAGING: Staging<Self> = stage::STAGING;
     const EXTENSIONS: &'static Extensions = stage::EXTENSIONS;
 

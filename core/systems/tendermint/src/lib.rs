@@ -26,6 +26,7 @@ mod removable;
 mod rules;
 mod spec;
 mod stage;
+mod story;
 mod validator;
 
 #[cfg(test)]
@@ -57,6 +58,7 @@ pub const EXTRAS: Extras = Extras {
     opening: stage::OPENING,
     overview: overview::OVERVIEW,
     experiments: overview::EXPERIMENTS,
+    cues: story::CUES,
     attacks: overview::ATTACKS,
     log_format: stage::LOG_FORMAT,
     comparable: comparable::COMPARABLE,

@@ -1,7 +1,5 @@
 //! Compares a run with and without its last change, as a sentence and a table of metrics.
 
-pub mod effect;
-
 use crate::edit::rules;
 use crate::text::capital;
 use quorumscope_core::analysis::operations::Operations;

@@ -2,6 +2,7 @@
 
 mod about;
 mod actions;
+pub(crate) mod beats;
 mod brief;
 pub mod caption;
 pub mod cells;
@@ -14,6 +15,7 @@ pub mod story;
 use crate::text::ms;
 use crate::ui::Level;
 use participants::Participants;
+use quorumscope_core::analysis::outcome::story::Part;
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::model::protocol::{About, Claim, Label, NodeId, Op, Rule};
 use quorumscope_core::engine::scenario::Scenario;
@@ -64,6 +66,8 @@ pub struct Line {
     pub why: Option<String>,
     /// The template arguments of `text` and `why`.
     pub args: Vec<(&'static str, Arg)>,
+    /// Its part in the story of a failure, if it is a beat. `text` then begins with that title.
+    pub beat: Option<Part>,
 }
 
 impl Line {
@@ -80,6 +84,7 @@ impl Line {
             text,
             why: None,
             args: Vec::new(),
+            beat: None,
         }
     }
 
@@ -208,6 +213,7 @@ impl<'a> Narrator<'a> {
             text: self.operations().with_keys(sentence.text),
             why: why.filter(|why| !why.is_empty()),
             args,
+            beat: None,
         })
     }
 

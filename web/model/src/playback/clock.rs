@@ -34,6 +34,8 @@ pub(super) struct Clock {
     fast_forward: Option<(Time, f64)>,
     /// A higher speed, for a stretch that is passed over.
     hurry: Option<f64>,
+    /// The speed that spreads a wait over the wall time of its caption.
+    glide: Option<f64>,
     /// The caption that playback must not outrun.
     pub(super) wait: Option<Wait>,
 }
@@ -47,6 +49,19 @@ pub struct Wait {
     pub(crate) end: Time,
     /// The wall time that the caption still needs.
     pub(crate) ms: f64,
+    pub(crate) tempo: Tempo,
+}
+
+/// How time passes under a caption.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Tempo {
+    /// At the normal speed, or faster on a long way to a rest.
+    #[default]
+    Step,
+    /// At the normal speed: a beat of a story is never hurried.
+    Beat,
+    /// Evenly over the caption's wall time, however long or short it is: timers are seen running out.
+    Wait,
 }
 
 impl Wait {
@@ -82,6 +97,7 @@ impl Default for Clock {
             interval: None,
             fast_forward: None,
             hurry: None,
+            glide: None,
             wait: None,
         }
     }
@@ -130,7 +146,7 @@ impl Clock {
     pub(super) fn reset_progress(&mut self) {
         self.carry = 0.0;
         self.interval = None;
-        self.fast_forward = None;
+        (self.fast_forward, self.glide) = (None, None);
     }
 
     /// Plays at this speed in place of the steady one, until that is taken back.
@@ -149,7 +165,8 @@ impl Clock {
 
     /// Whether an idle interval or a long stretch is being fast-forwarded.
     pub(super) fn is_fast_forwarding(&self) -> bool {
-        self.fast_forward.is_some() || self.hurry.is_some()
+        let is_compressed = self.glide.is_some_and(|it| it > 1.5 * self.speed);
+        self.fast_forward.is_some() || self.hurry.is_some() || is_compressed
     }
 
     /// Stops wall time while nobody sees the run, or lets it go on. This is no pause.
@@ -177,7 +194,11 @@ impl Clock {
             (Pace::Events, Some(interval)) => {
                 interval.to.since(interval.from).0.max(1) as f64 * self.rate / 1000.0
             }
-            _ => (self.hurry.or(self.fast_forward.map(|it| it.1))).unwrap_or(self.speed),
+            _ => (self
+                .glide
+                .or(self.hurry)
+                .or(self.fast_forward.map(|it| it.1)))
+            .unwrap_or(self.speed),
         }
     }
 
@@ -191,8 +212,23 @@ impl Clock {
         due: Option<Time>,
         is_idle: &dyn Fn() -> bool,
     ) -> Time {
+        self.glide = None;
         match self.pace {
             Pace::Steady => {
+                if let Some(wait) = self
+                    .wait
+                    .as_mut()
+                    .filter(|it| it.tempo == Tempo::Wait && now < it.end)
+                {
+                    let (end, ms) = (wait.end, wait.ms.max(frame_ms).max(1.0));
+                    wait.ms -= frame_ms;
+                    (self.glide, self.fast_forward) = (Some(end.since(now).0 as f64 / ms), None);
+                    return if ms <= frame_ms {
+                        end
+                    } else {
+                        self.by_time(frame_ms, now).min(end)
+                    };
+                }
                 match self.hurry {
                     Some(_) => self.fast_forward = None,
                     None => self.detect_idle(now, due, is_idle),

@@ -1,6 +1,6 @@
 //! Advances a run by one animation frame, within the frame's time budget.
 
-use super::{Pause, Playback};
+use super::{Pause, Playback, Tempo};
 use crate::run::session::Session;
 use quorumscope_core::engine::base::time::{Span, Time};
 
@@ -22,6 +22,8 @@ pub struct Limits {
     pub note: Option<Time>,
     /// The current note's remaining reading time, which delays the next note or loop restart.
     pub reading_ms: f64,
+    /// The last beat of a failure's story, which counts as an event.
+    pub beat: Option<Time>,
     /// The next event of the other runs that share this clock.
     pub others_due: Option<Time>,
     /// Whether those runs have messages in flight, so that no time is skipped.
@@ -69,7 +71,8 @@ impl Playback {
         {
             hurried = rest.hurried_speed(left, self.clock.speed(), elapsed);
         }
-        self.clock.hurry(if self.is_speed_chosen() {
+        let is_told = self.clock.wait.is_some_and(|it| it.tempo != Tempo::Step);
+        self.clock.hurry(if self.is_speed_chosen() || is_told {
             None
         } else {
             hurried
@@ -97,8 +100,12 @@ impl Playback {
             return None;
         }
         let (now, due) = (session.now(), session.due());
-        let others_due = limits.others_due.filter(|at| now < *at);
-        let due = [due, limits.note, others_due].into_iter().flatten().min();
+        let [others_due, beat] =
+            [limits.others_due, limits.beat].map(|it| it.filter(|at| now < *at));
+        let due = [due, limits.note, others_due, beat]
+            .into_iter()
+            .flatten()
+            .min();
         let is_idle = || !limits.others_have_traffic && !session.has_moving_messages();
         let until = self.clock.advance(elapsed, now, due, &is_idle);
         if limits.should_restart(now, due, self.is_looping) {

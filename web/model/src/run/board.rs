@@ -1,17 +1,18 @@
 //! The data of the stage at one instant: cards, labels of messages, and headline figures.
 
 use crate::hooks;
+use crate::run::colours;
 use crate::run::conflict::Conflict;
 use crate::run::node_panel::Panel;
 use crate::run::present::{Actor, Present};
 use crate::run::tally::Tally;
-use crate::run::{colours, sides};
 use crate::ui::Target;
+use quorumscope_core::analysis::voters::is_advancing;
 use quorumscope_core::engine::base::time::{Span, Time};
 use quorumscope_core::engine::model::illustration::{Illustration, Placement};
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::model::stage::{
-    Arrangement, Card, Cell, Flow, Headline, Hue, MessageLabel, Principal, Row, Text, Tone,
+    Arrangement, Card, Cell, Flow, Headline, Hue, MessageLabel, Principal, Row, Text, Tone, Visuals,
 };
 use quorumscope_core::engine::network::LinkFaultKind;
 use quorumscope_core::engine::network::latency::{Latency, Regions};
@@ -87,6 +88,8 @@ pub struct Board {
     pub cards: Vec<Card>,
     /// The principal value of each node; empty if the system has its own picture.
     pub principals: Vec<Principal>,
+    /// For each node, the fraction that is left of its most urgent timeout.
+    pub timeouts: Vec<Option<f32>>,
     /// The number of rows that each card shows while collapsed.
     pub summary_rows: Vec<usize>,
     /// The expanded card of the hovered or selected node, and its width.
@@ -113,6 +116,15 @@ pub struct Board {
     pub regions: Option<Rc<Regions>>,
 }
 
+/// The system's headline. Where servers vote, it tells of no stall while their work still advances.
+fn headline(world: &dyn World, visuals: &dyn Visuals) -> Headline {
+    let mut headline = visuals.headline();
+    if headline.alert.is_some() && is_advancing(world) {
+        headline.alert = None;
+    }
+    headline
+}
+
 impl Board {
     /// Builds the board for `present`.
     pub(super) fn of(world: &dyn World, present: &Present, active: ActiveNodes) -> Self {
@@ -124,9 +136,6 @@ impl Board {
         let mut arrangement = visuals.arrangement();
         if needs_own_cards(&arrangement, active, regions.as_deref()) {
             arrangement.ungroup();
-        }
-        if active.viewpoint.is_none() && illustrate.is_none() {
-            sides::gather(&mut arrangement, present);
         }
         let card = |nodes: &[NodeId]| {
             let mut card = match nodes {
@@ -145,7 +154,16 @@ impl Board {
             (card.rows.len() - hidden, card)
         };
         let mut board = Self {
-            headline: visuals.headline(),
+            headline: headline(world, &*visuals),
+            timeouts: Vec::from_iter(present.actors.iter().map(|it| {
+                let timer =
+                    || (it.status.waits).and_then(|(set, due)| present.now.share_left(set, due));
+                // An exercise shows every node as running.
+                let own = visuals
+                    .timeout(it.id)
+                    .filter(|_| world.node_status(it.id).up);
+                own.or_else(timer)
+            })),
             conflict: Conflict::of(world, present),
             illustration: illustrate.map(|it| Rc::new(it(world, active.selected[0]))),
             node_panel: Panel::of(world, present, active.viewpoint.or(active.selected[0])),

@@ -56,7 +56,11 @@ fn unmarked(actor: Actor) -> Actor {
         waits: actor.status.waits,
         ..healthy_status()
     };
-    Actor { status, ..actor }
+    Actor {
+        status,
+        has_caught_up: false,
+        ..actor
+    }
 }
 
 /// The status of a node without faults.

@@ -1,6 +1,5 @@
 //! An incremental index of the events that the timeline and the diagram mark.
 
-use crate::run::delay::sampled_mean;
 use crate::run::idle::IdleTime;
 use crate::run::phases::Phases;
 use crate::run::present::RunReader;
@@ -170,7 +169,7 @@ impl Marks {
             *self = Self {
                 run: Some(reader.clone()),
                 delay: reader
-                    .with_world(|world| sampled_mean(&world.scenario().latency))
+                    .with_world(|world| world.scenario().latency.sampled_mean())
                     .max(MIN_DELAY),
                 ..Self::default()
             };

@@ -57,6 +57,16 @@ pub struct Actor {
     pub requests: usize,
     /// The messages at its processor and at its uplink, where those have a cost.
     pub queues: [Option<u32>; 2],
+    /// Whether it lost state in a restart, and has executed all of that again.
+    pub has_caught_up: bool,
+}
+
+impl Actor {
+    /// Whether it lost state in a restart, and is not known to have got it back.
+    #[must_use]
+    pub const fn is_stale(&self) -> bool {
+        self.status.stale && !self.has_caught_up
+    }
 }
 
 impl Actor {

@@ -434,6 +434,16 @@ impl Session {
         };
     }
 
+    /// Makes the last two changes one undo step.
+    pub(crate) fn join_changes(&mut self) {
+        if self.undo.len() > 1
+            && let Some(between) = self.undo.pop()
+        {
+            self.branch.unrelated |= between.unrelated;
+            self.depth -= 1;
+        }
+    }
+
     /// Injects actions now, as one undoable change.
     pub fn inject(&mut self, actions: Vec<FaultInjection>) {
         let now = self.now();

@@ -1,9 +1,7 @@
-//! The sides of a partitioned network: which there are, and where their nodes stand.
+//! The sides of a partitioned network.
 
 use crate::run::present::Present;
-use crate::run::sorting::insertion_sort_by_key;
 use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::model::stage::{Arrangement, Flow, Slot};
 use quorumscope_core::engine::network::LinkFaultKind;
 use quorumscope_core::engine::world::World;
 
@@ -42,31 +40,5 @@ pub(super) fn separate(world: &dyn World, present: &mut Present) {
             groups.push((node, side, shown));
             Some(shown)
         });
-    }
-}
-
-/// Moves the nodes of each side together, unless they already stand so.
-pub(super) fn gather(arrangement: &mut Arrangement, present: &Present) {
-    let side = |slot: &Slot| present.actors.get(slot.nodes.first()?.index())?.status.side;
-    let ring = (arrangement.flow == Flow::Ring).then(|| arrangement.tiers.len().saturating_sub(1));
-    let is_scattered = |slots: &[Slot], is_ring: bool| {
-        let mut runs = Vec::from_iter(slots.iter().filter_map(side));
-        runs.dedup();
-        if is_ring && runs.first() == runs.last() {
-            runs.pop();
-        }
-        (1..runs.len()).any(|index| runs[..index].contains(&runs[index]))
-    };
-    let mut tiers = arrangement.tiers.iter().enumerate();
-    if tiers.any(|(index, groups)| {
-        groups
-            .iter()
-            .any(|it| is_scattered(&it.slots, ring == Some(index)))
-    }) {
-        for group in arrangement.tiers.iter_mut().flatten() {
-            let mut order = Vec::from_iter(0..group.slots.len());
-            insertion_sort_by_key(&mut order, |it| side(&group.slots[*it]));
-            group.slots = Vec::from_iter(order.into_iter().map(|it| group.slots[it].clone()));
-        }
     }
 }

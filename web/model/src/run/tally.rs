@@ -98,7 +98,16 @@ pub(crate) fn build(
     let (key, mut count) = index::read(world, votings, holder, |phases, slots| {
         let key = match holder {
             Some(node) => counted_by(node, present, votings, slots),
-            None => followed(phases, present, conflict),
+            None => followed(phases, present, conflict).map(|key| {
+                let is_over =
+                    (phases.current(present)).is_none_or(|it| it.voting(present.spec).is_none());
+                let values = |it: &Key| count(world, &votings[it.0], *it, slots, None).0.len();
+                // Once a contested slot is decided, the count that decided it says more than the last.
+                let mut steps = (0..=key.0).rev().map(|step| (step, key.1));
+                let contested =
+                    (is_over && conflict.is_some()).then(|| steps.find(|it| values(it) > 1));
+                contested.flatten().unwrap_or(key)
+            }),
         };
         (
             key,

@@ -14,7 +14,7 @@ use super::measure::abridged;
 use super::node::last_received;
 use super::pen::{FittedText, Pen};
 use super::stage_view::StageView;
-use super::{Align, Ink, Mark, Scene, node};
+use super::{Align, Ink, Mark, Scene, node, timer};
 use crate::geometry::{Rect, at, rect};
 use crate::run::board::Change;
 use crate::run::present::Present;
@@ -321,6 +321,9 @@ fn outline(scene: &mut Scene, card: &Card, place: Rect, status: &Status<'_>) {
     } else if status.involved {
         let ring = Some((Ink::Accent, 1.5));
         (scene.rounded_rect(place.inflate(3.5), CORNER + 3.0, None, ring)).dashed();
+    }
+    if let Some(left) = status.timeout {
+        timer::around(scene, place, CORNER, left);
     }
     let (fill, edge) = match () {
         () if status.down => (Ink::Client, (Ink::Bad, 1.25)),

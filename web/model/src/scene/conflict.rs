@@ -5,6 +5,7 @@ mod facts;
 #[cfg(test)]
 mod tests;
 
+use super::lane::Lane;
 use super::layout::{Layout, NodePlace};
 use super::measure::{SMALL, abridged};
 use super::pen::{FittedText, Pen};
@@ -35,6 +36,8 @@ pub(crate) trait Painter {
     fn tells(&self, scene: &mut Scene, all: &[Told], membership: &Membership, room: Rect);
     /// Draws a fact at the left of a card's row.
     fn fact(&self, scene: &mut Scene, fact: &Fact, row: Rect);
+    /// See [`partition::wall`].
+    fn wall(&self, lane: &Lane, present: &Present, layout: &Layout) -> Option<f32>;
     /// Draws the line of a partition and the facts of a violation, on the layers of the links, of
     /// the nodes, and of what lies in front of the messages.
     fn causes(
@@ -51,6 +54,10 @@ pub(crate) struct Conflicts;
 impl Painter for Conflicts {
     fn tells(&self, scene: &mut Scene, all: &[Told], membership: &Membership, room: Rect) {
         tells(scene, all, membership, room);
+    }
+
+    fn wall(&self, lane: &Lane, present: &Present, layout: &Layout) -> Option<f32> {
+        partition::wall(lane, &*partition::Border::of(present, layout)?)
     }
 
     fn fact(&self, scene: &mut Scene, fact: &Fact, row: Rect) {

@@ -13,7 +13,7 @@ const CARD_BEND: f32 = 0.05;
 
 /// A quadratic curve.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Lane {
+pub(crate) struct Lane {
     from: Point,
     control: Point,
     to: Point,

@@ -32,7 +32,6 @@ use super::atlas::{self, Atlas};
 use super::{headline, illustration, node_panel};
 use crate::geometry::{Point, Rect, at, rect};
 use crate::run::present::Present;
-use crate::run::sorting::insertion_sort_by_key;
 use quorumscope_core::engine::model::membership::Membership;
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::model::stage::Flow;
@@ -143,7 +142,6 @@ impl Layout {
             dots.nodes.iter_mut().for_each(|place| place.at.y += top);
             dots.middle.y += top;
             dots.size.1 += top;
-            dots.follow_partition(present);
             dots
         });
         layout.has_headline = top > 0.0;
@@ -159,28 +157,6 @@ impl Layout {
             painter.place(present, area, &mut layout);
         }
         layout
-    }
-
-    /// Gives dots the order of the arrangement, in which each side of a partition stands together.
-    fn follow_partition(&mut self, present: &Present) {
-        if present.actors.iter().all(|it| it.status.side.is_none()) {
-            return;
-        }
-        let places = self.nodes.clone();
-        for group in present.board.arrangement.tiers.iter().flatten() {
-            let nodes = || {
-                group
-                    .slots
-                    .iter()
-                    .flat_map(|it| &it.nodes)
-                    .map(|it| it.index())
-            };
-            let mut usual = Vec::from_iter(nodes());
-            insertion_sort_by_key(&mut usual, |it| *it);
-            for (node, place) in nodes().zip(usual) {
-                self.nodes[node] = places[place];
-            }
-        }
     }
 
     /// The size of the whole stage.

@@ -10,7 +10,7 @@ use super::layout::{Layout, NodePlace};
 use super::measure::{SMALL, abridged, width};
 use super::shapes::{colour, on_circle, star};
 use super::stage_view::StageView;
-use super::{Ink, Scene, Seg};
+use super::{Ink, Scene, Seg, timer};
 use crate::geometry::{Point, Rect, at};
 use crate::run::conflict::Look;
 use crate::run::present::{Actor, Present};
@@ -137,6 +137,10 @@ impl<'a> SmallNode<'a> {
                 .disc(middle, radius * 1.2 + 4.0, None, Some((Ink::Accent, 1.5)))
                 .dashed();
         }
+        if let Some(left) = status.timeout {
+            let (bounds, corner) = self.shape(0.0);
+            timer::around(scene, bounds, corner, left);
+        }
         let ink = self.body(scene);
         if let Some(hand) = self.principal.hand {
             let (x, y) = on_circle(hand, radius * 0.85);
@@ -171,6 +175,21 @@ impl<'a> SmallNode<'a> {
         area
     }
 
+    /// Its rounded box and the radius of the corners, for an outline of this width.
+    fn shape(&self, line: f32) -> (Rect, f32) {
+        // The shapes of two conflicting values are a square and a circle.
+        let (half, roundness) = match self.principal.hue.filter(|_| !self.is_round) {
+            _ if self.status.byzantine => (1.1, 1.0),
+            None if self.is_client => (0.95, 0.3),
+            None | Some(Hue::ORANGE) => (1.0, 1.0),
+            Some(Hue::BLUE) => (0.92, 0.2),
+            Some(_) => (0.95, 0.55),
+        };
+        let half = half * self.place.radius - line / 2.0;
+        let bounds = Rect::from_center(self.place.at, (2.0 * half, 2.0 * half));
+        (bounds, half * roundness)
+    }
+
     /// Draws its outline and its fill, and returns the colour of a text on them.
     fn body(&self, scene: &mut Scene) -> Ink {
         let (
@@ -198,18 +217,7 @@ impl<'a> SmallNode<'a> {
             return Ink::OnTraitor;
         }
         let Principal { hue, level, .. } = self.principal;
-        // The shapes of two conflicting values are a square and a circle.
-        let (half, roundness) = match hue.filter(|_| !self.is_round) {
-            None if self.is_client => (0.95, 0.3),
-            None | Some(Hue::ORANGE) => (1.0, 1.0),
-            Some(Hue::BLUE) => (0.92, 0.2),
-            Some(_) => (0.95, 0.55),
-        };
-        let half = half * radius - line / 2.0;
-        let (bounds, corner) = (
-            Rect::from_center(middle, (2.0 * half, 2.0 * half)),
-            half * roundness,
-        );
+        let (bounds, corner) = self.shape(line);
         let own = hue.map(|it| Ink::Kind(colour(it.0)));
         let plain = if self.is_client {
             Ink::Client

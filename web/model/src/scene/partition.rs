@@ -5,6 +5,7 @@
 mod tests;
 
 use super::conflict::is_clear;
+use super::lane::Lane;
 use super::layout::Layout;
 use super::measure::{SMALL, bounds};
 use super::shapes::on_circle;
@@ -114,6 +115,22 @@ impl Border {
     pub fn has_long_label(&self) -> bool {
         self.label.w > LABELS[1].0
     }
+}
+
+/// The fraction of a lane at which a message touches the line for the first time.
+pub(super) fn wall(lane: &Lane, border: &Border) -> Option<f32> {
+    /// The distance from the middle of a message to that of the line.
+    const REACH: f32 = 10.0;
+    let (start, middle, end) = (lane.at(0.0), lane.at(0.5), lane.at(1.0));
+    let radius = start.distance(middle).max(middle.distance(end));
+    let near = border.pieces.iter().map(|it| it[0]);
+    let near = Vec::from_iter(near.filter(|it| it.distance(middle) < radius + REACH));
+    let steps = (2.0 * radius / STEP).ceil().max(1.0);
+    let mut fractions = (0..=steps as u16).map(|it| f32::from(it) / steps);
+    fractions.find(|it| {
+        let point = lane.at(*it);
+        near.iter().any(|it| it.distance(point) < REACH)
+    })
 }
 
 /// The nodes that have a side. A card whose nodes are on several is divided among them.

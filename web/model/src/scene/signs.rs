@@ -24,6 +24,8 @@ pub enum Symbol {
     Loss,
     /// A false message.
     Lie,
+    /// A running timeout.
+    Timer,
 }
 
 impl Symbol {
@@ -55,6 +57,12 @@ impl Symbol {
                 t!("Disc"),
                 t!(
                     "A quorum certificate: the votes of a quorum for this block. The ring fills as they arrive."
+                ),
+            ],
+            Self::Timer => [
+                t!("Ring"),
+                t!(
+                    "This node's timer. When the ring closes, the node times out: it retries, or suspects another node."
                 ),
             ],
             Self::Loss => [t!("Cross"), t!("A message was lost here.")],

@@ -189,10 +189,11 @@ impl<'a> Token<'a> {
         (layout, view): (&Layout, &StageView<'_>),
     ) -> Option<Self> {
         let transit = flight.transit;
+        let lane = Lane::between(layout, transit.from, transit.to)?;
         Some(Self {
             flight,
-            lane: Lane::between(layout, transit.from, transit.to)?,
-            fraction: progress(flight, view),
+            fraction: progress(flight, (&lane, (present, layout)), view),
+            lane,
             hue,
             shape: style(present.spec, transit.kind).1,
             faint: false,

@@ -8,7 +8,7 @@ use super::lane::Lane;
 use super::layout::Layout;
 use super::signs::Symbol;
 use super::stage_view::StageView;
-use super::{Ink, Scene};
+use super::{Ink, Scene, conflict};
 use crate::run::present::{FlashKind, Present};
 use crate::scene::shapes::{colour, shape, style};
 use crate::ui::Target;
@@ -34,7 +34,29 @@ pub(super) fn flight_hue(present: &Present, index: usize) -> u8 {
 
 /// A message's progress along its path. Held messages, and all under reduced motion, get fixed,
 /// staggered positions.
-pub(super) fn progress(flight: &InFlight, view: &StageView<'_>) -> f32 {
+pub(super) fn progress(
+    flight: &InFlight,
+    (lane, stage): (&Lane, Stage<'_>),
+    view: &StageView<'_>,
+) -> f32 {
+    let is_blocked = flight.lost == Some(DropReason::Partition) || flight.lands == Time::NEVER;
+    let wall = is_blocked.then(|| wall(lane, stage, view)).flatten();
+    wall.map_or_else(
+        || unhindered(flight, flight.lost.map_or(1.0, drop_progress), view),
+        |wall| unhindered(flight, wall, view).min(wall),
+    )
+}
+
+/// What a stage shows, and where.
+type Stage<'a> = (&'a Present, &'a Layout);
+
+/// The fraction of a lane at which a message stands before the line of a partition, if it meets one.
+fn wall(lane: &Lane, (present, layout): Stage<'_>, view: &StageView<'_>) -> Option<f32> {
+    let painter = conflict::painter().filter(|_| view.viewpoint.is_none())?;
+    painter.wall(lane, present, layout)
+}
+
+fn unhindered(flight: &InFlight, max_progress: f32, view: &StageView<'_>) -> f32 {
     let stagger = (flight.transit.message.0 % 5) as f32;
     if flight.lands == Time::NEVER {
         return 0.26 + 0.06 * stagger;
@@ -47,7 +69,6 @@ pub(super) fn progress(flight: &InFlight, view: &StageView<'_>) -> f32 {
     }
     let duration = flight.lands.since(flight.transit.sent).0.max(1) as f32;
     let elapsed = view.now.since(flight.transit.sent).0 as f32;
-    let max_progress = flight.lost.map_or(1.0, drop_progress);
     travelled(elapsed / duration).min(max_progress)
 }
 
@@ -73,7 +94,10 @@ pub(super) fn ghosts(scene: &mut Scene, present: &Present, layout: &Layout, view
     for ghost in present.ghosts.iter().filter(|_| view.viewpoint.is_none()) {
         if let Some(lane) = lane(layout, &ghost.transit) {
             let (hue, outline) = style(present.spec, ghost.transit.kind);
-            let (fraction, ink) = (progress(ghost, view), Ink::Kind(hue));
+            let (fraction, ink) = (
+                progress(ghost, (&lane, (present, layout)), view),
+                Ink::Kind(hue),
+            );
             if present.ghosts.len() > MAX_LARGE {
                 scene
                     .disc(lane.at(fraction), 2.5, None, Some((ink, 1.0)))
@@ -144,7 +168,9 @@ pub(super) fn flashes(scene: &mut Scene, present: &Present, layout: &Layout, vie
         };
         let (fade, r) = (1.0 - view.age(at), if is_large { 5.0 } else { 2.5 });
         let place = manual_drop_progress(present, at, &transit);
-        let place = lane.inset(place.unwrap_or_else(|| drop_progress(reason)), r);
+        let wall = (reason == DropReason::Partition).then(|| wall(&lane, (present, layout), view));
+        let usual = || lane.inset(place.unwrap_or_else(|| drop_progress(reason)), r);
+        let place = wall.flatten().unwrap_or_else(usual);
         if is_large {
             let ink = Ink::Kind(style(present.spec, transit.kind).0);
             let trail = scene.path(lane.up_to(place), None, Some((ink, 1.5)));

@@ -12,7 +12,6 @@ use crate::action::{Action, External, History, Navigation, Pointer, UiAction};
 use crate::edit::forms::Draft;
 use crate::geometry::at;
 use crate::playback::{Command, Pause};
-use crate::run::delay::sampled_mean;
 use crate::scene::spacetime::Window;
 use crate::study::Shared;
 use crate::ui::{BottomPanel, Dialog, Panel, Target, Theme};
@@ -241,7 +240,7 @@ impl State {
 
     /// After a change of the run, simulates ahead and adopts the new scenario.
     pub(crate) fn on_run_changed(&mut self) {
-        let before = sampled_mean(&self.track.scenario.latency);
+        let before = self.track.scenario.latency.sampled_mean();
         let stop = if self.paints_first {
             self.background_deadline()
         } else {
@@ -256,7 +255,7 @@ impl State {
         } else if BottomPanel::of(&self.track.scenario) != panel {
             panels::show_default_bottom_panel(self);
         }
-        let latency = sampled_mean(&self.track.scenario.latency);
+        let latency = self.track.scenario.latency.sampled_mean();
         if self.track.scenario.spec.name != system {
             self.ui.bottom.window = Window::initial(&self.track.scenario, latency);
         } else if latency != before {

@@ -3,7 +3,6 @@
 mod experiments;
 pub(crate) mod form;
 pub(crate) mod injection;
-pub(crate) mod no_effect;
 pub(crate) mod switch_system;
 
 use super::features::comparison;
@@ -20,7 +19,6 @@ use crate::run::exercise::Concealment;
 use crate::scene::cut;
 use crate::ui::Notice;
 use crate::visibility::Fact;
-use no_effect::NoEffectReason;
 use quorumscope_core::engine::base::problem::Problem;
 use quorumscope_core::engine::base::time::{Span, Time};
 use quorumscope_core::engine::scenario::Scenario;
@@ -40,8 +38,6 @@ pub struct EditState {
     pub action_error: Option<Problem>,
     /// When the user injected a fault, if that was the last change.
     pub(crate) injected_at: Option<Time>,
-    /// Why the last injected fault had no effect, if it had none.
-    no_effect: Option<NoEffectReason>,
 }
 
 /// Applies changes of the run, and announces undo and redo.

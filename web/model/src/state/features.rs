@@ -19,7 +19,9 @@ pub mod critical_path;
 pub mod diagram;
 pub mod inspector;
 pub mod links;
+mod no_effect;
 pub mod outcome;
+pub mod stories;
 pub mod tally;
 
 /// What the features keep of one run.
@@ -32,6 +34,7 @@ pub(crate) struct Features {
     pub(super) link: links::RunLink,
     pub(super) outcomes: outcome::Outcomes,
     pub(super) path: critical_path::PathState,
+    pub(super) stories: stories::Stories,
 }
 
 impl Features {
@@ -42,6 +45,7 @@ impl Features {
         self.chart.on_run_changed();
         self.link.on_run_changed();
         self.outcomes.forget_search();
+        self.stories = Default::default();
     }
 
     /// Whether background work has results that the view lacks.
@@ -50,5 +54,6 @@ impl Features {
             || self.adversary.is_searching()
             || self.path.is_measuring()
             || self.outcomes.has_news()
+            || self.stories.has_news()
     }
 }

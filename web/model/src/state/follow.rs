@@ -130,7 +130,8 @@ pub(crate) fn is_resting(state: &State) -> bool {
 
 /// Whether the search for the deciding event may yet move the run there.
 pub(super) fn may_jump(state: &State) -> bool {
-    state.track.features.outcomes.has_search()
+    let features = &state.track.features;
+    (features.outcomes.has_search() || features.stories.is_working() && needs_deciding_event(state))
         && state.playback.rest().and_then(Rest::departure).is_some()
 }
 

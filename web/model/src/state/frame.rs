@@ -1,6 +1,6 @@
 //! One animation frame: advances the run, and decides whether to update the DOM.
 
-use super::features::comparison;
+use super::features::{comparison, stories};
 use super::follow;
 use super::history;
 use super::narration::announcer;
@@ -73,6 +73,7 @@ impl State {
             rest: follow::rest_ahead(self),
             note: notes::next_note(self),
             reading_ms: self.narration.notes.cursor.reading_ms(),
+            beat: Some(stories::last_beat(self)),
             others_due: self.compared.clock().due,
             others_have_traffic: self.compared.clock().has_traffic || lesson.has_unseen_traffic,
         }
@@ -172,6 +173,7 @@ impl State {
         let session = &self.track.session;
         lags || follow::may_jump(self)
             || self.track.features.outcomes.is_working()
+            || self.track.features.stories.is_working()
             || settings::is_searching(self)
             || session.busy()
             || session.is_precomputing()
@@ -185,6 +187,7 @@ impl State {
         let busy = busy || self.lesson.is_evaluating() || comparison::comparison_lags(self);
         busy || follow::may_jump(self)
             || self.track.features.outcomes.is_working()
+            || self.track.features.stories.is_working()
             || settings::is_searching(self)
             || self.narration.announcer.is_pending()
             || self.is_stale()

@@ -11,7 +11,6 @@ use super::{Effect, Environment, State, view_model};
 use crate::address;
 use crate::address::options::{COMPARISON, Options, from_seconds};
 use crate::place::Place;
-use crate::run::delay::sampled_mean;
 use crate::run::exercise::Concealment;
 use crate::scene::spacetime::Window;
 use crate::ui::{BottomPanel, Level, Panel, StepUnit, Theme};
@@ -147,7 +146,7 @@ fn first_panel(options: &Options) -> Panel {
 
 /// The panel below the stage, as a new page has it.
 pub(super) fn first_bottom(options: &Options, scenario: &Scenario) -> BottomState {
-    let window = Window::initial(scenario, sampled_mean(&scenario.latency));
+    let window = Window::initial(scenario, scenario.latency.sampled_mean());
     BottomState::new(first_bottom_panel(options, scenario), window)
 }
 

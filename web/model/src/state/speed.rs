@@ -5,7 +5,6 @@ use super::State;
 use super::startup::{default_speed, exact_speed};
 use crate::edit::setup::opening_run;
 use crate::playback::Command;
-use crate::run::delay::sampled_mean;
 use crate::scene::spacetime::{Extent, Window};
 use quorumscope_core::analysis::opening::Opening;
 use quorumscope_core::engine::base::time::Span;
@@ -30,7 +29,7 @@ pub(crate) struct Baseline {
 }
 
 fn mean_latency(scenario: &Scenario) -> f64 {
-    sampled_mean(&scenario.latency).0 as f64
+    scenario.latency.sampled_mean().0 as f64
 }
 
 impl Baseline {

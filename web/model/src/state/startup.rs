@@ -4,7 +4,6 @@ use super::Environment;
 use crate::address::RequestedRun;
 use crate::address::options::{Options, from_seconds};
 use crate::playback::{Command, Limits, Pause, Playback};
-use crate::run::delay::sampled_mean;
 use crate::run::exercise::Concealment;
 use crate::run::memory;
 use crate::run::session::Session;
@@ -148,7 +147,7 @@ pub(crate) fn exact_speed(scenario: &Scenario) -> f64 {
     const TARGET_SECONDS: f64 = 90.0;
     /// The most operations that a viewer can follow one by one.
     const MAX_FOLLOWED: i64 = 250;
-    let mut ms = sampled_mean(&scenario.latency).ms() * 0.9;
+    let mut ms = scenario.latency.sampled_mean().ms() * 0.9;
     let requests = scenario.workload.number(REQUESTS.name).unwrap_or(0);
     let many = requests.saturating_mul(scenario.clients().into()) > MAX_FOLLOWED;
     // A system without clients runs until its explicit end.

@@ -25,6 +25,7 @@ mod services;
 mod signs;
 mod sliders;
 mod stills;
+mod stories;
 mod systems;
 mod three_runs;
 mod timeline;
@@ -47,10 +48,11 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 const SITE: &str = "https://quorumscope.example/";
-const CONTROLLERS: [&dyn Controller; 10] = [
+const CONTROLLERS: [&dyn Controller; 11] = [
     &super::features::links::Links,
     &super::features::comparison::Comparing,
     &super::editing::Editing,
+    &super::features::stories::Telling,
     &super::features::captions::Captions,
     &super::features::outcome::Explaining,
     &super::features::audit::Auditing,
@@ -61,7 +63,7 @@ const CONTROLLERS: [&dyn Controller; 10] = [
 ];
 const LINKS: usize = 0;
 const EDITING: usize = 2;
-const TOUR: usize = 9;
+const TOUR: usize = 10;
 
 /// A browser whose clock moves only between animation frames, unless it is slow.
 #[derive(Default)]

@@ -15,7 +15,6 @@ use crate::action::{External, Navigation};
 use crate::address;
 use crate::edit::variation::Variation;
 use crate::playback::{Command, Pause, Playback};
-use crate::run::delay::sampled_mean;
 use crate::run::exercise::Concealment;
 use crate::run::memory;
 use crate::run::session::Session;
@@ -174,7 +173,7 @@ pub(super) fn start_session(state: &mut State, scenario: &Scenario, concealment:
     switch_system::on_system_changed(state);
     state.ui.timeline.loop_range = (None, None);
     state.playback.apply(Command::Pause(Pause::Automatic));
-    state.ui.bottom.window = Window::initial(scenario, sampled_mean(&scenario.latency));
+    state.ui.bottom.window = Window::initial(scenario, scenario.latency.sampled_mean());
     state.on_run_changed();
 }
 

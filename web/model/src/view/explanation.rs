@@ -145,8 +145,10 @@ impl View {
         let explanation = self.explanation.as_deref()?;
         // Words alone displace a diagram only after a failure or at a rest, and never a chart.
         let has_failed = self.is_over() && explanation.outcome.kind() < OutcomeKind::NotAttacked;
-        let is_worth_room = self.has_own_reasons()
-            || (has_failed || self.is_resting)
+        // Without a fault, the diagram shows what a setting has changed, and the reason does not.
+        let has_news = explanation.outcome.kind() != OutcomeKind::Normal || !self.is_resting;
+        let is_worth_room = self.has_own_reasons() && has_news
+            || (has_failed || self.is_resting && has_news)
                 && !matches!(self.ui.bottom.panel, BottomPanel::Chart(_));
         let is_shown =
             self.ui.bottom.reason == ReasonMode::Asked || self.volunteers_reason() && is_worth_room;

@@ -16,7 +16,7 @@ impl View {
         let Self {
             ui, present, link, preset, previous_run, shows_previous_run, common_horizon, comparison,
             third_run, choice_outcomes, phases, ticks, violations, timeline, clock, plot, path,
-            explanation, compared_outcomes, harmless,
+            explanation, compared_outcomes, action_warning,
             // Private, and read through the accessors of `reading`.
             reader: _,
             // Like `present`, these are built from what may be shown, since they cannot be blank.
@@ -59,7 +59,7 @@ impl View {
             (*plot, *path) = (None, None);
         }
         if !visibility.allows(Fact::Outcome) {
-            (*explanation, *harmless) = (None, None);
+            (*explanation, *action_warning) = (None, None);
             *compared_outcomes = Default::default();
         }
         *shows_previous_run &= previous_run.is_some();

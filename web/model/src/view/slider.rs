@@ -13,9 +13,10 @@ use crate::visibility::Fact;
 use quorumscope_core::analysis::outcome::slices::Sliced;
 use quorumscope_core::analysis::outcome::violation;
 use quorumscope_core::engine::base::time::{Span, Time};
+use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::model::stage::{self, duration};
 use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::world::World;
+use quorumscope_core::engine::world::{World, open};
 use quorumscope_core::t;
 use std::rc::Rc;
 
@@ -121,13 +122,18 @@ impl Moved {
         Some((point, point.replay(&self.runs[1]).await?))
     }
 
-    /// Names the first figure that differs; `None` if a run is too long to replay.
+    /// Names the first figure that differs; `None` if a run is too long to replay, or none compares.
     #[must_use]
     pub fn describe(&self) -> Sliced<'_, Option<String>> {
         Box::pin(async move {
             let (point, newer) = self.replay().await?;
-            let newer = figures(&*newer, point, self.field);
-            let older = figures(&*point.replay(&self.runs[0]).await?, point, self.field);
+            let older = point.replay(&self.runs[0]).await?;
+            // Another attack may need no change of leader, which would read as if traitors helped.
+            if self.field == Field::Byzantine && has_new_leader(&*older) && !has_new_leader(&*newer)
+            {
+                return None;
+            }
+            let [newer, older] = [newer, older].map(|it| figures(&*it, point, self.field));
             let mut pairs = newer
                 .iter()
                 .filter_map(|now| Some((now, older.iter().find(|it| it.kind == now.kind)?)));
@@ -206,6 +212,14 @@ impl Figure {
         let value = Some(figure.value.full).filter(|it| it != NO_VALUE);
         Self { kind, value }
     }
+}
+
+/// Whether a correct server has given up the round in which it started.
+fn has_new_leader(world: &dyn World) -> bool {
+    let first = open(world.scenario());
+    let mut servers = (0..world.scenario().servers()).map(NodeId);
+    servers
+        .any(|it| world.node_status(it).honest && world.sketch(it).round > first.sketch(it).round)
 }
 
 fn clock(at: Time) -> String {

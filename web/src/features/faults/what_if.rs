@@ -17,10 +17,8 @@ pub(crate) fn what_if(context: &PageContext) -> Html {
     let row = |(name, values): &(String, [String; 2])| {
         html! { <tr key={name.clone()}><th scope="row">{ name }</th>{ for values.iter().map(|value| html! { <td>{ value }</td> }) }</tr> }
     };
-    let harmless = view.harmless.as_ref().filter(|one| one.of_last_change);
     html! {
         <section class="futures theory" tabindex="-1" aria-label={t!("Effect of the last change")}>
-            <p hidden={harmless.is_none()}>{ harmless.map(|one| one.explanation.to_string()) }</p>
             <p>{ format!("{}: {}", names[1], difference.description) }</p>
             <table class="verdicts">
                 <thead><tr><th scope="col"><span class="visually-hidden">{ t!("Metric") }</span></th>{ for names.iter().map(|name| html! { <th scope="col">{ name }</th> }) }</tr></thead>

@@ -226,8 +226,9 @@ fn state(view: &View, actor: &Actor, lag: u64) -> String {
     let fault = match () {
         () if !condition.up => t!("crashed"),
         () if byzantine => t!("Byzantine"),
-        () if condition.stale => t!("stale"),
+        () if actor.is_stale() => t!("stale"),
         () if actor.summary.behind && lag == 0 => t!("behind"),
+        () if actor.has_caught_up => t!("caught up"),
         () => "",
     };
     let round = Terms::of(view.present.spec).round();

@@ -10,7 +10,6 @@ use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::{t, text};
 use quorumscope_model::action::UiAction;
 use quorumscope_model::edit::setup::check;
-use quorumscope_model::run::delay::sampled_mean;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -69,7 +68,7 @@ fn with_model(scenario: &Scenario, chosen: &str, known: &[Latency]) -> Scenario 
     let kept = kept.map(|latency| with(latency.clone()));
     // Saved regions may not fit the current nodes.
     kept.filter(|kept| check(kept).is_ok()).unwrap_or_else(|| {
-        let middle = sampled_mean(&scenario.latency);
+        let middle = scenario.latency.sampled_mean();
         with(model(chosen, middle, scenario.servers()))
     })
 }
@@ -198,7 +197,7 @@ fn density_plot(latency: &Latency) -> Html {
     let peak = points.iter().map(|(_, weight)| *weight).fold(0.0, f64::max);
     let (Some((first, _)), Some((last, _)), true) = (points.first(), points.last(), peak > 0.0)
     else {
-        return html! { <p class="hint">{ t!("Every message takes {span}.", span = sampled_mean(latency)) }</p> };
+        return html! { <p class="hint">{ t!("Every message takes {span}.", span = latency.sampled_mean()) }</p> };
     };
     // Centre a constant latency.
     let reach = if first == last {
@@ -223,7 +222,7 @@ fn density_plot(latency: &Latency) -> Html {
                 <path d={path} fill="var(--wash)" stroke="var(--accent)" stroke-width="1.5" vector-effect="non-scaling-stroke" />
             </svg>
             <figcaption>
-                <span>{ "0 ms" }</span><span>{ t!("about {ms} ms on average", ms = format!("{:.0}", sampled_mean(latency).ms())) }</span><span>{ format!("{reach:.0} ms") }</span>
+                <span>{ "0 ms" }</span><span>{ t!("about {ms} ms on average", ms = format!("{:.0}", latency.sampled_mean().ms())) }</span><span>{ format!("{reach:.0} ms") }</span>
             </figcaption>
         </figure>
     }

@@ -10,10 +10,9 @@ use quorumscope_core::engine::check::verdict::stall_so_far;
 use quorumscope_core::engine::model::workload::REQUESTS;
 use quorumscope_core::systems::comparison::short_title;
 use quorumscope_core::t;
-use quorumscope_model::action::History;
+use quorumscope_model::action::{History, UiAction};
 use quorumscope_model::narration::narrator::Tone;
 use quorumscope_model::narration::ongoing;
-use quorumscope_model::run::delay::sampled_mean;
 use quorumscope_model::run::phases::Progress;
 use quorumscope_model::view::View;
 use quorumscope_model::visibility::Fact;
@@ -21,7 +20,7 @@ use yew::prelude::*;
 
 /// The caption.
 pub(crate) fn caption(context: &PageContext) -> Html {
-    if let Some(reason) = reason(&context.view) {
+    if let Some(reason) = reason(context) {
         return reason;
     }
     let current = current(&context.view);
@@ -36,19 +35,17 @@ pub(crate) fn caption(context: &PageContext) -> Html {
         (Some(line), _) => line.text.clone(),
         (_, Some(current)) => current,
         _ if context.view.present.events == 0 => opening(&context.view),
-        _ if context.view.present.flights.is_empty() => t!("The nodes are waiting.").into(),
+        _ if context.view.present.flights.is_empty() => t!("No message is in flight.").into(),
         _ => t!("Messages are in flight.").into(),
     };
     let why = line.and_then(|line| line.why.clone()).unwrap_or_default();
     let mut phases = context.view.phases.iter();
     let mechanism = phases
         .find(|it| it.progress == Progress::Current && it.phase.occurs != Occurs::Always && !bad);
-    let harmless = context
-        .view
-        .harmless
-        .as_ref()
-        .filter(|one| one.recent && !bad);
-    let effect = stalled(&context.view).or_else(|| harmless.map(|one| one.explanation.to_string()));
+    let warning = context.view.action_warning.as_deref().filter(|_| !bad);
+    let beat = line.and_then(|it| it.beat);
+    let stall = stalled(&context.view).filter(|_| beat.is_none());
+    let effect = stall.or(warning.map(String::from));
     let why = if effect.is_some() { String::new() } else { why };
     // When two systems or a lesson's two runs are compared, name the one that the caption
     // describes.
@@ -72,6 +69,13 @@ pub(crate) fn caption(context: &PageContext) -> Html {
     let mechanism = mechanism.filter(|it| {
         subject.is_none() && kind.is_some_and(|kind| it.phase.kinds.contains(&kind.name))
     });
+    let (title, text) = match beat
+        .filter(|_| subject.is_none())
+        .and(text.split_once(": "))
+    {
+        Some((title, says)) => (Some(title.to_owned()), says.to_owned()),
+        None => (mechanism.map(|it| t(it.phase.title).to_owned()), text),
+    };
     let text = match subject.filter(|_| context.view.caption.is_some()) {
         Some(subject) => format!("{subject}: {text}"),
         None => text,
@@ -80,19 +84,22 @@ pub(crate) fn caption(context: &PageContext) -> Html {
         <p class={classes!("caption", bad.then_some("bad"), context.view.clock.playing.then_some("playing"))}>
             <span class="when">{ when.unwrap_or_default() }</span>
             <span class="lines">
-                <span class="says">{ mechanism.map(|it| html! { <b>{ t(it.phase.title) }{ ": " }</b> }) }{ annotated(&context.view, &text) }<span class="why" hidden={why.is_empty()}>{ " " }{ annotated(&context.view, &why) }</span></span>
+                <span class="says">{ title.map(|it| html! { <b>{ it }{ ": " }</b> }) }{ annotated(&context.view, &text) }<span class="why" hidden={why.is_empty()}>{ " " }{ annotated(&context.view, &why) }</span></span>
                 <span class="effect" hidden={effect.is_none()}>{ effect }</span>
             </span>
             <button type="button" class="button" hidden={!context.view.caption_is_edit} onclick={context.on(History::Undo)}>{ icon("undo") }{ t!("Undo") }</button>
+            { beat.map(|_| why_button(context)) }
         </p>
     }
 }
 
-/// The reason for the verdict, where it has no panel.
-fn reason(view: &View) -> Option<Html> {
-    let outcome = view.outcome_in_caption()?;
-    // In one column the caption must not grow, or the settings would move under a finger.
-    let is_short = view.ui.viewport.narrow && !view.ui.mode.has_sliders;
+/// The first sentence of the reason for the verdict, where that has no panel. The caption must not
+/// grow, or the nodes and the settings would move under a finger.
+fn reason(context: &PageContext) -> Option<Html> {
+    let view = &context.view;
+    let is_told = view.caption.as_ref().is_some_and(|it| it.beat.is_some());
+    let outcome = view.outcome_in_caption().filter(|_| !is_told)?;
+    let is_short = view.ui.viewport.narrow || view.ui.mode.has_sliders;
     let text = if is_short {
         outcome.sentences()[0]
     } else {
@@ -100,8 +107,19 @@ fn reason(view: &View) -> Option<Html> {
     };
     let bad = (outcome.kind() == OutcomeKind::Violated).then_some("bad");
     Some(
-        html! { <p class={classes!("caption", if view.ui.mode.has_sliders { "reason" } else { "rest" }, bad)}><span class="says">{ annotated(view, text) }</span></p> },
+        html! { <p class={classes!("caption", if view.ui.mode.has_sliders { "reason" } else { "rest" }, bad)}><span class="says">{ annotated(view, text) }</span>{ why_button(context) }</p> },
     )
+}
+
+/// The button that opens the whole reason, in a frame that has no room for it.
+fn why_button(context: &PageContext) -> Html {
+    let view = &context.view;
+    let is_offered = view.ui.mode.has_sliders
+        && view.outcome_in_caption().is_some()
+        && view.shown_explanation().is_none();
+    html! {
+        if is_offered { <button type="button" class="button bare more" onclick={context.on(UiAction::ShowReason(true))}>{ t!("Why?") }</button> }
+    }
 }
 
 /// Describes the current activity of a paused run, if the last narrated line is out of date.
@@ -109,7 +127,7 @@ fn current(view: &View) -> Option<String> {
     /// A line is out of date after this many message delays.
     const DELAYS: u64 = 4;
     let (line, present) = (view.caption.as_deref()?, &view.present);
-    let is_old = present.now.since(line.last.1).0 > DELAYS * sampled_mean(&view.scenario.latency).0;
+    let is_old = present.now.since(line.last.1).0 > DELAYS * view.scenario.latency.sampled_mean().0;
     if !is_old
         || view.clock.playing
         || line.members.is_empty()

@@ -8,7 +8,6 @@ use quorumscope_core::analysis::overview::Occurs;
 use quorumscope_core::engine::base::time::{Span, Time};
 use quorumscope_core::t;
 use quorumscope_model::action::Navigation;
-use quorumscope_model::run::delay::sampled_mean;
 use quorumscope_model::run::phases::{PhaseState, Progress};
 use quorumscope_model::visibility::Fact;
 use yew::prelude::*;
@@ -46,7 +45,7 @@ fn phase(context: &PageContext, state: &PhaseState) -> Html {
             .min()
             .unwrap_or(Time::NEVER)
             .since(start)
-            .min(sampled_mean(&view.scenario.latency));
+            .min(view.scenario.latency.sampled_mean());
         let pause = view.clock.playing.then_some(Navigation::Toggle);
         context.on_all(
             pause

@@ -113,7 +113,7 @@ impl dyn World {
 
     pub(super) fn timeout_left(&self, node: NodeId) -> Option<f32> {
         let (since, due) = self.node_status(node).waits?;
-        (due > since).then(|| due.since(self.now()).0 as f32 / due.since(since).0 as f32)
+        self.now().share_left(since, due)
     }
 
     fn answered(&self, clients: &[NodeId]) -> (u64, u64) {

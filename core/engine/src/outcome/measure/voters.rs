@@ -32,7 +32,7 @@ pub(crate) struct Outage {
 }
 
 /// The roll of the first asker that lacks a quorum, or else of the first.
-pub(super) fn roll_for(
+pub(crate) fn roll_for(
     world: &dyn World,
     explainer: &Explainer,
     askers: &[NodeId],

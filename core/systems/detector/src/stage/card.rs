@@ -2,10 +2,12 @@
 
 use super::Run;
 use crate::heartbeats::{Heartbeats, phi};
+use crate::node::Timer;
 use crate::probes::Probes;
 use crate::spec::Mode;
 use crate::{Algorithm, Monitor};
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::protocol::Protocol;
 use quorumscope_engine::model::stage::{
     Card, Cell, Cells, Fill, Hue, Principal, Row, Text, Tone, duration,
 };
@@ -44,16 +46,25 @@ pub(super) fn card(run: &Run<'_>, id: NodeId) -> Card {
     card
 }
 
+/// The fraction that is left of the time until a node suspects another, or probes indirectly.
+pub(crate) fn timeout_left(run: &Run<'_>, id: NodeId) -> Option<f32> {
+    let view = View::of(run, id);
+    let Algorithm::Heartbeats(beats) = &view.node.algorithm else {
+        return run.world.timer_left(id, &[Monitor::timer_name(Timer::Ack)]);
+    };
+    let trusted = view.peers.iter().filter(|it| !view.suspects(**it));
+    let levels = trusted.filter_map(|it| view.level(beats, *it));
+    levels.reduce(f32::max).map(|it| 1.0 - it)
+}
+
 impl<'a> View<'a> {
     fn of(run: &'a Run<'a>, id: NodeId) -> Self {
-        let status = run.world.node_status(id);
-        let now = run.now().0 as i64 + status.ahead - status.set_ahead;
         let all = (0..run.membership().total()).map(NodeId);
         Self {
             run,
             node: run.node(id),
             peers: all.filter(|peer| *peer != id).collect(),
-            now: status.up.then_some(now),
+            now: (run.world.node_status(id).up).then(|| run.monotonic_time(id)),
         }
     }
 

@@ -55,7 +55,6 @@ fn disc(run: &Run<'_>, node: &Node, is_disputed: bool) -> Disc {
         disc.crown = node
             .leads()
             .then_some(if is_disputed { Tone::Bad } else { Tone::Good });
-        disc.meter = run.timeout_left(id);
     }
     disc
 }

@@ -87,7 +87,6 @@ fn placement(run: &Run<'_>) -> Placement {
 fn disc(run: &Run<'_>, node: &Node) -> Disc {
     let (mut disc, status) = (Disc::new(node.context.id()), cards::status(run, node));
     disc.shade = status.tone;
-    disc.meter = run.timeout_left(disc.node);
     disc.caption = match (node.role(), node.status) {
         (Role::Storage, _) => cards::highest_token(node),
         (Role::Requester, Status::Released) => Text::default(),

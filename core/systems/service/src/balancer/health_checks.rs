@@ -44,6 +44,17 @@ impl Balancer {
         servers.iter().any(|it| it.last_reply != *round)
     }
 
+    /// The fraction that is left of the time until a server that has missed a health check leaves
+    /// the rotation, given that of the time until the next check.
+    pub(crate) fn patience_left(&self, next_check: f32) -> Option<f32> {
+        let HealthChecks { round, servers } = &self.probes;
+        let silent = servers
+            .iter()
+            .filter(|it| it.last_reply != *round && !it.unhealthy);
+        let missed = silent.map(|it| it.misses).max()? as f32 + 1.0 - next_check;
+        Some(1.0 - missed / self.context.settings.fall.max(1) as f32)
+    }
+
     /// Sends each server a health check; an unanswered previous one counts as a miss.
     pub(super) fn send_health_checks(&mut self, out: &mut Out<Service>) {
         let Some(interval) = self.context.settings.probe else {

@@ -1,7 +1,6 @@
 //! The faults that people usually want for a node, a link, a message or the whole run, ready to apply.
 
 use crate::edit::forms::Draft;
-use crate::run::delay::sampled_mean;
 use crate::run::present::Actor;
 use crate::ui::Target;
 use quorumscope_core::engine::base::time::Span;
@@ -37,7 +36,7 @@ struct List<'a> {
 /// every node counts as healthy.
 #[must_use]
 pub fn common(target: Option<Target>, scenario: &Scenario, actors: &[Actor]) -> Vec<CommonFault> {
-    let micros = sampled_mean(&scenario.latency).0 * 5;
+    let micros = scenario.latency.sampled_mean().0 * 5;
     let unit = 10_u64.pow(micros.ilog10());
     let mut list = List {
         scenario,

@@ -1,6 +1,5 @@
 //! Latency as one number: the mean of any model.
 
-use crate::run::delay::sampled_mean;
 use quorumscope_core::engine::base::time::Span;
 use quorumscope_core::engine::network::latency::Latency;
 use std::rc::Rc;
@@ -11,7 +10,7 @@ pub fn mean(latency: &Latency) -> Span {
         Latency::Constant(mean) | Latency::Normal { mean, .. } => *mean,
         Latency::Uniform { min, max } => Span(min.0.midpoint(max.0)),
         Latency::Exponential { min, mean } => Span(min.0 + mean.0),
-        sampled => Span((sampled_mean(sampled).0 + 50) / 100 * 100),
+        sampled => Span((sampled.sampled_mean().0 + 50) / 100 * 100),
     }
 }
 
@@ -21,7 +20,7 @@ pub fn with_mean(latency: &Latency, target: Span) -> Latency {
         return latency.clone();
     }
     let old = match latency {
-        Latency::Pareto { .. } | Latency::Regions(_) => sampled_mean(latency),
+        Latency::Pareto { .. } | Latency::Regions(_) => latency.sampled_mean(),
         exact => mean(exact),
     };
     if old == Span::ZERO || target == Span::ZERO {

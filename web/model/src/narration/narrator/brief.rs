@@ -9,11 +9,14 @@ use crate::run::votes::{Ballots, cast, stated};
 use crate::ui::Level;
 use crate::visibility::Fact;
 use quorumscope_core::analysis::overview::Speech;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::fault::{self, Family, first_clause};
 use quorumscope_core::engine::model::protocol::{Claim, NodeId};
-use quorumscope_core::engine::text::template::{Arg, Fields, Rendered, capital, list, say};
+use quorumscope_core::engine::text::template::{Fields, Rendered, list, say};
 use quorumscope_core::engine::trace::{Event, EventId, EventKind, event_index};
 use quorumscope_core::engine::world::World;
 use quorumscope_core::{systems, t, text};
+use std::ops::Range;
 
 /// The class of a topic that is a kind of message.
 const MESSAGE: &str = "";
@@ -143,36 +146,32 @@ impl Narrator<'_> {
                 told,
             },
             None => Rendered {
-                text: first_clause(&line.text),
+                text: self
+                    .action(first)
+                    .unwrap_or_else(|| first_clause(&line.text)),
                 told,
             },
         });
         Some(Line { why: None, ..line })
     }
 
-    /// A sentence in which each long list of nodes is their number.
-    fn with_counts(&self, Rendered { mut text, told }: Rendered) -> String {
-        let cast = &self.scenario.cast;
-        let max_named = if text.split(' ').count() > MAX_WORDS {
-            1
-        } else {
-            2
+    /// The few words for a fault's start or end, unless they need a message from the event log.
+    fn action(&self, event: &Event) -> Option<String> {
+        let (index, is_over) = match event.what {
+            EventKind::Ordered(index) => (index, false),
+            EventKind::Lifted(index) => (index, true),
+            _ => return None,
         };
-        for (_, value) in &told {
-            if let Arg::Nodes(nodes) = value
-                && nodes.len() > max_named
-            {
-                let role = cast.role(nodes[0]).nouns();
-                let is_mixed = nodes.iter().any(|it| cast.role(*it).nouns() != role);
-                let count = format!(
-                    "{} {}",
-                    nodes.len(),
-                    t(if is_mixed { text!("nodes") } else { role })
-                );
-                let list = value.text(cast);
-                text = text.replace(&list, &count).replace(&capital(&list), &count);
-            }
-        }
+        let action = self.scenario.script.get(index as usize)?;
+        let is_plain =
+            action.fault.family != Family::Control && action.args.number("message").is_none();
+        is_plain.then(|| fault::brief(action, self.scenario, is_over, None))
+    }
+
+    /// A sentence in which each long list of nodes is their number.
+    fn with_counts(&self, sentence: Rendered) -> String {
+        let is_long = sentence.text.split(' ').count() > MAX_WORDS;
+        let text = sentence.counting(&self.scenario.cast, if is_long { 1 } else { 2 });
         self.operations().with_keys(text)
     }
 
@@ -313,12 +312,44 @@ impl Narrator<'_> {
         format!("{}: {text}", t(phases[stretch.phase].title))
     }
 
-    /// The caption between two steps.
-    pub(super) fn lull(&self, stretch: Option<&Stretch>) -> String {
-        match stretch {
-            Some(it) => self.in_phase(it, t!("the nodes wait.")),
-            None => t!("The nodes are waiting.").into(),
-        }
+    /// The caption between two steps: what takes longest of all that leads to the `next` event.
+    pub(super) fn lull(
+        &self,
+        next: Option<EventId>,
+        during: &Range<Time>,
+        viewer: Viewer,
+    ) -> String {
+        let log = self
+            .event_log
+            .filter(|_| viewer.visibility.allows(Fact::Future));
+        let event = |id| log?.event(id);
+        let chain = std::iter::successors(next.and_then(event), |it| event(it.cause));
+        let links = chain.take(SCAN_LIMIT).take_while(|it| it.at > during.start);
+        let awaited = links.max_by_key(|it| {
+            it.at.since(
+                event(it.cause)
+                    .map_or(during.start, |it| it.at)
+                    .max(during.start),
+            )
+        });
+        let Some(awaited) = awaited.filter(|it| viewer.sees(it)) else {
+            return t!("Nothing new happens.").into();
+        };
+        let fields = self.fields().node("who", awaited.node);
+        let (template, fields) = match awaited.what {
+            EventKind::TimerFired { timer } => (
+                text!("Waiting for the {timer} timer of {who}."),
+                fields.text("timer", self.word(timer)),
+            ),
+            EventKind::Delivered(it) => (
+                text!("Waiting for {message} from {from}."),
+                self.message(fields, it.kind).node("from", it.from),
+            ),
+            EventKind::WorkDone { .. } => (text!("Waiting for {who} to finish its work."), fields),
+            EventKind::Asked { .. } => (text!("Waiting for the next request."), fields),
+            _ => (text!("Nothing new happens."), fields),
+        };
+        say(template, &fields).text
     }
 }
 
@@ -338,23 +369,8 @@ fn shared(topic: Topic) -> Option<&'static str> {
         LIE => text!("{Who}, a traitor, sends {message}."),
         (MESSAGE, ..) => text!("{Who} {who:sends|send} {message}."),
         ("lost:", ..) => text!("{Message} from {from} is lost."),
-        ("action:", "slow", _) => text!("Messages[ from {from}][ to {to}] are delayed."),
-        ("lifted:", "slow", _) => text!("The delay ends."),
-        ("lifted:", "cut", _) => text!("The link failure ends."),
-        ("action:", "isolate", _) => text!("{Node} is cut off."),
-        ("action:", "weaken", _) => text!("{Node} runs at {per_mille} speed."),
         _ => return None,
     })
-}
-
-/// A narration without the explanation that follows its first statement.
-fn first_clause(text: &str) -> String {
-    let end = [": ", "; ", ". "]
-        .iter()
-        .filter_map(|it| text.find(it))
-        .chain(text.rfind(" (").filter(|_| text.ends_with(").")))
-        .min();
-    end.map_or_else(|| text.into(), |end| format!("{}.", &text[..end]))
 }
 
 const fn claim_name(claim: &Claim) -> &'static str {

@@ -2,7 +2,6 @@
 
 use super::story::Story;
 use super::{Line, Narrator};
-use crate::run::delay::sampled_mean;
 use crate::run::sorting::insertion_sort_by_key;
 use crate::ui::Level;
 use quorumscope_core::engine::base::time::{Span, Time};
@@ -17,7 +16,7 @@ const STALE_HOPS: u64 = 10;
 /// How far the newest event may be ahead of the caption.
 #[must_use]
 pub fn stale_after(narrator: &Narrator<'_>) -> Span {
-    stale_span(sampled_mean(&narrator.scenario.latency))
+    stale_span(narrator.scenario.latency.sampled_mean())
 }
 
 /// The staleness threshold for a given mean message latency.

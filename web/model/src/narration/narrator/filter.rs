@@ -265,6 +265,7 @@ mod tests {
             node: NodeId(node),
         };
         Line {
+            beat: None,
             id: 10,
             at: Time::ZERO,
             last: (12, Time(2)),

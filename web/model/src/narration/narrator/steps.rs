@@ -5,11 +5,12 @@
 
 use super::brief::LIE;
 use super::{Line, Narrator, Tone};
-use crate::run::delay::sampled_mean;
+use crate::playback::Tempo;
 use crate::run::phases::{Phases, Stretch};
 use crate::run::present::Present;
 use crate::ui::Level;
 use crate::visibility::{Fact, Visibility};
+use quorumscope_core::analysis::outcome::story::Story;
 use quorumscope_core::engine::base::time::{Span, Time};
 use quorumscope_core::engine::trace::{Event, EventId, EventKind, event_index};
 use quorumscope_core::engine::world::World;
@@ -57,6 +58,9 @@ pub(crate) struct Caption {
     pub(crate) during: Range<Time>,
     /// The instant that shows it best, with its messages halfway.
     pub(crate) clearest: Time,
+    pub(crate) tempo: Tempo,
+    /// Whether it only stays after it was read, until there is something new to tell.
+    pub(crate) is_sequel: bool,
 }
 
 struct Step {
@@ -103,6 +107,8 @@ impl Step {
 #[derive(Default)]
 pub(crate) struct Steps {
     viewer: Option<Viewer>,
+    /// When the stories of failures are told.
+    stories: Vec<Range<Time>>,
     delay: Span,
     indexed: Range<EventId>,
     all: Vec<Step>,
@@ -110,6 +116,15 @@ pub(crate) struct Steps {
 }
 
 impl Steps {
+    /// Leaves faults, losses and timers to these stories while they last.
+    pub(crate) fn yield_to(&mut self, stories: &[Story]) {
+        let told = stories.iter().filter(|it| !it.is_attack);
+        let spans = told.map(|it| it.start()..it.end() + Span(1));
+        if !spans.clone().eq(self.stories.iter().cloned()) {
+            (self.stories, self.viewer) = (spans.collect(), None);
+        }
+    }
+
     /// The caption of the present instant.
     pub(crate) fn caption(
         &mut self,
@@ -137,6 +152,8 @@ impl Steps {
             topic,
             clearest: during.start + Span(during.end.since(during.start).min(self.delay).0 / 2),
             during,
+            tempo: Tempo::Step,
+            is_sequel: false,
         };
         // A caption bridges a short gap before the next.
         let bridged = |end: Time, next: Time, gap| if next.since(end) < gap { next } else { end };
@@ -169,10 +186,13 @@ impl Steps {
                 it.from.max(from)..end(it),
                 narrator.phase_caption(world, it, viewer),
             ),
-            None => (
-                earlier.last().map_or(from, |it| it.to.max(from))..next,
-                (LULL, narrator.lull(stretch)),
-            ),
+            None => {
+                let during = earlier.last().map_or(from, |it| it.to.max(from))..next;
+                let step = self.all.get(begun).filter(|_| next == next_step);
+                let event = step.map(|it| it.event).or(later.first().map(|it| it.event));
+                let text = narrator.lull(event, &during, viewer);
+                (during, (LULL, text))
+            }
         };
         let place = (present.events.saturating_sub(1), during.start);
         caption(topic, Line::summary(place, Tone::Step, text), during)
@@ -186,10 +206,12 @@ impl Steps {
         let end = next.map_or(Time::NEVER, |it| it.during.start);
         let place = (present.events.saturating_sub(1), now);
         Caption {
-            line: Line::summary(place, Tone::Step, t!("Fast-forward.").into()),
+            line: Line::summary(place, Tone::Step, t!("The same steps repeat.").into()),
             topic: SKIP,
             during: now..end.min(next_stretch(phases, now)),
             clearest: now,
+            tempo: Tempo::Step,
+            is_sequel: false,
         }
     }
 
@@ -205,8 +227,9 @@ impl Steps {
         if self.viewer != Some(viewer) || self.indexed.start != first {
             *self = Self {
                 viewer: Some(viewer),
-                delay: sampled_mean(&narrator.scenario.latency),
+                delay: narrator.scenario.latency.sampled_mean(),
                 indexed: first..first,
+                stories: std::mem::take(&mut self.stories),
                 ..Self::default()
             };
         }
@@ -215,7 +238,12 @@ impl Steps {
                 break;
             }
             self.indexed.end = event.id + 1;
-            if let Some(topic) = narrator.topic(event, viewer).filter(|_| viewer.sees(event)) {
+            let topic = narrator.topic(event, viewer).filter(|(class, ..)| {
+                let is_beat = matches!(*class, "action:" | "lifted:" | "lost:" | "timer:");
+                viewer.sees(event)
+                    && !(is_beat && self.stories.iter().any(|it| it.contains(&event.at)))
+            });
+            if let Some(topic) = topic {
                 self.add(narrator, stretches, viewer, (event, topic));
             }
             if let Some(last) = self.all.last_mut() {

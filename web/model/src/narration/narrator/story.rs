@@ -3,7 +3,6 @@
 mod buckets;
 
 use super::{Line, Narrator};
-use crate::run::delay::sampled_mean;
 use crate::run::sorting::sorted_by_key;
 use crate::ui::Level;
 use quorumscope_core::engine::base::time::Span;
@@ -49,7 +48,7 @@ impl<'a> Story<'a> {
     /// Narrates the events that pass a filter.
     #[must_use]
     pub fn new(narrator: Narrator<'a>, level: Level, filter: &'a dyn Fn(&Event) -> bool) -> Self {
-        let hop = sampled_mean(&narrator.scenario.latency);
+        let hop = narrator.scenario.latency.sampled_mean();
         let width = || buckets::bucket_micros(narrator.scenario, hop);
         Self {
             narrator,

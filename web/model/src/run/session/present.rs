@@ -4,6 +4,7 @@ use super::*;
 use crate::run::board::{ActiveNodes, Board};
 use crate::run::exercise::with_faults_hidden;
 use crate::run::present::sampling_shift;
+use quorumscope_core::analysis::staleness;
 use quorumscope_core::engine::model::removable;
 use quorumscope_core::engine::trace::{DropReason, event_index};
 use quorumscope_core::engine::world::Device;
@@ -167,6 +168,7 @@ fn actor(world: &dyn World, id: NodeId) -> Actor {
         summary: world.sketch(id),
         status,
         requests: world.asked(id),
+        has_caught_up: status.stale && staleness::has_caught_up(world, id),
         queues: Device::ALL.map(|it| Some(world.usage(id, it)?.queued)),
     }
 }

@@ -28,6 +28,8 @@ pub(in crate::scene) struct Status<'a> {
     pub(in crate::scene) log_end: Option<u64>,
     /// Its side of a partition.
     pub(in crate::scene) side: Option<u8>,
+    /// The fraction that is left of its most urgent timeout.
+    pub(in crate::scene) timeout: Option<f32>,
     /// The faults as text tags, the most important first.
     pub(in crate::scene) tags: Vec<Text>,
     /// The conflict that gives the card's cells their looks.
@@ -56,6 +58,9 @@ impl<'a> Status<'a> {
                 .filter(|_| nodes.len() == 1),
             membership: Some(present.membership),
             log_end: present.board.log_end,
+            timeout: (nodes.iter().filter(|it| view.knows(**it)))
+                .filter_map(|it| *present.board.timeouts.get(it.index())?)
+                .reduce(f32::min),
             conflict: conflict::shown(present, view).filter(|it| it.has_values()),
             ..Self::default()
         };
@@ -106,7 +111,7 @@ impl<'a> Status<'a> {
         add(up && self.silent, t!("silent").into(), Tone::Warn);
         add(up && condition.slow > 0, t!("slowed").into(), Tone::Warn);
         let stale = Text::from(t!("lost state")).or("↺");
-        add(up && condition.stale, stale, Tone::Warn);
+        add(up && actor.is_stale(), stale, Tone::Warn);
         tags
     }
 }

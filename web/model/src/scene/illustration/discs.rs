@@ -7,12 +7,11 @@ use crate::scene::layout::NodePlace;
 use crate::scene::node::{MIN_NAMED_RADIUS, SmallNode, fit_name, last_received};
 use crate::scene::pen::{Pen, ink_of};
 use crate::scene::shapes::colour;
-use crate::scene::{Align, Ink, Mark, Seg, node};
+use crate::scene::{Align, Ink, Mark, node};
 use crate::ui::Target;
 use quorumscope_core::engine::model::illustration::Disc;
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::model::stage::{Text, Tone};
-use std::f32::consts::TAU;
 
 /// A node's disc, found in constant time if the discs are in the order of their nodes.
 pub(super) fn disc_of(discs: &[Disc], node: NodeId) -> Option<&Disc> {
@@ -76,20 +75,12 @@ impl Drawing<'_> {
         };
         (node.principal.hue, node.principal.level) = (disc.fill, 1.0);
         (node.status.leads, node.status.silent) = (false, status.silent || disc.hollow);
+        node.status.timeout = disc.meter.or(status.timeout);
         node.draw(scene);
         let line = (radius / 7.0).clamp(0.75, 2.0);
         if let Some(shade) = ink_of(disc.shade) {
             scene.disc(centre, radius, None, Some((shade, line)));
             scene.disc(centre, radius, Some(shade), None).faded(0.22);
-        }
-        if let Some(left) = disc.meter {
-            let arc = Seg::Arc(
-                centre,
-                radius + 3.0,
-                -TAU / 4.0,
-                TAU * (left.max(0.0) - 0.25),
-            );
-            scene.path(vec![arc], None, Some((Ink::Warn, line * 1.4)));
         }
     }
 

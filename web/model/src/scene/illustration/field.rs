@@ -171,7 +171,7 @@ impl Drawing<'_> {
                 continue;
             };
             let ink = Ink::Kind(colour(label.hue.map_or(transit.kind, |hue| hue.0)));
-            let along = progress(flight, view);
+            let along = progress(flight, (&lane, (self.present, self.layout)), view);
             let head = lane.at(along);
             let streak = [Seg::Move(lane.at((along - 0.07).max(0.0))), Seg::Line(head)];
             // A sender does not know whether its message is news.

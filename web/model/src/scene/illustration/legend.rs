@@ -25,14 +25,11 @@ const RIGHT: NodeId = NodeId(1);
 const ARROW: Arrow = Arrow::new(LEFT, RIGHT, Route::Direct);
 
 const RING: &[Sample] = &[
-    (
-        text!("a tinted node is active; the arc is the time left until its timeout"),
-        |it| {
-            disc(it, |disc| {
-                (disc.shade, disc.meter) = (Tone::Active, Some(0.7));
-            });
-        },
-    ),
+    (text!("a tinted node is active"), |it| {
+        disc(it, |disc| {
+            disc.shade = Tone::Active;
+        });
+    }),
     (
         text!("considers itself leader; red if another node does too"),
         |it| {

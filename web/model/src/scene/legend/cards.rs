@@ -24,7 +24,7 @@ fn cells(fill: Fill, flag: Option<String>, key: Option<u64>) -> Row {
     })
 }
 
-const SAMPLES: [(&str, CardSetup); 9] = [
+const SAMPLES: [(&str, CardSetup); 10] = [
     (
         text!("solid cells are final: committed, stored or done; dashed ones are tentative"),
         |card, _| card.rows = vec![cells(Fill::Tentative, None, None)],
@@ -50,6 +50,10 @@ const SAMPLES: [(&str, CardSetup); 9] = [
     (
         text!("a timeout, a time to live, or the progress of a task"),
         |card, _| card.rows = vec![Row::meter("", Some(0.6))],
+    ),
+    (
+        text!("a running timer: when the ring closes, the node times out"),
+        |_, status| status.timeout = Some(0.35),
     ),
     (text!("a leader or a coordinator"), |card, status| {
         (card.central, status.leads) = (true, true);

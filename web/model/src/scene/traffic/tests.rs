@@ -159,3 +159,38 @@ fn a_few_messages_between_small_nodes_say_what_they_carry() {
         );
     }
 }
+
+#[test]
+fn no_message_passes_the_line_of_a_partition() {
+    crate::hooks::install_conflicts();
+    let mut count = 0;
+    for (nodes, isolated) in [(4, 0), (4, 2), (16, 0), (16, 5)] {
+        let document = serde_json::json!({ "nodes": nodes, "latency": { "model": "constant", "ms": 40 },
+            "script": [{ "at_ms": 30, "do": "isolate", "node": isolated }] });
+        let mut session = Session::open(&Scenario::from_value(&document).unwrap());
+        for ms in [79, 119, 159] {
+            let present = seek(&mut session, Time(ms * 1000));
+            let layout = Layout::of(STAGES[0], &present);
+            let border = crate::scene::partition::Border::of(&present, &layout).unwrap();
+            let view = StageView::still(present.now);
+            for flight in present.flights.iter().filter(|it| it.lost.is_some()) {
+                let lane = lane(&layout, &flight.transit).unwrap();
+                let end = progress(flight, (&lane, (&present, &layout)), &view);
+                let gap = |fraction| {
+                    let gaps = border
+                        .pieces
+                        .iter()
+                        .map(|it| it[0].distance(lane.at(fraction)));
+                    gaps.fold(f32::MAX, f32::min)
+                };
+                assert!(gap(end) < 12.0, "it stops at the line: {flight:?}");
+                assert!(
+                    (0..50).all(|it| gap(end * it as f32 / 50.0) > 3.0),
+                    "{flight:?}"
+                );
+                count += 1;
+            }
+        }
+    }
+    assert!(count > 20, "{count}");
+}

@@ -5,6 +5,7 @@ use crate::state::editing;
 use crate::state::follow::{Cue, follow};
 use crate::state::speed;
 use quorumscope_core::analysis::experiment::{Experiment, Plan};
+use serde_json::Value;
 
 /// Applies an experiment, and plays the run up to its deciding event.
 pub(crate) fn run_experiment(state: &mut State, experiment: &Experiment) {
@@ -19,16 +20,29 @@ pub(crate) fn run_experiment(state: &mut State, experiment: &Experiment) {
             }
             follow(state, Cue::Run);
         }
-        Some(Plan::Inject(mut action)) => {
-            state.track.session.advance_until(experiment.ready);
-            let reader = state.track.session.reader();
-            if let Some(node) = reader.with_world(|world| experiment.target(world)) {
-                action["node"] = node.0.into();
-            }
-            let index = state.track.scenario.script.len();
-            editing::inject(state, &[action]);
-            follow(state, Cue::Action(index));
-        }
+        Some(Plan::Inject(action)) => inject(state, experiment, action),
         None => {}
     }
+}
+
+fn inject(state: &mut State, experiment: &Experiment, mut action: Value) {
+    let (start, baseline) = (
+        experiment.start(&state.track.scenario),
+        state.track.baseline,
+    );
+    let is_fresh = start != *state.track.scenario;
+    if is_fresh {
+        editing::open_chosen(state, &start);
+        speed::set_baseline(state, baseline);
+    }
+    state.track.session.advance_until(experiment.ready);
+    let reader = state.track.session.reader();
+    if let Some(node) = reader.with_world(|world| experiment.target(world)) {
+        action["node"] = node.0.into();
+    }
+    editing::inject(state, &[action]);
+    if is_fresh {
+        state.track.session.join_changes();
+    }
+    follow(state, Cue::Action(start.script.len()));
 }

@@ -1,6 +1,5 @@
 //! Injects a fault at the node, link or message that the user picked, and reports what changed.
 
-use super::no_effect;
 use crate::action::{Action, UiAction};
 use crate::edit::applicable::{self, fits};
 use crate::edit::forms::{self, Draft, node_lists};
@@ -105,11 +104,10 @@ fn open_form(state: &mut State, fault: &'static Fault, draft: Draft) {
 /// Confirms an injection with an offer to undo it, and disarms the tool.
 pub(crate) fn confirm_injection(state: &mut State, before: &Scenario, entries: &[Value]) {
     let text = describe_added_actions(state, &Rc::clone(&state.track.scenario), before);
-    let mut text = text.unwrap_or_default();
-    if let Some(effect) = no_effect::explain_no_effect(state) {
-        text = format!("{text} {effect}");
-    }
-    state.narration.announcer.queue_user_action(text);
+    state
+        .narration
+        .announcer
+        .queue_user_action(text.unwrap_or_default());
     state.edits.injected_at = state.track.scenario.script.last().map(|action| action.at);
     let is_armed = |entry: &Value| entry["do"].as_str() == state.ui.tools.fault;
     if entries.iter().any(is_armed) {

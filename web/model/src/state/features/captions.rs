@@ -1,15 +1,15 @@
 //! Chooses the caption, and lets playback wait for one that is new.
 
+use super::{no_effect, stories};
 use crate::narration::conclusion::conclusion;
+use crate::narration::narrator::beats::{self, Position};
 use crate::narration::narrator::caption::{Violation, fallback, most_severe, violations};
 use crate::narration::narrator::steps::{Caption, LULL, SKIP, Steps, Viewer};
 use crate::narration::narrator::story::Story;
 use crate::narration::narrator::{Line, Narrator, Tone};
-use crate::playback::{Command, Wait};
-use crate::state::editing::no_effect;
-use crate::state::{Controller, Signal, State};
+use crate::playback::{Command, Tempo, Wait};
+use crate::state::{Controller, Signal, State, follow};
 use crate::ui::{Level, Part};
-use crate::view::Harmless;
 use crate::visibility::Fact;
 use quorumscope_core::engine::base::time::{Span, Time};
 use quorumscope_core::engine::trace::Event;
@@ -24,6 +24,13 @@ const WORD_MS: f64 = 240.0;
 const GLIMPSE_MS: f64 = 350.0;
 /// For how long a caption is safe from one that was said before, in milliseconds of playback.
 const DWELL_MS: f64 = 800.0;
+
+/// The least wall time of a beat, in which the eye finds its node, in milliseconds.
+const BEAT_MS: f64 = 1_500.0;
+/// The least wall time in which the timers of a wait run down, in milliseconds.
+const WAIT_MS: f64 = 2_000.0;
+/// The most wall time for which a beat that was read stays until the next, in milliseconds.
+const SEQUEL_MS: f64 = 1_500.0;
 
 /// Chooses the caption.
 pub struct Captions;
@@ -43,7 +50,7 @@ impl Controller for Captions {
             }
             Signal::Refreshing => {
                 state.track.features.captions.violations = update_caption(state).into();
-                state.track.features.captions.harmless = no_effect::no_effect_caption(state);
+                state.track.features.captions.warning = no_effect::script_warning(state);
                 state.track.features.captions.conclusion = closing_line(state);
             }
             _ => {}
@@ -59,7 +66,7 @@ pub(crate) struct Captioner {
     paused: Option<Line>,
     /// The outcome, which replaces the caption at the end.
     conclusion: Option<Line>,
-    harmless: Option<Harmless>,
+    warning: Option<Rc<str>>,
     violations: Rc<[Violation]>,
     /// How many of them were announced to screen readers.
     announced: usize,
@@ -75,9 +82,9 @@ impl Captioner {
             .map(Rc::new)
     }
 
-    /// Why a fault had no effect, if it had none.
-    pub(crate) fn harmless(&self) -> Option<Harmless> {
-        self.harmless.clone()
+    /// Why the action of the present instant has no effect, if it has none.
+    pub(crate) fn warning(&self) -> Option<Rc<str>> {
+        self.warning.clone()
     }
 
     /// The first violation of each property so far.
@@ -119,12 +126,16 @@ fn update_caption(state: &mut State) -> Vec<Violation> {
         }
         if state.playback.is_playing() {
             let run = (world, &*track.present, &track.marks.phases);
-            let caption = captioner.steps.caption(narrator, run, viewer);
-            captioner.playing = Some(if skips(state, &caption, previous.as_ref()) {
-                captioner.steps.skip(run.1, run.2)
-            } else {
-                caption
-            });
+            captioner.steps.yield_to(stories::told(state));
+            let position = Position::of(stories::told(state), track.present.now);
+            captioner.playing = Some(position.caption(run.1, || {
+                let caption = captioner.steps.caption(narrator, run, viewer);
+                if skips(state, &caption, previous.as_ref()) {
+                    captioner.steps.skip(run.1, run.2)
+                } else {
+                    caption
+                }
+            }));
         } else {
             captioner.paused = full_caption(state, narrator, viewer, &violated);
         }
@@ -174,9 +185,24 @@ fn wait_for_caption(state: &mut State, previous: Option<&Caption>) {
     {
         state.narration.said.push(it.topic);
     }
-    let reading = WORD_MS * caption.line.words() as f64;
+    // The title of a beat is seen, and not read.
+    let words = caption.line.words() - usize::from(caption.line.beat.is_some());
+    let reading = WORD_MS * words as f64;
+    let is_same =
+        |it: &Caption| it.line.text == caption.line.text && it.is_sequel == caption.is_sequel;
+    let natural =
+        caption.during.end.since(state.track.session.now()).0 as f64 / state.playback.speed();
     let ms = match previous {
-        Some((it, wait)) if it.line.text == caption.line.text => wait.ms,
+        Some((it, wait))
+            if is_same(it)
+                && (caption.tempo != Tempo::Wait || it.during.end == caption.during.end) =>
+        {
+            wait.ms
+        }
+        _ if caption.is_sequel => natural.min(SEQUEL_MS),
+        Some((it, _)) if is_same(it) => natural.min(SEQUEL_MS),
+        _ if caption.tempo == Tempo::Wait => reading.max(WAIT_MS),
+        _ if caption.tempo == Tempo::Beat => reading.max(BEAT_MS),
         _ if !is_repeat(state, caption) => DWELL_MS.max(reading),
         _ if caption.topic == LULL || caption.topic.0 == state.track.present.spec.name => {
             GLIMPSE_MS
@@ -187,6 +213,7 @@ fn wait_for_caption(state: &mut State, previous: Option<&Caption>) {
         at: caption.clearest,
         end: caption.during.end,
         ms,
+        tempo: caption.tempo,
     })));
 }
 
@@ -207,10 +234,22 @@ fn full_caption(
     let injected_at = state.edits.injected_at.filter(|at| present.now <= *at);
     let is_injected = |it: &&Line| it.tone == Tone::Action && Some(it.at) == injected_at;
     let violation = most_severe(violated).filter(|it| it.line.at == present.now);
+    let beat = paused_beat(state);
     (recent.iter().rfind(is_injected).cloned())
+        .filter(|_| beat.is_none())
         .or_else(|| state.playback.has_stepped().then(step)?)
         .or_else(|| Some(violation?.line.clone()))
+        .or(beat)
         .or_else(|| recent.pop())
+}
+
+/// The beat at which the run stands. A step has the sentence of its event, and so has a lesson, whose
+/// text may refer to that.
+fn paused_beat(state: &State) -> Option<Line> {
+    let present = &state.track.present;
+    let beat = Position::of(stories::told(state), present.now).main_beat()?;
+    let is_wanted = !state.playback.has_stepped() && state.ui.place.study.is_none();
+    is_wanted.then(|| beats::line(beat, present))
 }
 
 fn narrator<'a>(state: &'a State, log: &'a EventLog) -> Narrator<'a> {
@@ -225,7 +264,7 @@ fn narrator<'a>(state: &'a State, log: &'a EventLog) -> Narrator<'a> {
 }
 
 /// The outcome, once the run has ended or only repeats itself. A step or an action that the user
-/// has just made keeps its own caption.
+/// has just made keeps its own caption, and so does the last beat of its story.
 fn closing_line(state: &State) -> Option<Line> {
     let (track, ui) = (&state.track, &state.ui);
     let (present, now) = (&track.present, track.session.now());
@@ -233,6 +272,7 @@ fn closing_line(state: &State) -> Option<Line> {
     let is_hidden = !ui.allows(Fact::Outcome);
     let is_asking = present.awaited.iter().any(|it| it.transit.sent == now);
     let is_users = state.playback.has_stepped() || state.edits.injected_at == Some(now);
+    let is_users = is_users || follow::is_resting(state) && paused_beat(state).is_some();
     (is_over && present.events > 0 && !(is_hidden || is_asking || is_users))
         .then(|| track.session.reader().with_world(conclusion))
 }

@@ -1,6 +1,6 @@
 //! Computes the run's outcome and its deciding event, and announces the result.
 
-use super::conflicts;
+use super::{conflicts, stories};
 use crate::edit::next_step::next_step;
 use crate::state::follow;
 use crate::state::narration::announcer;
@@ -8,6 +8,7 @@ use crate::state::{Controller, Signal, State, settings};
 use crate::view::{Explanation, ReasonMode};
 use crate::visibility::Fact;
 use quorumscope_core::analysis::outcome::slices::{Sliced, advance};
+use quorumscope_core::analysis::outcome::story::Story;
 use quorumscope_core::analysis::outcome::{self, OutcomeKind};
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::scenario::Scenario;
@@ -151,8 +152,12 @@ async fn explain(scenario: Rc<Scenario>, at: Time) -> Found {
     (outcome.map(without_next_step), None)
 }
 
-async fn find_deciding_event(scenario: Rc<Scenario>, action: Option<usize>) -> Found {
-    let found = outcome::deciding_event(&scenario, action).await;
+async fn find_deciding_event(
+    scenario: Rc<Scenario>,
+    action: Option<usize>,
+    stories: Rc<[Story]>,
+) -> Found {
+    let found = outcome::deciding_event(&scenario, action, &stories).await;
     let (at, outcome) = found.unzip();
     (outcome.map(without_next_step), at)
 }
@@ -333,10 +338,17 @@ fn explain_compared(state: &mut State) {
     }
 }
 
+/// The run's stories; `None` while they are still to come.
+fn known_stories(state: &State) -> Option<Rc<[Story]>> {
+    let known = state.track.features.stories.all().cloned();
+    known.or_else(|| (!stories::needs_stories(state)).then(Rc::default))
+}
+
 /// Begins the search for the deciding event, if a rest is expected.
 fn seek_deciding_event(state: &mut State) {
     if follow::needs_deciding_event(state)
         && let Some(rest) = state.playback.rest()
+        && let Some(stories) = known_stories(state)
     {
         state
             .track
@@ -347,6 +359,7 @@ fn seek_deciding_event(state: &mut State) {
                 work: Some(Box::pin(find_deciding_event(
                     Rc::clone(&state.track.scenario),
                     rest.action(),
+                    stories,
                 ))),
                 ..Explained::default()
             });

@@ -2,9 +2,9 @@
 
 use crate::narration::narrator::caption::stale_span;
 use crate::playback::{Command, Pause};
-use crate::run::delay::sampled_mean;
 use crate::run::notes::{self, NoteCursor};
 use crate::state::State;
+use crate::state::features::stories;
 use crate::ui::Part;
 use quorumscope_core::engine::base::time::{Span, Time};
 use quorumscope_core::engine::scenario::OwnedNote;
@@ -29,12 +29,12 @@ pub(crate) fn load_notes(state: &mut State) {
     state.narration.notes = Notes {
         all: all.into(),
         cursor: NoteCursor::default(),
-        linger: stale_span(sampled_mean(&scenario.latency)),
+        linger: stale_span(scenario.latency.sampled_mean()),
     };
     update_min_end(state);
 }
 
-/// Lets the clock run until the last note, and until the other runs have ended.
+/// Lets the clock run until the last note and the last beat of a story, and until the other runs have ended.
 pub(crate) fn update_min_end(state: &mut State) {
     let last = state
         .narration
@@ -42,7 +42,9 @@ pub(crate) fn update_min_end(state: &mut State) {
         .all
         .last()
         .map_or(Time::ZERO, |it| it.at);
-    let end = last.max(other_runs_end(state));
+    let end = last
+        .max(other_runs_end(state))
+        .max(stories::last_beat(state));
     state.track.session.set_min_end(end);
 }
 

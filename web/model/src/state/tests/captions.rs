@@ -18,8 +18,10 @@ use quorumscope_core::{systems, t};
 
 const FRAME_MS: f64 = 50.0;
 /// A story ends after this many frames, or where playback stops.
-const FRAMES: usize = 600;
+const FRAMES: usize = 800;
 const MAX_WORDS: usize = 12;
+/// A beat has a title, and may have two sentences.
+const MAX_BEAT_WORDS: usize = 22;
 /// A shorter caption flickers.
 const MIN_SECONDS: f64 = 0.3;
 
@@ -28,6 +30,7 @@ struct Shown {
     text: String,
     at: Time,
     seconds: f64,
+    is_beat: bool,
 }
 
 impl Page {
@@ -37,10 +40,23 @@ impl Page {
         for _ in 0..FRAMES {
             self.browser.wall.set(self.browser.wall.get() + FRAME_MS);
             self.act(External::Frame(self.browser.wall.get()));
-            let (view, stage) = (&self.state.view, &self.state.track.present);
-            if !self.state.playback.is_playing() || view.is_over() {
+            if !self.state.playback.is_playing() || self.state.view.is_over() {
+                self.settle();
+                let last = self
+                    .state
+                    .view
+                    .caption
+                    .as_ref()
+                    .filter(|it| it.beat.is_some());
+                story.extend(last.map(|it| Shown {
+                    text: it.text.clone(),
+                    at: self.now(),
+                    seconds: 0.0,
+                    is_beat: true,
+                }));
                 break;
             }
+            let (view, stage) = (&self.state.view, &self.state.track.present);
             let line = view.caption.as_ref().expect("a caption");
             let (text, at) = (line.text.clone(), stage.now);
             let gaps = ["{", "}", "  ", " .", " ,", " :"];
@@ -57,7 +73,8 @@ impl Page {
             );
             let tells_phase = self.state.ui.selection.viewpoint.is_none()
                 && self.state.ui.allows(Fact::Faults)
-                && !text.starts_with("Fast-forward");
+                && line.beat.is_none()
+                && text != "The same steps repeat.";
             let current = self.state.track.marks.phases.current(stage);
             if let Some(stretch) = current.filter(|it| {
                 tells_phase && at < it.to && !matches!(line.tone, Tone::Action | Tone::Violation)
@@ -77,7 +94,12 @@ impl Page {
             let seconds = FRAME_MS / 1000.0;
             match story.last_mut().filter(|it| it.text == text) {
                 Some(last) => last.seconds += seconds,
-                None => story.push(Shown { text, at, seconds }),
+                None => story.push(Shown {
+                    text,
+                    at,
+                    seconds,
+                    is_beat: line.beat.is_some(),
+                }),
             }
         }
         story
@@ -89,6 +111,7 @@ fn flicker(story: &[Shown]) -> impl Iterator<Item = String> {
     let short = story
         .iter()
         .rev()
+        .skip_while(|it| it.seconds == 0.0)
         .skip(1)
         .filter(|it| it.seconds < MIN_SECONDS - 1e-6);
     short.map(|it| format!("flickers at {}: {}", it.at, it.text))
@@ -189,6 +212,50 @@ fn each_brief_names_something_and_each_kind_of_a_phase_has_one() {
     }
 }
 
+/// The stories of a crash, a slow node and a partition, and that of a restart after the crash. They
+/// hit the node of the system's first experiment that injects a fault, at its instant.
+fn failures(system: &str) -> Vec<(&'static str, Vec<Shown>)> {
+    let opening = super::experiments::opening(system);
+    let crash = systems::experiments(system).iter().find_map(|it| {
+        let mut page = paused(&it.start(&opening));
+        page.act(Change::Experiment(it));
+        let mut scenario = (*page.state.view.scenario).clone();
+        let action = scenario
+            .script
+            .pop()
+            .filter(|it| matches!(it.fault.name, "crash" | "isolate"))?;
+        Some((scenario, action.at, action.args.node("node")?.0))
+    });
+    let Some((calm, at, node)) = crash else {
+        return Vec::new();
+    };
+    let extra_ms = 50.0 * calm.latency.sampled_mean().ms();
+    let faults = [
+        ("Crash", json!({ "do": "crash", "node": node })),
+        (
+            "Slow down",
+            json!({ "do": "slow", "from": node, "extra_ms": extra_ms.ceil() }),
+        ),
+        ("Cut off", json!({ "do": "isolate", "node": node })),
+    ];
+    let mut stories = Vec::new();
+    for (title, fault) in faults {
+        let mut page = paused(&calm);
+        page.finish(Navigation::PauseAt(Time(at.0.saturating_sub(1))));
+        let mut play = |title, action| {
+            let index = page.faults();
+            page.act(Change::Inject(action));
+            crate::state::follow::follow(&mut page.state, crate::state::follow::Cue::Action(index));
+            stories.push((title, page.story()));
+        };
+        play(title, fault);
+        if title == "Crash" {
+            play("Restart", json!({ "do": "restart", "node": node }));
+        }
+    }
+    stories
+}
+
 #[test]
 #[ignore = "slow tier"]
 fn the_stories_of_the_opening_runs_and_experiments_are_unchanged_and_brief() {
@@ -205,13 +272,20 @@ fn the_stories_of_the_opening_runs_and_experiments_are_unchanged_and_brief() {
             page.act(Change::Experiment(experiment));
             stories.push((experiment.title, page.story()));
         }
+        stories.extend(failures(system.name));
         let mut lines = Vec::new();
         for (title, story) in stories {
             lines.push(format!("# {title}"));
             faults.extend(flicker(&story).map(|it| format!("{}, {title}: {it}", system.name)));
-            for Shown { text, at, seconds } in story {
+            for Shown {
+                text,
+                at,
+                seconds,
+                is_beat,
+            } in story
+            {
                 lines.push(format!("{seconds:5.2} s from {:7.1} ms  {text}", at.ms()));
-                if text.split(' ').count() > MAX_WORDS {
+                if text.split(' ').count() > if is_beat { MAX_BEAT_WORDS } else { MAX_WORDS } {
                     faults.push(format!("{} is too long: {text}", system.name));
                 }
             }

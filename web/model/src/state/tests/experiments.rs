@@ -73,8 +73,8 @@ fn breach(page: &Page, experiment: &Experiment, before: &dyn World) -> Option<St
 /// Plays each experiment that the page offers, and `depth` - 1 more after it.
 fn play_all(page: &mut Page, (percent, depth): (u64, u32), path: &str, findings: &mut Findings) {
     let scenario = Rc::clone(&page.state.view.scenario);
-    let before = finished(&scenario);
     for experiment in fitting(&scenario) {
+        let before = finished(&experiment.start(&scenario));
         let path = format!("{path} > {}", experiment.title);
         press(page, experiment, percent);
         findings.played.insert(experiment.title);

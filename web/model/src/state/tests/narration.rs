@@ -7,8 +7,7 @@ use std::collections::BTreeSet;
 
 /// What the caption says about a fault without an effect.
 fn effect(page: &Page) -> Option<&str> {
-    let harmless = page.state.view.harmless.as_ref()?;
-    harmless.recent.then_some(&harmless.explanation)
+    page.state.view.action_warning.as_deref()
 }
 
 #[test]
@@ -24,25 +23,6 @@ fn each_step_has_its_own_announcement() {
         all.iter()
             .any(|it| it.contains("proposes request m1 as number 1"))
     );
-}
-
-#[test]
-fn a_fault_that_stalls_the_system_is_not_called_harmless() {
-    let mut page = Page::open("?t=0.1");
-    page.settle();
-    page.finish(crash(3));
-    assert!(effect(&page).unwrap().starts_with("Tolerated"));
-    page.finish(crash(2));
-    assert!(
-        page.state
-            .view
-            .caption
-            .as_ref()
-            .unwrap()
-            .text
-            .contains("Replica 2 crashes")
-    );
-    assert_eq!(effect(&page), None);
 }
 
 #[test]

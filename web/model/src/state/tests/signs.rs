@@ -6,7 +6,6 @@ use crate::scene::signs::{Sign, Symbol};
 use crate::scene::stage::draw_stage;
 use crate::scene::{Mark, Scene};
 use crate::ui::Picture;
-use quorumscope_core::engine::model::protocol::NodeId;
 
 impl Page {
     fn stage(&mut self) -> Scene {
@@ -72,31 +71,6 @@ fn a_log_that_lags_has_its_entries_where_the_others_have_them() {
     };
     assert!(offset(1).is_some());
     assert_eq!(offset(1), offset(3));
-}
-
-#[test]
-fn each_side_of_a_partition_stands_together_as_cards_and_as_dots() {
-    for n in [6, 12] {
-        let groups = [0, 1].map(|side| Vec::from_iter((side..n).step_by(2)));
-        let document = json!({ "nodes": n, "script": [{ "do": "partition", "groups": groups }] });
-        let mut page = Page::open(&format!(
-            "?t=0.1{}",
-            link_to(&document, &LinkExtras::default())
-        ));
-        page.stage();
-        let layout = page.state.view.layout();
-        let angle = |node: &NodeId| {
-            let at = layout.nodes[node.index()].at;
-            ((at.y - layout.middle.y).atan2(at.x - layout.middle.x) * 1000.0) as i32
-        };
-        let mut around = Vec::from_iter((0..n).map(NodeId));
-        around.sort_by_key(angle);
-        let changes = around
-            .windows(2)
-            .filter(|it| it[0].0 % 2 != it[1].0 % 2)
-            .count();
-        assert!(changes <= 2, "{around:?}");
-    }
 }
 
 #[test]

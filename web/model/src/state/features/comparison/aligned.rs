@@ -1,7 +1,6 @@
 //! Aligns the diagrams of compared runs: at the same request if all have clients, and otherwise at
 //! the same instant.
 
-use crate::run::delay::sampled_mean;
 use crate::run::present::RunReader;
 use crate::scene::Scene;
 use crate::scene::spacetime::Sources;
@@ -121,7 +120,7 @@ impl Alignment {
     pub fn of(view: &View) -> Self {
         let (runs, span) = (
             Run::all(view),
-            sampled_mean(&view.scenario.latency).times(DELAYS),
+            view.scenario.latency.sampled_mean().times(DELAYS),
         );
         let selected = view
             .focus

@@ -37,7 +37,7 @@ pub(super) fn check(page: &Page) {
                 &view.notice,
                 &view.announcement,
                 &view.caption,
-                &view.harmless,
+                &view.action_warning,
                 &view.action_error
             )
         ),
@@ -63,7 +63,7 @@ fn check_staged_homework(state: &State) {
     assert!(
         view.previous_run.is_none()
             && view.explanation.is_none()
-            && view.harmless.is_none()
+            && view.action_warning.is_none()
             && view.violations.is_empty(),
         "the run is explained"
     );

@@ -1,0 +1,125 @@
+//! A system's words for the [story](crate::outcome::story) of a failure.
+//!
+//! A cue says only what a recorded event means, and how to tell it. Which events belong to a fault,
+//! who waits for them and what they cost is the same computation for every system.
+
+/// What a cue is about.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Sign {
+    /// A node applies the rule with this name.
+    Rule(&'static str),
+    /// A node reaches the stage with this name.
+    Stage(&'static str),
+    /// A client sends a message because its timer has expired.
+    Retry,
+    /// A node begins to suspect another, which is the field `node`. Its timeout runs for as long as
+    /// that node is silent.
+    Suspects,
+    /// A node stops suspecting another, which is the field `node`.
+    Trusts,
+    /// A working leader takes office after a timeout. It is the field `who`.
+    Leader,
+    /// No event: a node of the role with this index is absent. It is the field `who`.
+    Absent(usize),
+}
+
+/// The place of a cue in a story.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Role {
+    Detection,
+    Setback,
+    Recovery,
+    Masked,
+    Blocked,
+}
+
+/// The words for one event in the story of a failure.
+///
+/// The templates are whole sentences. Their fields are `who`, the nodes at which the event occurs,
+/// and the `round` and `slot` of its label.
+#[derive(Clone, Copy, Debug)]
+pub struct Cue {
+    pub(crate) sign: Sign,
+    pub(crate) role: Role,
+    pub(crate) says: &'static str,
+    pub(crate) waits: &'static str,
+    pub(crate) again: &'static str,
+    pub(crate) means: &'static str,
+    pub(crate) is_minor: bool,
+}
+
+impl Cue {
+    const fn new(role: Role, sign: Sign, says: &'static str) -> Self {
+        Self {
+            sign,
+            role,
+            says,
+            waits: "",
+            again: "",
+            means: "",
+            is_minor: false,
+        }
+    }
+
+    /// A node notices that something is missing. `waits` tells what it waits for until then, and
+    /// must not tell whether that comes.
+    #[must_use]
+    pub const fn detection(sign: Sign, waits: &'static str, says: &'static str) -> Self {
+        Self {
+            waits,
+            ..Self::new(Role::Detection, sign, says)
+        }
+    }
+
+    /// An attempt at recovery fails. It is told only if a timeout follows before any recovery.
+    #[must_use]
+    pub const fn setback(sign: Sign, says: &'static str) -> Self {
+        Self::new(Role::Setback, sign, says)
+    }
+
+    /// A node repairs something.
+    #[must_use]
+    pub const fn recovery(sign: Sign, says: &'static str) -> Self {
+        Self::new(Role::Recovery, sign, says)
+    }
+
+    /// Why nobody waits for a faulty node of a role, in a run in which nobody does.
+    #[must_use]
+    pub const fn masked(role: usize, says: &'static str) -> Self {
+        Self::new(Role::Masked, Sign::Absent(role), says)
+    }
+
+    /// Why work stands still without a node of a role, in a run in which it does.
+    #[must_use]
+    pub const fn blocked(role: usize, says: &'static str) -> Self {
+        Self::new(Role::Blocked, Sign::Absent(role), says)
+    }
+
+    /// Tells a second detection of this kind too, if no recovery has come in between.
+    #[must_use]
+    pub const fn again(self, again: &'static str) -> Self {
+        Self { again, ..self }
+    }
+
+    /// Tells this event only where no other one of its role explains what happens, or where the
+    /// response follows from it.
+    #[must_use]
+    pub const fn minor(self) -> Self {
+        Self {
+            is_minor: true,
+            ..self
+        }
+    }
+
+    /// Names the means of recovery in a few words, for a table: `new primary`.
+    #[must_use]
+    pub const fn means(self, means: &'static str) -> Self {
+        Self { means, ..self }
+    }
+
+    /// What it is about.
+    #[must_use]
+    pub const fn sign(&self) -> Sign {
+        self.sign
+    }
+}

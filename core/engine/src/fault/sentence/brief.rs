@@ -1,0 +1,79 @@
+//! A script action in the few words of a caption.
+
+use super::fields;
+use crate::fault::{FaultInjection, NodeReference};
+use crate::model::protocol::NodeId;
+use crate::scenario::Scenario;
+use crate::text::template::say;
+
+/// Describes a script action, or its end if `over`. The `leader` is named as such.
+#[must_use]
+pub fn brief(
+    action: &FaultInjection,
+    scenario: &Scenario,
+    over: bool,
+    leader: Option<NodeId>,
+) -> String {
+    let (args, subjects, cast) = (&action.args, action.subjects(), &scenario.cast);
+    let mut fields = fields(action, scenario, None).nodes("who", &subjects);
+    if let [node] = subjects[..]
+        && leader == Some(node)
+        && matches!(scenario.spec.words.leads, Some("leader" | "primary"))
+    {
+        let title = NodeReference::Leader.phrase(scenario.spec);
+        let name = format!("{title} ({})", cast.name(node));
+        for field in ["node", "from", "who"] {
+            if field == "who" || args.node(field) == Some(node) {
+                fields = fields.without(field).text(field, &name);
+            }
+        }
+    }
+    let has = |name: &&str| args.0.contains_key(name);
+    let is_whole = !subjects.is_empty() && !["to", "peer", "kinds"].iter().any(has);
+    let receives = args.name("direction") == Some("receive");
+    let template = match (action.fault.name, over) {
+        ("slow", false) if is_whole && !has(&"per_mille") => {
+            "{From} is slowed down: its messages take {extra_ms} longer."
+        }
+        ("slow", false) => "Messages[ from {from}][ to {to}] are slowed down.",
+        ("slow", true) if is_whole => "{From} is no longer slowed down.",
+        ("slow", true) => "Messages are no longer slowed down.",
+        ("cut", false) if has(&"kinds") => {
+            "The link[ from {from}][ to {to}] fails for some messages."
+        }
+        ("cut", false) => "The link[ from {from}][ to {to}] fails.",
+        ("wear", false) => "Random crashes begin.",
+        ("cut", true) => "The link failure ends.",
+        ("isolate", false) => "{Node} is cut off.",
+        ("isolate", true) => "{Node} is no longer cut off.",
+        ("partition", false) if !subjects.is_empty() => "A partition cuts off {who}.",
+        ("partition", true) => "The partition heals.",
+        ("weaken", false) => "{Node} runs at {per_mille} speed.",
+        ("omit", false) if has(&"service_ms") && receives => {
+            "The receive buffer of {node|each node} holds only {capacity:one message|# messages}."
+        }
+        ("omit", false) if has(&"service_ms") => {
+            "The router's queue of {node|each node} holds only {capacity:one message|# messages}."
+        }
+        ("omit", false) if is_whole && !action.corrupts_messages() && receives => {
+            "{Node} loses {per_mille|all} of its incoming messages."
+        }
+        ("omit", false) if is_whole && !action.corrupts_messages() => {
+            "{Node} loses {per_mille|all} of its outgoing messages."
+        }
+        (_, true) => return first_clause(&say((action.fault.ends)(args), &fields).text),
+        (_, false) => return first_clause(&say((action.fault.tells)(args), &fields).text),
+    };
+    say(template, &fields).counting(cast, 2)
+}
+
+/// A narration without the explanation that follows its first statement.
+#[must_use]
+pub fn first_clause(text: &str) -> String {
+    let end = [": ", "; ", ". "]
+        .iter()
+        .filter_map(|it| text.find(it))
+        .chain(text.rfind(" (").filter(|_| text.ends_with(").")))
+        .min();
+    end.map_or_else(|| text.into(), |end| format!("{}.", &text[..end]))
+}

@@ -1,0 +1,30 @@
+//! The words for the story of a failure.
+
+use quorumscope_engine::declarations::cue::{Cue, Sign};
+use quorumscope_engine::text;
+
+pub(crate) const CUES: &[Cue] = &[
+    Cue::detection(
+        Sign::Rule("next"),
+        "{Who} {who:has|have} no reply yet, and {who:its timer is|their timers are} running.",
+        "Timeout. {Who} {who:tries|try} another server.",
+    )
+    .means(text!("another server")),
+    Cue::detection(
+        Sign::Rule("nothing"),
+        "{Who} {who:waits|wait} for the origin, and {who:its timer is|their timers are} running.",
+        "Timeout. {Who} {who:gets|get} no answer from the origin, and {who:has|have} no entry to serve.",
+    ),
+    Cue::detection(
+        Sign::Rule("old-copy"),
+        "{Who} {who:waits|wait} for the origin, and {who:its timer is|their timers are} running.",
+        "Timeout. {Who} {who:serves|serve} an expired entry instead.",
+    )
+    .means(text!("expired entry")),
+    Cue::detection(
+        Sign::Rule("give-up"),
+        "{Who} {who:has|have} no reply yet, and {who:its timer is|their timers are} running.",
+        "Timeout. {Who} {who:has|have} no other server to try.",
+    )
+    .minor(),
+];

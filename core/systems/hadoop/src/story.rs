@@ -1,0 +1,76 @@
+//! The words for the story of a failure.
+
+use crate::node::NAMENODES;
+use quorumscope_engine::declarations::cue::{Cue, Sign};
+use quorumscope_engine::text;
+
+pub(crate) const CUES: &[Cue] = &[
+    Cue::detection(
+        Sign::Retry,
+        "{Who} {who:has|have} no reply yet, and {who:its timer is|their timers are} running.",
+        "Timeout. {Who} {who:sends its|send their} request again.",
+    )
+    .means(text!("sent again"))
+    .minor(),
+    Cue::detection(
+        Sign::Suspects,
+        "{Who} {who:gets|get} no heartbeat from {node}, and {who:its timer is|their timers are} running.",
+        "Timeout. {Who} {who:declares|declare} {node} dead.",
+    ),
+    Cue::detection(
+        Sign::Rule("alone"),
+        "{Who} {who:waits|wait} for the next DataNode in a pipeline.",
+        "Timeout. {Who} {who:acknowledges|acknowledge} a block without the next DataNode.",
+    )
+    .means(text!("fewer replicas")),
+    Cue::detection(
+        Sign::Rule("elsewhere"),
+        "{Who} {who:waits|wait} for a DataNode to store a block.",
+        "Timeout. {Who} {who:asks|ask} for other DataNodes.",
+    )
+    .means(text!("other DataNodes")),
+    Cue::detection(
+        Sign::Rule("anew"),
+        "{Who} {who:waits|wait} for the NameNode, and {who:its timer is|their timers are} running.",
+        "Timeout. {Who} {who:starts|start} writing the file again.",
+    ),
+    Cue::detection(
+        Sign::Rule("silent-source"),
+        "{Who} {who:waits|wait} for the output of a map task.",
+        "Timeout. {Who} {who:reports|report} that a map output cannot be fetched.",
+    ),
+    Cue::detection(
+        Sign::Rule("take-over"),
+        "{Who} {who:hears|hear} nothing from the active NameNode.",
+        "Timeout. {Who} {who:starts|start} a failover.",
+    ),
+    Cue::recovery(Sign::Leader, "{Who} takes over as the active NameNode.")
+        .means(text!("new NameNode")),
+    Cue::recovery(
+        Sign::Rule("again"),
+        "{Who} {who:schedules|schedule} the lost tasks again, on other DataNodes.",
+    )
+    .means(text!("tasks rerun")),
+    Cue::recovery(
+        Sign::Rule("mend"),
+        "{Who} {who:has|have} the under-replicated blocks copied again.",
+    )
+    .means(text!("blocks copied")),
+    Cue::recovery(
+        Sign::Rule("back-up"),
+        "{Who} {who:starts|start} a second attempt of a slow task: speculative execution.",
+    )
+    .means(text!("second attempt")),
+    Cue::recovery(
+        Sign::Trusts,
+        "{Who} {who:gets|get} a block report from {node}, and {who:uses|use} it again.",
+    ),
+    Cue::recovery(
+        Sign::Rule("out-of-safe-mode"),
+        "{Who} {who:knows|know} where the blocks are, and {who:leaves|leave} safe mode.",
+    ),
+    Cue::blocked(
+        NAMENODES,
+        "No task is scheduled and no block is found until the NameNode returns.",
+    ),
+];

@@ -1,0 +1,35 @@
+// The story of a failure, as the page plays it.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { accessible, openPage } from './harness.mjs';
+
+test('a crashed primary is told as fault, wait, detection and recovery, and playback rests on its cost', async () => {
+  const page = await openPage({ path: '?latency=40&autoplay=0' });
+  await page.getByRole('button', { name: 'Crash the primary' }).click();
+  const beats = [
+    'Fault: The primary (replica 0) crashes.',
+    'Wait: Client 4 has no reply yet',
+    'Detection: Timeout. 3 replicas suspect the primary',
+    'Recovery: Replica 1 takes over',
+    'is answered, 1.5 s late.',
+  ];
+  for (const beat of beats) await page.locator('.caption').filter({ hasText: beat }).waitFor({ timeout: 30_000 });
+  await page.getByRole('button', { name: 'Play', exact: true }).waitFor();
+  await accessible(page, '.caption');
+});
+
+test('a frame keeps the size of its stage at rest, and has the whole reason behind a button', async () => {
+  const page = await openPage({ path: '?embed=1&view=stage,overview&n=7&latency=40&motion=0' });
+  await page.setViewportSize({ width: 358, height: 400 });
+  const height = async () => (await page.locator('.stage').boundingBox()).height;
+  const before = await height();
+  const traitors = page.getByRole('textbox', { name: 'Traitors' });
+  await traitors.fill('2');
+  await traitors.press('Enter');
+  const why = page.locator('.caption').getByRole('button', { name: 'Why?' });
+  await why.waitFor();
+  assert.equal(await height(), before);
+  await why.click();
+  await page.getByText(/got a response/).first().waitFor();
+});

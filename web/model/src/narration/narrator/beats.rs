@@ -1,0 +1,135 @@
+//! The captions that tell a failure's story. Between its beats, the ordinary steps are told.
+
+use super::steps::{Caption, LULL, Topic};
+use super::{Line, Tone};
+use crate::playback::Tempo;
+use crate::run::present::Present;
+use quorumscope_core::analysis::outcome::story::{Beat, Part, Story};
+use quorumscope_core::engine::base::time::{Span, Time};
+use quorumscope_core::systems;
+
+/// The class of a beat's topic.
+const BEAT: &str = "beat:";
+
+/// The beats that captions tell. A traitor's attack is told by the phases, so its story begins with
+/// the wait for its first timeout.
+fn beats(story: &Story) -> &[Beat] {
+    match story.beats.iter().position(|it| it.part == Part::Detection) {
+        _ if !story.is_attack => &story.beats,
+        Some(first) => &story.beats[(first - 1).max(1)..],
+        None => &[],
+    }
+}
+
+/// Where an instant lies among the stories of a run.
+pub(crate) struct Position<'a> {
+    /// The story that has begun last, and its beat that has.
+    latest: Option<(&'a Story, &'a Beat)>,
+    /// When the next beat begins, and whether it is of that story.
+    next: (Time, bool),
+    now: Time,
+}
+
+impl<'a> Position<'a> {
+    pub(crate) fn of(stories: &'a [Story], now: Time) -> Self {
+        let (begun, later) = stories.split_at(stories.partition_point(|it| it.start() <= now));
+        let own = begun.last().map_or(&[][..], beats);
+        let (told, untold) = own.split_at(own.partition_point(|it| it.during.start <= now));
+        let mut next = untold.iter().chain(later.iter().flat_map(beats));
+        Self {
+            latest: begun.last().zip(told.last()),
+            next: (
+                next.next().map_or(Time::NEVER, |it| it.during.start),
+                !untold.is_empty(),
+            ),
+            now,
+        }
+    }
+
+    /// The beat that the stage shows.
+    fn beat(&self) -> Option<&'a Beat> {
+        Some(self.latest?.1).filter(|it| it.during.contains(&self.now))
+    }
+
+    /// The same, unless the phases of an attack may go on meanwhile.
+    pub(crate) fn main_beat(&self) -> Option<&'a Beat> {
+        let is_attack = self.latest.is_some_and(|it| it.0.is_attack);
+        self.beat().filter(|it| !is_attack || it.part != Part::Wait)
+    }
+
+    /// The caption during playback. `ordinary` gives that of the present step.
+    pub(crate) fn caption(&self, present: &Present, ordinary: impl FnOnce() -> Caption) -> Caption {
+        let (next, goes_on) = self.next;
+        if let Some(beat) = self.main_beat() {
+            return caption(beat, present);
+        }
+        let mut step = ordinary();
+        step.during.end = step.during.end.min(next);
+        step.clearest = step.clearest.min(Time(next.0 - 1));
+        let Some((_, beat)) = self.latest else {
+            return step;
+        };
+        if self.beat().is_some() {
+            let has_phase = step.topic.0 == present.spec.name;
+            let mut wait = caption(beat, present);
+            (wait.during.start, wait.during.end) = (step.during.start, step.during.end);
+            return if has_phase { step } else { wait };
+        }
+        // Without phases, the steps would be those of clients that the fault does not concern.
+        let is_crowded = present.membership.clients() > 1
+            && systems::overview(present.spec.name).phases.is_empty();
+        let goes_to_beat = self
+            .latest
+            .and_then(|it| it.0.beats.last())
+            .is_some_and(|it| it.during.start > next);
+        // What a timeout sets off is told by its own words, and by the next beat.
+        let is_straight = is_crowded || beat.part == Part::Detection && goes_to_beat;
+        let is_old = step.line.at <= beat.during.start
+            || step.topic == LULL && step.during.start <= beat.during.end;
+        if goes_on && (is_straight || is_old) {
+            let end = if is_straight { next } else { step.during.end };
+            return Caption {
+                during: beat.during.end..end,
+                tempo: Tempo::Wait,
+                is_sequel: true,
+                ..caption(beat, present)
+            };
+        }
+        step.during.start = step.during.start.max(beat.during.end);
+        step
+    }
+}
+
+/// A beat as a line of narration.
+pub(crate) fn line(beat: &Beat, present: &Present) -> Line {
+    let tone = match beat.part {
+        Part::Fault | Part::Return => Tone::Action,
+        Part::Wait | Part::Detection => Tone::Timer,
+        Part::NoRecovery => Tone::Lost,
+        _ => Tone::Good,
+    };
+    let place = (present.events.saturating_sub(1), beat.during.start);
+    Line {
+        nodes: beat.nodes.clone(),
+        beat: Some(beat.part),
+        ..Line::summary(place, tone, beat.caption())
+    }
+}
+
+fn caption(beat: &Beat, present: &Present) -> Caption {
+    let during = beat.during.clone();
+    // Each beat is news, however often its words have come before.
+    let topic: Topic = (BEAT, beat.part.title(), during.start.0);
+    Caption {
+        line: line(beat, present),
+        topic,
+        clearest: during.start + Span(during.end.since(during.start).0 / 2),
+        during,
+        tempo: if beat.part == Part::Wait {
+            Tempo::Wait
+        } else {
+            Tempo::Beat
+        },
+        is_sequel: false,
+    }
+}

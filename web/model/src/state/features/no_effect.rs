@@ -1,0 +1,44 @@
+//! Warns of a script action that has no effect.
+
+use crate::state::State;
+use crate::visibility::Fact;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::check::no_effect::warning;
+use quorumscope_core::engine::fault::sentence;
+use quorumscope_core::t;
+use std::rc::Rc;
+
+/// The warning about an action that begins now or that the caption reports.
+///
+/// An action that never begins has its warning at the start and at the end of the run.
+pub(crate) fn script_warning(state: &State) -> Option<Rc<str>> {
+    if state.track.preset.is_some() || !state.ui.allows(Fact::Outcome) {
+        return None;
+    }
+    let track = &state.track;
+    let (now, reported) = (track.session.now(), track.features.captions.action_time());
+    let over = track.present.ended || track.steady_since().is_some_and(|since| now >= since);
+    let start_or_end = now == Time::ZERO || over;
+    let text = track.session.reader().with_world(|world| {
+        let scenario = world.scenario();
+        let script = || (0..).zip(&scenario.script);
+        let current =
+            script().filter(|(_, injection)| injection.at == now || Some(injection.at) == reported);
+        let never = script().filter(|(_, injection)| start_or_end && injection.at > scenario.until);
+        current.chain(never).find_map(|(index, injection)| {
+            let (at, warning) = (injection.at, warning(world, index)?);
+            // The caption already states this action.
+            if Some(at) == reported && script().filter(|it| it.1.at == at).count() == 1 {
+                return Some(warning);
+            }
+            let action = sentence(injection, scenario, None, false).text;
+            Some(t!(
+                "Action at {at}: {action} {warning}",
+                at,
+                action,
+                warning
+            ))
+        })
+    })?;
+    Some(text.into())
+}

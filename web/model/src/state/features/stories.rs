@@ -1,0 +1,105 @@
+//! Works out the stories of the run's failures, which captions and playback then follow.
+
+use crate::state::narration::notes;
+use crate::state::{Controller, Signal, State, settings};
+use crate::visibility::Fact;
+use quorumscope_core::analysis::outcome::slices::{Sliced, advance};
+use quorumscope_core::analysis::outcome::story::{self, Story};
+use quorumscope_core::engine::base::time::Time;
+use std::rc::Rc;
+use std::task::Poll;
+
+/// The stories of one run.
+#[derive(Default)]
+pub(crate) struct Stories {
+    work: Option<Sliced<'static, Vec<Story>>>,
+    all: Option<Rc<[Story]>>,
+    is_new: bool,
+}
+
+impl Stories {
+    /// All of them, once they are known.
+    pub(crate) fn all(&self) -> Option<&Rc<[Story]>> {
+        self.all.as_ref()
+    }
+
+    pub(crate) const fn is_working(&self) -> bool {
+        self.work.is_some()
+    }
+
+    pub(super) const fn has_news(&self) -> bool {
+        self.is_new
+    }
+}
+
+/// Tells failures as stories.
+pub struct Telling;
+
+impl Controller for Telling {
+    fn on(&self, state: &mut State, signal: Signal<'_>) {
+        match signal {
+            Signal::Advanced => work(state),
+            Signal::Refreshing => {
+                // A fault's first caption is already that of its story, if the run is small.
+                if !state.track.features.stories.is_working() {
+                    work(state);
+                }
+                state.track.features.stories.is_new = false;
+            }
+            _ => {}
+        }
+    }
+}
+
+/// Whether the run has failures, and the page may tell what becomes of them.
+#[must_use]
+pub fn needs_stories(state: &State) -> bool {
+    let scenario = &state.track.scenario;
+    // One step of a user's program can take longer than a frame.
+    let is_costly = scenario.spec.is_programmable() && !state.ui.mode.has_sliders;
+    story::is_possible(scenario)
+        && state.ui.allows(Fact::Outcome)
+        && !state.ui.shows_cards()
+        && !is_costly
+}
+
+/// The stories that may be told.
+pub(crate) fn told(state: &State) -> &[Story] {
+    let all = state.track.features.stories.all.as_deref();
+    all.filter(|_| state.ui.allows(Fact::Outcome))
+        .unwrap_or_default()
+}
+
+/// When the last beat of the run begins, which may be after its last event. A lesson's run ends
+/// where its author saw it end.
+pub(crate) fn last_beat(state: &State) -> Time {
+    let last = told(state)
+        .last()
+        .filter(|it| !it.is_attack && state.ui.place.study.is_none());
+    last.map_or(Time::ZERO, Story::end)
+}
+
+fn work(state: &mut State) {
+    let is_due = state.track.features.stories.all.is_none()
+        && needs_stories(state)
+        && !settings::is_searching(state);
+    if !is_due {
+        state.track.features.stories.work = None;
+        return;
+    }
+    let (stop, scenario) = (
+        state.background_deadline(),
+        Rc::clone(&state.track.scenario),
+    );
+    let stories = &mut state.track.features.stories;
+    let work =
+        (stories.work).get_or_insert_with(|| Box::pin(async move { story::of(&scenario).await }));
+    loop {
+        if let Poll::Ready(all) = advance(work) {
+            (stories.work, stories.all, stories.is_new) = (None, Some(all.into()), true);
+            return notes::update_min_end(state);
+        } else if stop.passed() {
+            return;
+        }
+    }
+}

@@ -1,0 +1,286 @@
+//! The story of a failure: its beats, their pace, and the picture under them.
+
+use super::experiments::{finished, opening, paused};
+use super::*;
+use crate::action::{Navigation, UiAction};
+use crate::edit::experiments::fitting;
+use crate::scene::layout::Layout;
+use quorumscope_core::analysis::cue::Sign;
+use quorumscope_core::analysis::experiment::Plan;
+use quorumscope_core::analysis::outcome::slices::finish;
+use quorumscope_core::analysis::outcome::story::{self, Ending, Part, Story};
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::systems;
+
+fn stories(document: &Value) -> Vec<Story> {
+    finish(story::of(&Scenario::from_value(document).unwrap()))
+}
+
+fn pbft(script: &Value) -> Value {
+    json!({ "latency": { "model": "constant", "ms": 40 }, "script": script })
+}
+
+fn told(story: &Story) -> String {
+    Vec::from_iter(story.beats.iter().map(story::Beat::caption)).join("\n")
+}
+
+#[test]
+fn a_missing_beat_is_told_and_not_invented() {
+    let backup = &stories(&pbft(&json!([{ "do": "crash", "node": 3 }])))[0];
+    assert_eq!(
+        told(backup),
+        "Fault: Replica 3 crashes.\nMasked: Nobody waits for replica 3: the other 3 are a quorum."
+    );
+    let two = json!([{ "do": "crash", "node": 3 }, { "do": "crash", "node": 2 }]);
+    let two = &stories(&pbft(&two))[0];
+    assert_eq!(two.ending, Some(Ending::NoQuorum));
+    assert!(!two.has(Part::Recovery), "{}", told(two));
+    let slow = json!([{ "do": "slow", "from": 0, "extra_ms": 200 }]);
+    let slow = &stories(&pbft(&slow))[0];
+    assert!(
+        slow.has(Part::Wait) && !slow.has(Part::Detection),
+        "{}",
+        told(slow)
+    );
+    assert!(told(slow).ends_with("200 ms late."), "{}", told(slow));
+}
+
+#[test]
+fn a_timeout_that_comes_anyway_is_blamed_on_no_fault() {
+    let mut document = opening("raft").to_value();
+    document["script"] = json!([{ "do": "crash", "node": 4 }]);
+    let all = stories(&document);
+    assert!(!all[0].has(Part::Detection), "{}", told(&all[0]));
+}
+
+#[test]
+fn a_split_vote_is_named() {
+    let split = (1..60).find_map(|seed| {
+        let script = json!([{ "at_ms": 1000, "do": "crash", "node": "leader" }]);
+        let all = stories(&json!({ "protocol": "raft", "seed": seed, "script": script }));
+        Some(told(all.first()?)).filter(|it| it.contains("Split vote"))
+    });
+    let split = split.expect("a seed whose vote splits");
+    let place = |words| split.find(words).expect(&split);
+    assert!(
+        place("Split vote") < place("another election")
+            && place("another election") < place("wins")
+    );
+}
+
+#[test]
+fn each_cue_names_something_that_its_system_has() {
+    for system in systems::ALL {
+        let spec = system.spec;
+        for cue in story::cues(&Scenario::of(spec)) {
+            let exists = match cue.sign() {
+                Sign::Rule(name) => spec.rules.iter().any(|it| it.name == name),
+                Sign::Stage(name) => spec.stages.iter().any(|it| it.name == name),
+                Sign::Absent(role) => role < spec.roles.len(),
+                _ => true,
+            };
+            assert!(exists, "{}: {cue:?}", spec.name);
+        }
+    }
+}
+
+#[test]
+#[ignore = "slow tier"]
+fn the_beats_of_every_preset_are_whole_sentences_in_order() {
+    let presets = systems::LISTED
+        .iter()
+        .filter(|it| !systems::find(it.name).unwrap().is_programmable());
+    let mut count = 0;
+    for preset in presets.flat_map(|it| systems::presets_of(it.name)) {
+        let all = finish(story::of(&preset.scenario()));
+        let beats = Vec::from_iter(all.iter().flat_map(|it| &it.beats));
+        println!(
+            "# {}\n{}",
+            preset.name,
+            Vec::from_iter(all.iter().map(told)).join("\n")
+        );
+        for pair in beats.windows(2) {
+            assert!(
+                pair[0].during.end <= pair[1].during.start,
+                "{}: {pair:?}",
+                preset.name
+            );
+        }
+        for beat in &beats {
+            let is_whole = beat.says.ends_with('.')
+                && !["  ", " .", " ,"].iter().any(|it| beat.says.contains(it));
+            assert!(
+                is_whole && !beat.during.is_empty(),
+                "{}: {beat:?}",
+                preset.name
+            );
+        }
+        count += beats.len();
+    }
+    assert!(count > 500, "{count}");
+}
+
+#[test]
+fn an_experiment_with_a_fault_starts_from_a_run_without_faults_or_violations() {
+    let mut count = 0;
+    for system in systems::LISTED {
+        let opening = opening(system.name);
+        for experiment in fitting(&opening) {
+            let Some(Plan::Inject(action)) = experiment.plan(&opening) else {
+                continue;
+            };
+            if !["crash", "isolate", "partition", "slow", "weaken"]
+                .contains(&action["do"].as_str().unwrap())
+            {
+                continue;
+            }
+            let (start, case) = (experiment.start(&opening), (system.name, experiment.title));
+            assert!(!story::is_possible(&start), "{case:?}");
+            assert!(
+                finished(&start).properties().iter().all(|it| it.holds()),
+                "{case:?}"
+            );
+            count += 1;
+        }
+    }
+    assert!(count > 20, "{count}");
+}
+
+/// A paused page on which the primary has crashed, at an instant in milliseconds.
+fn after_crash(nodes: u16, ms: u64) -> Page {
+    let mut document = pbft(&json!([{ "at_ms": 100, "do": "crash", "node": 0 }]));
+    document["nodes"] = nodes.into();
+    let mut page = paused(&Scenario::from_value(&document).unwrap());
+    page.finish(Navigation::PauseAt(Time(ms * 1000)));
+    page
+}
+
+#[test]
+fn timers_run_down_on_every_node_that_waits() {
+    for nodes in [4, 16] {
+        let left = |ms| {
+            after_crash(nodes, ms)
+                .state
+                .view
+                .present
+                .board
+                .timeouts
+                .clone()
+        };
+        let (early, late) = (left(1700), left(2100));
+        assert_eq!(late[0], None, "a crashed node has no timer");
+        for backup in 1..usize::from(nodes) {
+            assert!(
+                late[backup].unwrap() < 0.2 && early[backup].unwrap() > 0.8,
+                "{early:?} {late:?}"
+            );
+        }
+    }
+}
+
+#[test]
+#[ignore = "slow tier"]
+fn in_every_system_a_wait_for_a_timeout_shows_a_timer() {
+    let mut count = 0;
+    for system in systems::LISTED {
+        for experiment in fitting(&opening(system.name)) {
+            let mut page = paused(&opening(system.name));
+            page.act(Change::Experiment(experiment));
+            page.finish(Navigation::PauseAt(Time::ZERO));
+            let all = page
+                .state
+                .track
+                .features
+                .stories
+                .all()
+                .cloned()
+                .unwrap_or_default();
+            let pairs = all.iter().flat_map(|it| it.beats.windows(2));
+            for pair in pairs.filter(|it| (it[0].part, it[1].part) == (Part::Wait, Part::Detection))
+            {
+                page.finish(Navigation::PauseAt(Time(pair[0].during.end.0 - 1_000)));
+                let timeouts = &page.state.view.present.board.timeouts;
+                let least = pair[0]
+                    .nodes
+                    .iter()
+                    .filter_map(|it| timeouts[it.index()])
+                    .reduce(f32::min);
+                assert!(
+                    least.is_some_and(|it| it < 0.1),
+                    "{}: {pair:?} {least:?}",
+                    system.name
+                );
+                count += 1;
+            }
+        }
+    }
+    assert!(count > 15, "{count}");
+}
+
+#[test]
+fn no_stall_is_shown_while_a_request_commits() {
+    let alert = |ms| {
+        after_crash(4, ms)
+            .state
+            .view
+            .present
+            .board
+            .headline
+            .alert
+            .clone()
+    };
+    assert_eq!([alert(110), alert(150), alert(190)], [None, None, None]);
+    assert!(alert(900).is_some());
+}
+
+#[test]
+fn a_viewpoint_hides_the_story() {
+    let mut page = after_crash(4, 900);
+    let beat = |page: &Page| page.state.view.caption.as_ref().and_then(|it| it.beat);
+    assert_eq!(beat(&page), Some(Part::Wait));
+    page.finish(UiAction::Viewpoint(Some(NodeId(1))));
+    assert_eq!(beat(&page), None);
+    let link = link_to(
+        &pbft(&json!([{ "do": "crash", "node": 0 }])),
+        &LinkExtras::default(),
+    );
+    let mut exercise = Page::open(&format!("?reveal=0&t=0.9{link}"));
+    exercise.settle();
+    assert_eq!(beat(&exercise), None);
+}
+
+#[test]
+fn a_partition_moves_no_node() {
+    for system in systems::LISTED.iter().filter(|it| {
+        systems::find(it.name)
+            .unwrap()
+            .extensions()
+            .illustration
+            .is_none()
+    }) {
+        let mut page = paused(&opening(system.name));
+        page.finish(Navigation::PauseAt(Time(1_000)));
+        let places = |page: &Page| {
+            let layout = Layout::of((900.0, 420.0), &page.state.view.present);
+            Vec::from_iter(layout.nodes.iter().map(|it| it.at))
+        };
+        let before = places(&page);
+        page.finish(Change::Inject(json!({ "do": "isolate", "node": 1 })));
+        assert!(page.state.view.present.is_partitioned());
+        assert_eq!(places(&page), before, "{}", system.name);
+    }
+}
+
+#[test]
+fn a_node_that_has_caught_up_is_no_longer_stale() {
+    for system in ["pbft", "raft", "tendermint", "hotstuff"] {
+        let script = json!([{ "at_ms": 2000, "do": "restart", "node": 2, "keeps": "nothing" }]);
+        let document =
+            json!({ "protocol": system, "workload": { "requests": 20 }, "script": script });
+        let mut page = paused(&Scenario::from_value(&document).unwrap());
+        page.finish(Navigation::PauseAt(Time(2_000_000)));
+        assert!(page.state.view.present.actors[2].is_stale(), "{system}");
+        page.finish(Navigation::End);
+        assert!(!page.state.view.present.actors[2].is_stale(), "{system}");
+    }
+}
