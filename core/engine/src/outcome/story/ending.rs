@@ -270,21 +270,7 @@ impl Plot<'_> {
                 (Part::Result, state.conclusion.clone())
             }
             Some(Ending::OnTime) if !is_repair && self.spares_others(told, finale) => {
-                let roll = state.roll.as_ref().filter(|_| !self.loses_some());
-                let own = self.own_words(Role::Masked, state);
-                let request = request.filter(|_| !is_reacting);
-                let generic = || words::masked(world, subjects, roll, request);
-                match own.filter(|_| !self.loses_some()).or_else(generic) {
-                    Some(says) => (Part::Masked, says),
-                    None if is_reacting => {
-                        let request = finale.request.as_ref();
-                        (
-                            Part::Result,
-                            words::done(world, request, Ending::OnTime, (&state.conclusion, false)),
-                        )
-                    }
-                    None => (Part::Result, words::no_timeout(&state.conclusion)),
-                }
+                self.masking(state, request, is_reacting)
             }
             Some(ending @ (Ending::OnTime | Ending::Late(_) | Ending::Failed)) => {
                 if let (Ending::Late(late), false) = (ending, is_reacting) {
@@ -331,6 +317,30 @@ impl Plot<'_> {
             sorted.insert(place, beat);
         }
         sorted
+    }
+
+    /// The closing beat of work that is done on time: its part and its sentences.
+    fn masking(
+        &self,
+        state: &State,
+        request: Option<&RequestRecord>,
+        is_reacting: bool,
+    ) -> (Part, String) {
+        let (world, is_whole) = (&*self.run.world, !self.loses_some());
+        let roll = state.roll.as_ref().filter(|_| is_whole);
+        let own = self.own_words(Role::Masked, state).filter(|_| is_whole);
+        let witness = request.filter(|_| !is_reacting);
+        match own.or_else(|| words::masked(world, &self.subjects, roll, witness)) {
+            Some(says) => (Part::Masked, says),
+            None if is_reacting => {
+                let conclusion = (state.conclusion.as_str(), false);
+                (
+                    Part::Result,
+                    words::done(world, request, Ending::OnTime, conclusion),
+                )
+            }
+            None => (Part::Result, words::no_timeout(&state.conclusion)),
+        }
     }
 
     /// Whether only the faulty nodes themselves have timed out before the work was done.

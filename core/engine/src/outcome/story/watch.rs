@@ -143,7 +143,8 @@ impl Watcher<'_> {
                 EventKind::Delivered(it) => self.hold_up(it.from, it.sent..event.at),
                 EventKind::WorkDone { .. } => {
                     let begun = past.event_log().event(event.cause);
-                    self.hold_up(node, begun.map_or(event.at, |it| it.at)..event.at);
+                    let begun = begun.map_or(event.at, |it| it.at);
+                    self.hold_up(node, self.busy_since(node, begun)..event.at);
                 }
                 EventKind::Ordered(_)
                 | EventKind::Lifted(_)
@@ -167,6 +168,16 @@ impl Watcher<'_> {
         if self.slow.contains(&node) && self.holdups.len() < MAX_NOTES {
             self.holdups.push((node, span));
         }
+    }
+
+    /// When the work began that a slow node continues at an instant. A task may run in slices.
+    fn busy_since(&self, node: NodeId, at: Time) -> Time {
+        if !self.slow.contains(&node) {
+            return at;
+        }
+        let recent = self.holdups.iter().rev().take_while(|it| it.1.end >= at);
+        let before = recent.filter(|it| it.0 == node && it.1.end == at);
+        before.map(|it| it.1.start).min().unwrap_or(at)
     }
 
     fn note_change(&mut self, past: &dyn World, event: &Event) {
