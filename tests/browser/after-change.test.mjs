@@ -28,7 +28,9 @@ for (const [query, width, height] of [['', 1280, 800], ['', 390, 844], [FRAME, 6
       assert.ok((await page.evaluate(() => globalThis.spoken)).includes(await line.textContent()), 'the line is announced');
       assert.deepEqual(await places(), before);
       assert.ok(await field.evaluate((it) => it === document.activeElement), 'the field keeps the focus');
-      const box = await line.boundingBox();
+      // A frame has room for one text, and with a fault that is the reason.
+      const shown = query && index === 1 ? page.locator('.caption') : line;
+      const box = await shown.boundingBox();
       assert.ok(box.y + box.height <= height);
     }
     await shot(page, `what-changed-${width}`);

@@ -18,6 +18,9 @@ async function actions(page, count) {
   return script.map((action) => [action.do, action.node].join(' ').trim());
 }
 
+/** A button beside the selected node. */
+const offered = (page, name) => page.locator('.node-faults').getByRole('button', { name, exact: true });
+
 /** A point of the page at which only the partition's line lies. */
 function pointOnLine(page) {
   return page.locator('.stage .partition path').evaluate((path) => {
@@ -44,40 +47,57 @@ test('a partition heals by a click or a tap on its line, and by the keyboard', a
     await button(page, 'Heal partition').waitFor();
     await fitsSideways(page);
     await heal(page);
-    assert.deepEqual(await actions(page, 2), ['partition', 'heal']);
+    await scenarioOf(page, (scenario) => scenario.script[0].until_ms > 0);
     await button(page, 'Heal partition').waitFor({ state: 'detached' });
     assert.equal(await sides(page).count(), 0);
     await closePage(page);
   }
 });
 
-test('the selected card or dot crashes and restarts with one click each', async () => {
+test('a card or a dot crashes and restarts with two clicks each', async () => {
   for (const [nodes, options] of [[4, {}], [64, {}], [4, phone]]) {
     const page = await openPage({ path: `?n=${nodes}&autoplay=0&t=0.1`, ...options });
     const press = (target) => (options.touch ? target.tap() : target.click());
     assert.equal(await page.locator('.on-stage').count(), 0);
     await press(node(page, 2));
     const selected = await page.locator('.stage .actor[aria-pressed="true"]').getAttribute('data-node');
-    await press(button(page, 'Crash the selected node'));
-    await page.getByRole('button', { name: new RegExp(`^Replica ${selected}, crashed`) }).waitFor();
     // A second tap this soon would be a double tap, which presses no button that has just appeared.
-    await button(page, 'Restart the selected node').click();
+    await offered(page, 'Crash').click();
+    await page.getByRole('button', { name: new RegExp(`^Replica ${selected}, crashed`) }).waitFor();
+    assert.equal(await page.locator('.on-stage').count(), 0);
+    await press(node(page, selected));
+    await offered(page, 'Restart').click();
     assert.deepEqual(await actions(page, 2), [`crash ${selected}`, `restart ${selected}`]);
     await closePage(page);
   }
 });
 
-test('the button follows its node in the order of the focus, and keeps the focus', async () => {
+test('the faults follow their node in the order of the focus, and one key crashes it', async () => {
   const page = await openPage({ path: '?autoplay=0&t=0.1' });
-  const focused = () => page.evaluate(() => document.activeElement.getAttribute('aria-label'));
+  const focused = () => page.evaluate(() => document.activeElement.textContent);
   await node(page, 1).press('Enter');
-  await button(page, 'Crash the selected node').waitFor();
+  await offered(page, 'Crash').waitFor();
   await accessible(page, '.stage');
   await page.keyboard.press('Tab');
-  assert.equal(await focused(), 'Crash the selected node');
+  assert.equal(await focused(), 'Crash');
   await page.keyboard.press('Enter');
-  await becomes(focused, 'Restart the selected node');
-  assert.deepEqual(await actions(page, 1), ['crash 1']);
+  await becomes(focused, 'Restart');
+  await node(page, 3).press('c');
+  assert.deepEqual(await actions(page, 2), ['crash 1', 'crash 3']);
+});
+
+test('in a frame, a finger crashes two leaders after the end, restarts one, and resets the run', async () => {
+  const page = await openPage({ path: '?embed=1&view=stage,overview&latency=40&motion=0', ...phone });
+  await page.setViewportSize({ width: 640, height: 400 });
+  await page.keyboard.press('End');
+  await page.getByText('Click or tap a node to break it.').waitFor();
+  for (const [replica, deed, ending] of [[0, 'Crash', /^Recovery/], [1, 'Crash', /^No recovery/], [0, 'Restart', /^Recovery/]]) {
+    await node(page, replica).tap();
+    await offered(page, deed).click();
+    await page.locator('.caption .says').filter({ hasText: ending }).waitFor();
+  }
+  await button(page, 'Reset').click();
+  await page.getByRole('button', { name: /^Replica 1, crashed/ }).waitFor({ state: 'detached' });
 });
 
 test('a read-only page names the sides, and has no buttons on the stage', async () => {

@@ -78,7 +78,7 @@ test('an order is taken out at the instant that it is, and the keyboard stays in
 
 test('a form keeps what is typed, and a click on the stage does it there as it stands', async () => {
   const page = await openPage(still);
-  await form(page, 'Delay messages');
+  await form(page, 'Slow down');
   await field(page, 'Extra delay, ms').fill('1,5');
   await openPanel(page, 'Event log');
   await openPanel(page, 'Faults');

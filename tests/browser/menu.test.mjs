@@ -18,18 +18,18 @@ async function openMenu(page, node) {
   await page.getByRole('menu').waitFor();
 }
 
-test('four common faults come first, a line each with an explanation, and follow the state of the node', async () => {
+test('the common faults come first, a line each with an explanation, and follow the state of the node', async () => {
   const page = await openPage({ path: PAUSED });
   await openMenu(page, 2);
-  assert.deepEqual((await titles(page)).slice(0, 4), ['Crash', 'Partition off', 'Slow down', 'Lose messages']);
-  assert.equal(await page.getByRole('group', { name: 'Common faults' }).locator('small:visible').count(), 4);
+  assert.deepEqual((await titles(page)).slice(0, 4), ['Crash', 'Cut off', 'Slow down', 'Lose messages']);
+  assert.equal(await page.getByRole('group', { name: 'Common faults' }).locator('small:visible').count(), 5);
   const edges = await page.getByRole('menuitem').evaluateAll((all) => all.map((one) => `${one.offsetLeft} ${one.offsetWidth}`));
   assert.equal(new Set(edges).size, 1);
   await accessible(page, '.deeds');
-  await item(page, 'Partition off').click();
-  assert.deepEqual((await lastFault(page, 'partition')).groups, [[2], [0, 1, 3, 4]]);
+  await item(page, 'Cut off').click();
+  assert.equal((await lastFault(page, 'isolate')).node, 2);
   await openMenu(page, 2);
-  await item(page, 'Heal').waitFor();
+  await item(page, 'Reconnect').waitFor();
   await item(page, 'Crash').click();
   await openMenu(page, 2);
   assert.equal(await focused(page), 'Restart');
@@ -65,7 +65,7 @@ test('keys move through the menu and its submenus, and a press elsewhere closes 
 test('on a phone the menu fits, and a fault with options leads to its form', async () => {
   const page = await openPage({ path: PAUSED, width: 390, height: 844, touch: true, dark: true });
   await openMenu(page, 1);
-  for (const next of ['More actions', 'Delay messages…']) {
+  for (const next of ['More actions', 'Slow down…']) {
     const { x, y, width, height } = await page.locator('.deeds').boundingBox();
     assert.ok(x >= 0 && y >= 0 && x + width <= 390 && y + height <= 844, next);
     await accessible(page, '.deeds');

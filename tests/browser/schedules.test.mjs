@@ -137,7 +137,7 @@ test('miners take their power, an attack and the blocks that they find', async (
   await enterList(page, 'power', '4, 3, 2, 1');
   await scenarioOf(page, (it) => it.settings.power?.join() === '4,3,2,1');
   await choose(page, 3, 'More actions');
-  await page.getByRole('menuitem', { name: /^Make Byzantine/ }).click();
+  await page.getByRole('menuitem', { name: /^Make traitor/ }).click();
   await page.locator('#knob-behaviour').selectOption('double-spend');
   await page.locator('#knob-give_up').fill('4');
   await apply(page);

@@ -23,13 +23,16 @@ test('a frame keeps the size of its stage at rest, and has the whole reason behi
   const page = await openPage({ path: '?embed=1&view=stage,overview&n=7&latency=40&motion=0' });
   await page.setViewportSize({ width: 358, height: 400 });
   const height = async () => (await page.locator('.stage').boundingBox()).height;
-  const before = await height();
   const traitors = page.getByRole('textbox', { name: 'Traitors' });
   await traitors.fill('2');
   await traitors.press('Enter');
   const why = page.locator('.caption').getByRole('button', { name: 'Why?' });
   await why.waitFor();
-  assert.equal(await height(), before);
+  const atRest = await height();
   await why.click();
   await page.getByText(/got a response/).first().waitFor();
+  await page.keyboard.press('Escape');
+  await page.getByRole('slider', { name: 'Instant' }).press('Home');
+  await why.waitFor({ state: 'hidden' });
+  assert.equal(await height(), atRest);
 });

@@ -126,7 +126,6 @@ test('the first ten minutes: a crash is tolerated, and two traitors need seven r
   await page.getByRole('button', { name: /^Replica 2,/ }).click();
   await page.locator('.stage').getByRole('button', { name: named('Crash') }).click();
   await page.getByRole('button', { name: /^Replica 2, crashed/ }).waitFor();
-  await page.getByRole('button', { name: 'Close the panel' }).click();
   await page.getByRole('button', { name: /Undo/ }).first().click();
   await experiment('Add too many traitors');
   await sees('2 traitors need n = 7');

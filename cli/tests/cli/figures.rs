@@ -121,8 +121,8 @@ fn a_flag_without_effect_and_a_symbol_that_pdflatex_lacks_get_a_warning() {
 #[test]
 fn the_link_of_an_exercise_hides_the_traitors_or_gets_a_warning() {
     for (format, sign) in [
-        ("svg", "Byzantine"),
-        ("tikz", "Byzantine"),
+        ("svg", "make traitor"),
+        ("tikz", "make traitor"),
         ("stage-svg", "#2b2233"),
         ("stage-svg", ">Agreement violated at"),
     ] {

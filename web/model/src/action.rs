@@ -4,6 +4,7 @@ pub mod commands;
 
 use crate::address::options::options;
 use crate::address::{has_course_fragment, has_own_lessons};
+use crate::edit::by_hand::Deed;
 use crate::edit::forms::Draft;
 use crate::edit::setup::{Field, reconciled};
 use crate::edit::sliders::{Edited, Move, Sliders};
@@ -155,10 +156,10 @@ pub enum Change {
     Revise(Rc<Scenario>),
     /// Switches to the system with this name, and plays its initial scenario.
     System(Rc<str>),
-    /// Adds a script action at the current instant.
+    /// Adds a script action at the current instant, and nothing else.
     Inject(serde_json::Value),
-    /// Adds several, as one change.
-    InjectAll(Vec<serde_json::Value>),
+    /// A fault or a repair that the visitor makes. It gets work to act on, and playback follows it.
+    ByHand(Deed),
     /// Runs a one-click experiment.
     Experiment(&'static Experiment),
     /// Partitions the network into two groups.
@@ -433,8 +434,8 @@ mod tests {
             Change::Revise(_) => Some(Change::Experiment(&RECOVERIES[0])),
             Change::Experiment(_) => Some(Change::System("pbft".into())),
             Change::System(_) => Some(Change::Inject(Value::Null)),
-            Change::Inject(_) => Some(Change::InjectAll(Vec::new())),
-            Change::InjectAll(_) => Some(Change::Partition([vec![0], vec![1]])),
+            Change::Inject(_) => Some(Change::ByHand(Deed::Toggle(None))),
+            Change::ByHand(_) => Some(Change::Partition([vec![0], vec![1]])),
             Change::Partition(_) => Some(Change::Dictate(Vec::new())),
             Change::Dictate(_) => Some(Change::DropFault("crash", None)),
             Change::DropFault(..) => Some(Change::ApplyFault(Vec::new())),

@@ -5,6 +5,7 @@
 
 pub mod annotations;
 pub mod applicable;
+pub mod by_hand;
 pub mod draft;
 pub mod experiments;
 pub mod forms;

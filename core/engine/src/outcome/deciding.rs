@@ -57,9 +57,9 @@ pub async fn deciding_event(
     if let Some(gravest) = new.max_by_key(|(property, _)| property.gravity) {
         let outcome = word::outcome(&Evidence::of_violation(world, gravest).await);
         // Work that stands still for good is found out only when the run ends.
-        let stall = story_of(stories, action, Time::ZERO).filter(|it| {
-            it.has(Part::NoRecovery) && gravest.0.is_state_based() && stories.last() == Some(it)
-        });
+        let is_found_late = gravest.0.is_state_based() || gravest.1.at >= world.now();
+        let stall = story_of(stories, action, Time::ZERO)
+            .filter(|it| it.has(Part::NoRecovery) && is_found_late && stories.last() == Some(it));
         return Some((
             stall.map_or(gravest.1.at, Story::end).min(gravest.1.at),
             outcome,
@@ -92,7 +92,10 @@ pub async fn deciding_event(
 /// later fault cuts it short, it is the story in which it ends.
 fn story_of(stories: &[Story], action: Option<usize>, at: Time) -> Option<&Story> {
     let first = match action {
-        Some(index) => stories.iter().position(|it| it.actions.contains(&index)),
+        Some(index) => {
+            // A fault that was just ended has two stories, and that of its repair is the news.
+            stories.iter().rposition(|it| it.actions.contains(&index))
+        }
         None => stories.iter().rposition(|it| it.start() <= at),
     }?;
     let story = stories[first..].iter().find(|it| it.ending.is_some())?;

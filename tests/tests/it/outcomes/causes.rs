@@ -59,7 +59,7 @@ fn no_cure_is_claimed_that_another_fault_would_spoil() {
         &json!({ "script": script }),
         "no-quorum",
         &json!([]),
-        "and the isolation of client 4.",
+        "and the cut-off of client 4.",
     );
     let three = json!({ "script": [crash(0, 0), crash(1, 0), crash(2, 0)] });
     assert_outcome(

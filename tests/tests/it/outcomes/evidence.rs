@@ -79,7 +79,7 @@ fn a_fault_is_not_blamed_for_the_draws_of_another() {
         let script = json!([{ "do": "slow", "from": 1, "to": 2, "extra_ms": 0.001 }, loss]);
         let world = run(&read(&json!({ "seed": seed, "script": script })));
         let says = outcome::of(&*world).unwrap().says();
-        assert!(!says.contains("Without the delay"), "{seed}: {says}");
+        assert!(!says.contains("Without the slowdown"), "{seed}: {says}");
     }
 }
 
@@ -118,7 +118,7 @@ fn longer_timeouts_must_help_against_the_same_fault() {
         "?protocol=raft",
         &[slow],
         "timeout-too-short",
-        "the delay",
+        "the slowdown",
         &[],
     );
 }

@@ -125,6 +125,19 @@ fn headline(world: &dyn World, visuals: &dyn Visuals) -> Headline {
     headline
 }
 
+/// For each node, the share of its timeout that is left.
+fn timeouts(world: &dyn World, present: &Present) -> Vec<Option<f32>> {
+    let visuals = world.visuals();
+    Vec::from_iter(present.actors.iter().map(|it| {
+        let timer = || (it.status.waits).and_then(|(set, due)| present.now.share_left(set, due));
+        // An exercise shows every node as running.
+        let own = visuals
+            .timeout(it.id)
+            .filter(|_| world.node_status(it.id).up);
+        own.or_else(timer)
+    }))
+}
+
 impl Board {
     /// Builds the board for `present`.
     pub(super) fn of(world: &dyn World, present: &Present, active: ActiveNodes) -> Self {
@@ -155,15 +168,7 @@ impl Board {
         };
         let mut board = Self {
             headline: headline(world, &*visuals),
-            timeouts: Vec::from_iter(present.actors.iter().map(|it| {
-                let timer =
-                    || (it.status.waits).and_then(|(set, due)| present.now.share_left(set, due));
-                // An exercise shows every node as running.
-                let own = visuals
-                    .timeout(it.id)
-                    .filter(|_| world.node_status(it.id).up);
-                own.or_else(timer)
-            })),
+            timeouts: timeouts(world, present),
             conflict: Conflict::of(world, present),
             illustration: illustrate.map(|it| Rc::new(it(world, active.selected[0]))),
             node_panel: Panel::of(world, present, active.viewpoint.or(active.selected[0])),

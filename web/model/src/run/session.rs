@@ -467,6 +467,17 @@ impl Session {
         self.start_move(PendingMove::Seek(SeekTarget::Time(at)));
     }
 
+    /// Switches to a validated scenario at an instant, as one undoable change. If it only adds later
+    /// actions, the past is not replayed.
+    pub(crate) fn continue_with(&mut self, scenario: &Scenario, at: Time) {
+        let current = self.scenario();
+        let added = scenario.script.strip_prefix(current.script.as_slice());
+        let added = added.filter(|_| scenario.until == current.until);
+        let fork = added.and_then(|it| self.branch.fork(it.to_vec()));
+        self.push_branch(fork.unwrap_or_else(|| Branch::open(scenario, self.budget)));
+        self.start_move(PendingMove::Seek(SeekTarget::Time(at)));
+    }
+
     fn push_branch(&mut self, new_branch: Branch) {
         self.version += 1;
         let now = self.now();

@@ -1,4 +1,5 @@
 //! The places of buttons on the stage: at the selected node, and on the links of a traitor.
+//! Also that of the hint that nodes can be broken.
 
 use super::card::{height_steps, open_place};
 use super::conflict::TELLS_HEIGHT;
@@ -87,6 +88,28 @@ pub fn on_links(
     (stage.h > size.1).then_some(places)
 }
 
+/// The lowest place for a hint of this size that covers nothing, if the stage has one.
+#[must_use]
+pub fn free_place((w, h): (f32, f32), layout: &Layout) -> Option<Rect> {
+    /// The steps upwards. They end below the headline.
+    const STEPS: u8 = 8;
+    let (right, bottom) = (layout.size.0 - w - 4.0, layout.size.1 - h - 2.0);
+    let rows = (0..STEPS).map(|step| bottom * (1.0 - f32::from(step) / 10.0));
+    let mut places = rows.flat_map(|y| [4.0, right, right / 2.0].map(|x| rect(x, y, w, h)));
+    // A dot has its label beside it.
+    let margin = if layout.cards.is_empty() { 14.0 } else { 2.0 };
+    places.find(|place| {
+        let nodes = layout.nodes.iter().map(|it| it.bounds().inflate(margin));
+        let others = layout
+            .cards
+            .iter()
+            .copied()
+            .chain(layout.panel)
+            .chain(layout.tally);
+        !nodes.chain(others).any(|it| it.intersects(*place))
+    })
+}
+
 fn union(a: Rect, b: Rect) -> Rect {
     let (x, y) = (a.x.min(b.x), a.y.min(b.y));
     rect(
@@ -111,6 +134,16 @@ mod tests {
     use quorumscope_core::engine::base::time::Time;
     use quorumscope_core::engine::scenario::Scenario;
     use quorumscope_core::systems;
+
+    #[test]
+    fn the_hint_avoids_a_card_in_the_corner() {
+        let scenario = Scenario::parse(r#"{ "protocol": "raft", "n": 3 }"#).unwrap();
+        let present = seek(&mut Session::open(&scenario), Time(1_000));
+        let layout = Layout::of((390.0, 380.0), &present);
+        let hint = free_place((120.0, 32.0), &layout).unwrap();
+        assert!(layout.cards.iter().all(|it| !it.intersects(hint)));
+        assert!(hint.bottom() < 370.0, "{hint:?}");
+    }
 
     #[test]
     fn the_button_is_on_the_stage_and_beside_its_node_in_every_system() {

@@ -196,6 +196,8 @@ impl State {
     fn choose_fault(&mut self, fault: Option<&'static str>, draft: Option<Draft>) {
         if self.ui.tools.fault != fault {
             self.ui.tools.picking = None;
+            // A finger draws the line only while the stage does not scroll.
+            self.ui.tools.partitioning = fault == Some("partition");
         }
         self.ui.tools.fault = fault;
         self.ui.tools.draft = draft;

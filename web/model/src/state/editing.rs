@@ -1,5 +1,6 @@
 //! Applies changes to the run: a new scenario, script actions, and the choice of a system.
 
+mod by_hand;
 mod experiments;
 pub(crate) mod form;
 pub(crate) mod injection;
@@ -70,10 +71,10 @@ fn apply_change(state: &mut State, change: Change) -> bool {
             state.ui.tools.partitioning = false;
             inject(state, &[entry]);
         }
-        Change::InjectAll(entries) => inject(state, &entries),
+        Change::ByHand(deed) => by_hand::apply(state, deed),
         Change::Experiment(experiment) => experiments::run_experiment(state, experiment),
         Change::DropFault(fault, position) => injection::drop_fault(state, fault, position),
-        Change::Partition(sides) => inject(state, &[cut::partition_action(&sides)]),
+        Change::Partition(sides) => by_hand::inject(state, &[cut::partition_action(&sides)]),
         Change::Dictate(entries) => inject_byzantine_choice(state, &entries),
         Change::ApplyFault(hits) => injection::apply_fault(state, &hits),
         Change::Audit(_) | Change::Study(_) => return false,
@@ -147,6 +148,13 @@ pub(crate) fn reveal_faults(state: &mut State) {
         state.ui.selection.viewpoint = None;
         workspace::conceal(state, Concealment::None);
         state.on_run_changed();
+    }
+}
+
+/// Keeps a frame's first scenario for its Reset button. Call it before a change.
+fn remember_original(state: &mut State) {
+    if state.ui.mode.has_sliders && state.ui.side.original.is_none() {
+        state.ui.side.original = Some(Rc::clone(&state.track.scenario));
     }
 }
 

@@ -27,6 +27,8 @@ pub(crate) enum Cue {
     Run,
     /// A button has added the script action with this index, at the present instant.
     Action(usize),
+    /// The visitor has added or ended that action by hand. A run that the visitor has paused stays so.
+    Hand(usize),
     /// A run that was written to be seen whole, such as a preset. Only a violation stops it.
     Story,
     /// A run from an instant on, and the instant that shows its point.
@@ -48,6 +50,7 @@ pub(crate) fn follow(state: &mut State, cue: Cue) {
         Cue::Setting => replays_settings(state).then_some(Time::ZERO),
         Cue::Run | Cue::Story => Some(Time::ZERO),
         Cue::Action(_) => Some(now),
+        Cue::Hand(_) => (!state.playback.is_held()).then_some(now),
         Cue::Passage(from, point) => Some(if is_still { point } else { from }),
     };
     if let Some(start) = start {
@@ -65,7 +68,7 @@ pub(crate) fn follow(state: &mut State, cue: Cue) {
     let (approach, action) = match cue {
         Cue::Unasked | Cue::Story | Cue::Passage(..) => (Approach::Unasked, None),
         Cue::Setting | Cue::Run => (Approach::Play, None),
-        Cue::Action(index) => (Approach::Play, Some(index)),
+        Cue::Action(index) | Cue::Hand(index) => (Approach::Play, Some(index)),
     };
     // A passage names its own point, so reduced motion has gone there already.
     let jumps = is_still && start.is_some() && !matches!(cue, Cue::Passage(..));
@@ -76,7 +79,7 @@ pub(crate) fn follow(state: &mut State, cue: Cue) {
         may_rest(state).then_some(Rest::ahead(approach, action, departure)),
     );
     state.narration.announcer.forget_result();
-    if cue != Cue::Unasked {
+    if cue != Cue::Unasked && (start.is_some() || cue == Cue::Setting) {
         state.narration.announcer.await_result();
     }
     let has_result = start.is_some() && state.playback.rest().is_some() && !state.has_comparison();

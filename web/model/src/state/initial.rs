@@ -69,6 +69,7 @@ impl State {
         };
         state.ui.mode.is_bare =
             !state.is_framed() && address::is_plain(&state.environment.address());
+        panels::restore_hint(&mut state);
         // A link describes its own view.
         if state.ui.mode.is_bare {
             panels::restore_side_panel(&mut state);
@@ -106,6 +107,7 @@ fn ui(options: &Options, scenario: &Scenario, reduced_motion: bool, theme: Theme
             theme,
             reduced_motion,
             shortcuts: !options.no_shortcuts,
+            has_broken: false,
             projector: options.projector,
         },
         viewport: Viewport::UNMEASURED,

@@ -78,9 +78,12 @@ impl State {
             || self.ui.side.panel == Panel::Faults;
         let has_button = matches!(self.ui.selection.current, Some(Target::Node(_)))
             || view.present.is_partitioned();
-        !mode.embed
-            && !mode.locked
-            && (has_handles || has_button || view.can_undo || self.ui.tools.menu.is_some())
+        let has_tools = has_handles || has_button || view.can_undo || self.ui.tools.menu.is_some();
+        if mode.embed {
+            has_button && self.ui.can_break()
+        } else {
+            has_tools && !mode.locked
+        }
     }
 
     /// Withdraws the dialog and the actions that wait for a feature that failed to load, so that

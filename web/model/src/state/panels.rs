@@ -109,3 +109,17 @@ pub(crate) fn show_bottom_panel(state: &mut State, panel: BottomPanel) {
         (state.ui.bottom.panel, state.ui.bottom.cursor) = (panel, None);
     }
 }
+
+/// The key in local storage that says that the visitor has broken a node.
+const HAS_BROKEN: &str = "quorumscope-has-broken";
+
+/// Ends the hint that nodes can be broken, for good.
+pub(super) fn note_first_fault(state: &mut State) {
+    if !std::mem::replace(&mut state.ui.preferences.has_broken, true) {
+        state.emit(Effect::Store(HAS_BROKEN.into(), "1"));
+    }
+}
+
+pub(super) fn restore_hint(state: &mut State) {
+    state.ui.preferences.has_broken = state.stored(HAS_BROKEN).is_some();
+}

@@ -64,7 +64,9 @@ fn begin_stroke(state: &mut State, picture: Picture, is_touch: bool, point: Poin
     // Touch scrolls the page, unless it takes a node off its pin or the partition tool is on.
     let scrolls =
         is_touch && !(state.ui.tools.partitioning || grabbed.is_some() && layout.has_pins());
-    let allowed = !(state.ui.mode.embed || state.ui.mode.locked || scrolls);
+    // A frame has no menu for a link, and no regions to move to.
+    let is_offered = !state.ui.mode.embed || state.ui.can_break() && grabbed.is_none();
+    let allowed = is_offered && !(state.ui.mode.locked || scrolls);
     let draws = allowed && picture == Picture::Stage;
     state.ui.tools.stroke = draws.then_some(Stroke {
         from: grabbed.unwrap_or(point),
@@ -290,12 +292,14 @@ fn try_toggle_witness(state: &mut State, hits: &[Target]) -> bool {
         .is_some()
 }
 
-/// Opens the inspector, unless it would replace a lesson, the audit, or the off-screen overview
-/// in the narrow layout.
+/// Opens the inspector, unless it would replace a lesson, the audit, the off-screen overview in the
+/// narrow layout, or the settings beside a node that offers its faults.
 fn inspect_selection(state: &mut State) {
     let panel = state.ui.side.panel;
+    let has_faults =
+        matches!(state.ui.selection.current, Some(Target::Node(_))) && state.ui.can_break();
     let keep_panel = matches!(panel, Panel::Lesson | Panel::Audit)
-        || panel == Panel::Overview && state.ui.viewport.narrow;
+        || panel == Panel::Overview && (state.ui.viewport.narrow || has_faults);
     if state.ui.selection.current.is_some() && !keep_panel && state.ui.offers(Panel::Inspect) {
         panels::show_panel(state, Panel::Inspect);
     }

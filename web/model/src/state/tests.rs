@@ -3,6 +3,7 @@
 mod aligned;
 mod arrivals;
 mod audit;
+mod by_hand;
 mod captions;
 mod conclusions;
 mod course;

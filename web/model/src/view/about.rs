@@ -9,6 +9,29 @@ use quorumscope_core::systems::comparison::short_title;
 use quorumscope_core::t;
 
 impl View {
+    /// Whether to say that nodes can be broken: once the first request has been answered, in a run
+    /// in which nothing has failed yet.
+    #[must_use]
+    pub fn hints_at_breaking(&self) -> bool {
+        let (ui, actors) = (&self.ui, &self.present.actors);
+        let has_shown_work = || match self.scenario.clients() {
+            0 => self.present.now.0 > 4 * self.scenario.latency.sampled_mean().0,
+            _ => actors.iter().any(|it| it.client && it.summary.done > 0),
+        };
+        let is_whole = || {
+            actors
+                .iter()
+                .all(|it| it.status.up && it.status.honest && it.status.side.is_none())
+        };
+        !ui.preferences.has_broken
+            && ui.can_break()
+            && ui.place.study.is_none()
+            && ui.selection.current.is_none()
+            && self.comparison.is_none()
+            && has_shown_work()
+            && is_whole()
+    }
+
     /// The title that the author gave the scenario.
     #[must_use]
     pub fn given_title(&self) -> Option<String> {

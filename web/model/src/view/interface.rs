@@ -56,6 +56,13 @@ pub struct Ui {
 }
 
 impl Ui {
+    /// Whether nodes can be broken on the stage. In a frame, that comes with the settings.
+    #[must_use]
+    pub fn can_break(&self) -> bool {
+        let mode = &self.mode;
+        !mode.locked && (!mode.embed || mode.has_sliders) && self.allows(Fact::GlobalState)
+    }
+
     /// The open step's screen, which replaces the rest of the page.
     #[must_use]
     pub fn screen(&self) -> Option<&Screen> {
@@ -253,6 +260,8 @@ pub struct Preferences {
     pub reduced_motion: bool,
     /// Whether single-key shortcuts are enabled.
     pub shortcuts: bool,
+    /// Whether the visitor has ever broken a node, and so needs no hint.
+    pub has_broken: bool,
     /// Whether projector mode is on.
     pub projector: bool,
 }

@@ -19,6 +19,7 @@ impl Feature for Entry {
     fn view(&self, slot: Slot, context: &PageContext) -> Option<Html> {
         Some(match slot {
             Slot::Timeline => preview::preview(context),
+            Slot::Overlay => status::first_hint(context),
             Slot::Status => html! { <>{ status::hint(context) }{ status::chip(context) }</> },
             _ => return None,
         })

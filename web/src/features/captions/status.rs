@@ -5,6 +5,8 @@ use quorumscope_core::t;
 use quorumscope_model::action::UiAction;
 use quorumscope_model::geometry::Stroke;
 use quorumscope_model::scene::cut;
+use quorumscope_model::scene::node_button::free_place;
+use quorumscope_model::text::hundredths;
 use quorumscope_model::ui::{Panel, Part, Target};
 use quorumscope_model::view::View;
 use yew::prelude::*;
@@ -21,6 +23,20 @@ pub(crate) fn hint(context: &PageContext) -> Html {
         )
     });
     html! { <p class="hint" hidden={text.is_none()}>{ text.unwrap_or_default() }{ cancel }</p> }
+}
+
+/// The hint that nodes can be broken, until the visitor has done that once.
+pub(crate) fn first_hint(context: &PageContext) -> Html {
+    /// Its size in CSS pixels, at the default text size.
+    const SIZE: (f32, f32) = (120.0, 32.0);
+    let (view, viewport) = (&context.view, &context.view.ui.viewport);
+    let zoom = viewport.scale / viewport.text_scale;
+    let place = || free_place((SIZE.0 / zoom, SIZE.1 / zoom), &view.layout());
+    let Some(place) = view.hints_at_breaking().then(place).flatten() else {
+        return Html::default();
+    };
+    let [x, y] = [place.x, place.y].map(|it| hundredths(it * viewport.scale));
+    html! { <p class="first-hint" style={format!("left:{x}px;top:{y}px")}>{ t!("Click or tap a node to break it.") }</p> }
 }
 
 /// Describes the effect of the stroke being drawn.

@@ -23,7 +23,7 @@ impl Feature for Entry {
             Slot::Overlay => {
                 html! { <>{ stage_controls::heal(context) }<menu::Menu ..context.clone() /></> }
             }
-            Slot::SelectedNode => stage_controls::crash_or_restart(context)?,
+            Slot::SelectedNode => stage_controls::node_faults(context)?,
             Slot::Timeline => html! { <script_actions::ScriptActions ..context.clone() /> },
             Slot::Toolbar => last_change::comparison_toggle(context),
             _ => return None,

@@ -1,29 +1,31 @@
-//! The controls on the stage: crash and restart at the selected node, and heal on a partition's line.
+//! The controls on the stage: the faults of the selected node, and heal on a partition's line.
 
-use crate::widgets::PageContext;
+use crate::widgets::{PageContext, inspect};
+use quorumscope_core::engine::fault::FaultInjection;
 use quorumscope_core::t;
-use quorumscope_model::action::Change;
+use quorumscope_model::action::{Change, UiAction};
+use quorumscope_model::edit::by_hand::{Deed, Offer, in_effect, offers};
 use quorumscope_model::geometry::{Point, Rect};
 use quorumscope_model::scene::layout::Layout;
 use quorumscope_model::scene::node_button;
 use quorumscope_model::scene::partition::Border;
 use quorumscope_model::text::hundredths;
-use quorumscope_model::ui::Target;
+use quorumscope_model::ui::{Panel, Target};
 use quorumscope_model::view::View;
 use quorumscope_model::visibility::Fact;
-use serde_json::json;
 use yew::prelude::*;
 
-/// The room for a node's button, in CSS pixels at the default text size.
-const BUTTON: (f32, f32) = (76.0, 32.0);
+/// The room for one of a node's buttons, and around all of them, in CSS pixels at the default text size.
+const BUTTON: (f32, f32) = (112.0, 36.0);
+const PADDING: f32 = 4.0;
 /// Half the width of the band along the line that takes clicks, in scene units.
 const REACH: f32 = 7.0;
 
 /// Whether the run can be changed, its faults are shown, and the pointer has no other job.
 fn is_editable(view: &View) -> bool {
-    let (mode, tools) = (&view.ui.mode, &view.ui.tools);
+    let tools = &view.ui.tools;
     let is_drawing = tools.partitioning || tools.stroke.is_some_and(|it| it.from != it.to);
-    !(mode.embed || mode.locked || is_drawing) && view.ui.allows(Fact::GlobalState)
+    view.ui.can_break() && !is_drawing
 }
 
 /// Centres an element on an area of the stage.
@@ -33,29 +35,55 @@ fn centred(area: Rect, view: &View) -> String {
     format!("left:{x}px;top:{y}px")
 }
 
-/// The button that crashes the selected node, or restarts it if it is down.
-pub(super) fn crash_or_restart(context: &PageContext) -> Option<Html> {
+/// The faults of the selected node beside it, or their repairs, and the way to its details.
+pub(super) fn node_faults(context: &PageContext) -> Option<Html> {
     let view = &context.view;
     let Target::Node(node) = view.ui.selection.current.filter(|_| is_editable(view))? else {
         return None;
     };
-    // A service cannot crash.
-    let actor = view.present.actors.get(node.index());
-    let actor = actor.filter(|_| node.0 < view.scenario.total_nodes())?;
-    let (fault, text, label) = match actor.status.up {
-        true => ("crash", t!("Crash"), t!("Crash the selected node")),
-        false => ("restart", t!("Restart"), t!("Restart the selected node")),
-    };
+    let mut all = view.world_for(Fact::GlobalState, |it| {
+        offers(node, &view.scenario, Some(it))
+    })?;
+    // A lesson has its own tools, and needs the stage for its picture.
+    let is_lesson = view.ui.place.study.is_some();
+    all.truncate(if is_lesson { 1 } else { all.len() });
+    if all.is_empty() || view.ui.tools.menu.is_some() {
+        return None;
+    }
+    let is_inspected = view.ui.side.panel == Panel::Inspect && !view.ui.viewport.narrow;
+    let has_details =
+        !(is_lesson || is_inspected || view.ui.mode.embed) && view.ui.offers(Panel::Inspect);
+    let count = all.len() + usize::from(has_details);
+    let (columns, rows) = (count.min(2), count.div_ceil(2));
     let zoom = view.ui.viewport.scale / view.ui.viewport.text_scale;
-    let size = (BUTTON.0 / zoom, BUTTON.1 / zoom);
-    let style = centred(
-        node_button::place(node, size, &view.present, &view.layout())?,
-        view,
+    let size = (
+        (columns as f32 * BUTTON.0 + PADDING) / zoom,
+        (rows as f32 * BUTTON.1 + PADDING) / zoom,
     );
-    let onclick = context.on(Change::Inject(json!({ "do": fault, "node": node.0 })));
-    Some(
-        html! { <button type="button" class="button on-stage" {style} aria-label={label} {onclick}>{ text }</button> },
-    )
+    let place = node_button::place(node, size, &view.present, &view.layout())?;
+    let style = format!("{};--columns:{columns}", centred(place, view));
+    let button = |offer: Offer| {
+        let act = context.act.clone();
+        let onclick = Callback::from(move |event: MouseEvent| {
+            act.emit(Change::ByHand(offer.deed.clone()).into());
+            // The buttons and the open card would cover the story. A keyboard keeps its place.
+            if event.detail() > 0 && !is_lesson {
+                act.emit(UiAction::Select(None).into());
+            }
+        });
+        let class = classes!("button", offer.is_repair.then_some("strong"));
+        html! { <button key={offer.fault} type="button" {class} title={offer.description} {onclick}>{ offer.title }</button> }
+    };
+    let label = t!(
+        "Faults of {node}",
+        node = view.present.membership.name(node)
+    );
+    Some(html! {
+        <div class="node-faults on-stage" role="group" aria-label={label} {style}>
+            <>{ for all.into_iter().map(button) }</>
+            if has_details { <button type="button" class="button bare" onclick={inspect(context)}>{ t!("Details") }</button> }
+        </div>
+    })
 }
 
 /// The line of a partition as a target for the pointer, and a button on it.
@@ -63,10 +91,12 @@ pub(super) fn heal(context: &PageContext) -> Option<Html> {
     let view = &context.view;
     let layout = (is_editable(view) && view.present.is_partitioned()).then(|| view.layout())?;
     let border = Border::of(&view.present, &layout)?;
-    let onclick: Callback<MouseEvent> = context.on(Change::Inject(json!({ "do": "heal" })));
+    let is_partition = |it: &FaultInjection| matches!(it.fault.name, "partition" | "isolate");
+    let partitions = view.world_for(Fact::GlobalState, |it| in_effect(it, is_partition))?;
+    let onclick: Callback<MouseEvent> = context.on(Change::ByHand(Deed::End(partitions)));
     let (label, title) = (
         t!("Heal partition"),
-        t!("Ends every partition, loss and delay."),
+        t!("All nodes reach each other again."),
     );
     let text = if border.has_long_label() {
         label

@@ -5,6 +5,7 @@ use quorumscope_core::engine::fault::classes::{ALL, Failure};
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::t;
 use quorumscope_model::action::{Action, Change};
+use quorumscope_model::edit::by_hand::Deed;
 use quorumscope_model::edit::setup::parse_actions;
 use yew::prelude::*;
 
@@ -23,7 +24,7 @@ fn class(context: &PageContext, failure: &'static Failure) -> Option<Html> {
     let actions = parse_actions(std::slice::from_ref(&entry), scenario).ok()?;
     let text = context.view.narrator().describe_action(actions.first()?);
     let label = t!("Inject: {says}", says = text);
-    let onclick = context.on(Action::Change(Change::Inject(entry)));
+    let onclick = context.on(Action::Change(Change::ByHand(Deed::Inject(vec![entry]))));
     Some(html! {
         <div key={failure.title}>
             <dt>{ t(failure.title) }<button type="button" class="button" aria-label={label} title={text} {onclick}>{ t!("Inject") }</button></dt>

@@ -9,6 +9,7 @@ use quorumscope_core::engine::model::spec::Spec;
 use quorumscope_core::engine::text::language::decimal;
 use quorumscope_core::{t, text};
 use quorumscope_model::action::{Action, Change, UiAction};
+use quorumscope_model::edit::by_hand::Deed;
 use quorumscope_model::edit::forms::{
     DURATION_FIELD, Draft, entry, initial_draft, labels, node_lists, parameters, targets_message,
 };
@@ -55,7 +56,9 @@ pub(super) fn FaultForm(props: &FormProps) -> Html {
             match read(&props.view, fault, &draft) {
                 Ok(entry) => {
                     parse_error.set(None);
-                    props.act.emit(Action::Change(Change::Inject(entry)));
+                    props
+                        .act
+                        .emit(Action::Change(Change::ByHand(Deed::Inject(vec![entry]))));
                 }
                 Err(field_error) => parse_error.set(Some((draft.clone(), field_error))),
             }
@@ -86,6 +89,11 @@ pub(super) fn FaultForm(props: &FormProps) -> Html {
         t!("Click a target to apply it now, with these values."),
         |_| t!("Pick the nodes here or on the stage."),
     );
+    let how = if view.ui.tools.partitioning && picking.is_none() {
+        t!("Draw a line between the nodes on the stage, or enter the groups here.")
+    } else {
+        how
+    };
     let field = |parameter: &'static Parameter| {
         let (error, is_active) = (
             error(parameter.name),

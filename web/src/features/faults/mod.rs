@@ -8,8 +8,8 @@ mod what_if;
 
 use crate::features::{Feature, Slot};
 use crate::widgets::PageContext;
-use quorumscope_core::engine::fault::{Fault, actions};
-use quorumscope_core::t;
+use quorumscope_core::engine::fault::{Family, Fault, actions};
+use quorumscope_core::{t, text};
 use quorumscope_model::action::{Action, UiAction};
 use quorumscope_model::ui::Panel;
 use quorumscope_model::visibility::Fact;
@@ -36,12 +36,20 @@ fn faults(context: &PageContext) -> Html {
     });
     // In a lesson or on a phone, the other buttons are hidden to save space.
     let alone = selected.filter(|_| view.ui.place.study.is_some() || view.ui.viewport.narrow);
-    let offered = offered.filter(|fault| alone.is_none_or(|it| it.name == fault.name));
+    let offered =
+        Vec::from_iter(offered.filter(|fault| alone.is_none_or(|it| it.name == fault.name)));
     let button = |fault: &'static Fault| {
         let open = view.ui.tools.fault == Some(fault.name);
         let action = Action::Ui(UiAction::ChooseFault((!open).then_some(fault.name)));
         html! {
             <button key={fault.name} type="button" class="button" data-fault={fault.name} aria-pressed={open.to_string()} title={t(fault.says)} onclick={context.on(action)}>{ t(fault.title) }</button>
+        }
+    };
+    let group = |(title, faults): (&'static str, Vec<&'static Fault>)| {
+        html! {
+            <div key={title} class="fault-group" role="group" aria-label={t(title)}>
+                <p aria-hidden="true" hidden={alone.is_some()}>{ t(title) }</p>{ for faults.into_iter().map(button) }
+            </div>
         }
     };
     let dragged = view
@@ -56,7 +64,7 @@ fn faults(context: &PageContext) -> Html {
     );
     html! {
         <>
-            <div key="menu" class="menu" role="group" aria-label={t!("Faults and actions")}>{ for offered.map(button) }
+            <div key="menu" class="menu" role="group" aria-label={t!("Faults and actions")}><>{ for grouped(&offered).into_iter().map(group) }</>
                 if alone.is_some() { <button type="button" class="button bare" onclick={context.on(UiAction::ChooseFault(None))}>{ t!("Other actions") }</button> }
             </div>
             <div key="form">{ form }</div>
@@ -67,6 +75,31 @@ fn faults(context: &PageContext) -> Html {
             <p key="none" class="lead" hidden={!view.scenario.script.is_empty() || !view.ui.allows(Fact::OtherNodes)}>{ t!("None yet.") }</p>
         </>
     }
+}
+
+/// The faults by failure model, after the common ones.
+fn grouped(all: &[&'static Fault]) -> Vec<(&'static str, Vec<&'static Fault>)> {
+    const COMMON: [&str; 6] = ["crash", "isolate", "slow", "omit", "corrupt", "partition"];
+    const MODELS: [(Family, &str); 6] = [
+        (Family::Node, text!("Crash failures")),
+        (Family::Omission, text!("Omission failures")),
+        (Family::Timing, text!("Timing failures")),
+        (Family::Partition, text!("Network partitions")),
+        (Family::Byzantine, text!("Byzantine failures")),
+        (Family::Control, text!("Operations")),
+    ];
+    let common = COMMON
+        .iter()
+        .filter_map(|name| all.iter().find(|it| it.name == *name));
+    let mut groups = vec![(text!("Common faults"), common.copied().collect())];
+    for (family, title) in MODELS {
+        let own = all
+            .iter()
+            .filter(|it| it.family == family && !COMMON.contains(&it.name));
+        groups.push((title, own.copied().collect::<Vec<_>>()));
+    }
+    groups.retain(|it| !it.1.is_empty());
+    groups
 }
 
 /// The label that follows the pointer while a fault is dragged.

@@ -22,7 +22,7 @@ impl Feature for Entry {
     }
 }
 
-const KEYS: [(&str, &str); 19] = [
+const KEYS: [(&str, &str); 20] = [
     (text!("Space or K"), text!("Play, pause")),
     ("→ ←", text!("Next, previous event")),
     (". ,", text!("Next, previous phase")),
@@ -43,6 +43,10 @@ const KEYS: [(&str, &str); 19] = [
         text!("Diagram: later, earlier; zoom in, out"),
     ),
     ("Z Y", text!("Undo, redo")),
+    (
+        "C",
+        text!("Crash or restart the node with the focus, or the selected one"),
+    ),
     ("M", text!("Actions for the selection")),
     (text!("/ or Ctrl+K"), text!("Search and glossary")),
     ("S", text!("Share")),
@@ -50,6 +54,24 @@ const KEYS: [(&str, &str); 19] = [
     (
         "Esc",
         text!("Clear the selection, stop drawing a partition"),
+    ),
+];
+
+/// What the mouse and a finger do on the stage.
+const GESTURES: [(&str, &str); 5] = [
+    (text!("Click or tap a node"), text!("Break it or repair it")),
+    (
+        text!("Right click or long press"),
+        text!("All faults of a node, a link or a message"),
+    ),
+    (
+        text!("Draw a line between nodes"),
+        text!("Partition the network; with a finger, first choose Faults, Network partition"),
+    ),
+    (text!("Click the line of a partition"), text!("Heal it")),
+    (
+        text!("Drag from one node to another"),
+        text!("Select their link"),
     ),
 ];
 
@@ -72,6 +94,8 @@ fn Help(context: &PageContext) -> Html {
         <dialog ref={dialog} class="help" aria-labelledby="help-title" oncancel={dismissed(context)} onclose={dismissed(context)}>
             <h2 id="help-title" tabindex="-1">{ t!("Help") }</h2>
             { (*pages).clone() }
+            <h3>{ t!("Mouse and touch") }</h3>
+            <dl class="gestures">{ for GESTURES.iter().filter(|_| open).map(|(gesture, text)| html! { <><dt>{ t(gesture) }</dt><dd>{ t(text) }</dd></> }) }</dl>
             <h3>{ t!("Keyboard") }</h3>
             <dl class="keys">{ for KEYS.iter().filter(|_| open).map(|(key, text)| html! { <><dt><kbd>{ t(key) }</kbd></dt><dd>{ t(text) }</dd></> }) }</dl>
             <div class="field check" style="margin-top: var(--s3)">

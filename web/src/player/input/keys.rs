@@ -3,7 +3,8 @@
 use crate::browser::app;
 use gloo_events::{EventListener, EventListenerOptions};
 use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_model::action::{Action, History, Navigation, Pacing, Pointer, UiAction};
+use quorumscope_model::action::{Action, Change, History, Navigation, Pacing, Pointer, UiAction};
+use quorumscope_model::edit::by_hand::Deed;
 use quorumscope_model::ui::{Dialog, LoopMark, StepDirection, StepUnit};
 use std::cell::Cell;
 use std::rc::Rc;
@@ -124,6 +125,9 @@ fn action(event: &KeyboardEvent, letters: bool, clicked: bool) -> Option<Action>
         "m" | "M" => Some(Action::Ui(UiAction::MenuHere(
             focused.as_ref().and_then(node_of),
         ))),
+        "c" | "C" if !event.repeat() => {
+            Some(Change::ByHand(Deed::Toggle(focused.as_ref().and_then(node_of))).into())
+        }
         "ArrowLeft" if event.shift_key() => Some(Action::Pointer(Pointer::Pan(-0.1))),
         "ArrowRight" if event.shift_key() => Some(Action::Pointer(Pointer::Pan(0.1))),
         // Ignore key repeat for toggles.

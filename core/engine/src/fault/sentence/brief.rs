@@ -45,7 +45,6 @@ pub fn brief(
         ("wear", false) => "Random crashes begin.",
         ("cut", true) => "The link failure ends.",
         ("isolate", false) => "{Node} is cut off.",
-        ("isolate", true) => "{Node} is no longer cut off.",
         ("partition", false) if !subjects.is_empty() => "A partition cuts off {who}.",
         ("partition", true) => "The partition heals.",
         ("weaken", false) => "{Node} runs at {per_mille} speed.",

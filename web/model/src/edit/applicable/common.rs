@@ -95,51 +95,31 @@ impl List<'_> {
         groups.join("|")
     }
 
+    /// The other ways to restart a node. Its common faults are those of [`by_hand`](crate::edit::by_hand).
     fn node(&mut self, node: NodeId, actors: &[Actor]) {
-        let id = node.to_string();
-        let me = ("node", id.as_str());
-        let state = actors.get(node.index()).map(|actor| &actor.status);
-        if state.is_some_and(|state| !state.up) {
-            let description = t!("It recovers with the state on its disk.");
-            self.add(t!("Restart"), description, "restart", &[me]);
-            let (title, description) = (
-                t!("Restart with stale state"),
-                t!("It recovers without its last writes."),
-            );
-            self.add(title, description, "restart", &[me, ("keeps", "stale")]);
-            let (title, description) = (
-                t!("Restart with an empty disk"),
-                t!("It recovers without any state."),
-            );
-            self.add(title, description, "restart", &[me, ("keeps", "nothing")]);
-        } else {
-            let description = t!("It stops until you restart it.");
-            self.add(t!("Crash"), description, "crash", &[me]);
-        }
-        let side = state.and_then(|state| state.side);
-        let beside = |actor: &Actor| actor.id != node && actor.status.side == side;
-        let isolated = side.is_some() && !actors.iter().any(beside);
-        if isolated {
-            self.heal();
-        } else if self.scenario.cast.total() > 1 {
-            let groups = self.groups(&|other| other == node.0);
-            let description = t!("It keeps running, but reaches no other node.");
-            let values = [("groups", groups.as_str())];
-            self.add(t!("Partition off"), description, "partition", &values);
-        }
-        if state.is_some_and(|state| !state.up) {
+        if actors.get(node.index()).is_none_or(|it| it.status.up) {
             return;
         }
-        if !isolated && state.is_some_and(|state| state.slow > 0 || state.silent) {
-            self.heal();
-        } else {
-            let delay = duration(self.delay);
-            let description = t!("Its messages take {delay} longer.", delay);
-            self.slow(&description, &[("from", &id)]);
+        let id = node.to_string();
+        for (keeps, title, description) in [
+            (
+                "stale",
+                t!("Restart with stale state"),
+                t!("It recovers without its last writes."),
+            ),
+            (
+                "nothing",
+                t!("Restart with an empty disk"),
+                t!("It recovers without any state."),
+            ),
+        ] {
+            self.add(
+                title,
+                description,
+                "restart",
+                &[("node", &id), ("keeps", keeps)],
+            );
         }
-        let description = t!("Half of the messages it sends are lost.");
-        let values = [me, ("per_mille", "50")];
-        self.add(t!("Lose messages"), description, "omit", &values);
     }
 
     fn link(&mut self, from: NodeId, to: NodeId) {
@@ -210,7 +190,6 @@ mod tests {
     use super::*;
     use crate::edit::forms::entry;
     use crate::edit::setup::parse_actions;
-    use crate::run::session::Session;
     use quorumscope_core::engine::base::time::Time;
     use quorumscope_core::engine::fault::FaultInjection;
     use quorumscope_core::engine::trace::MessageId;
@@ -229,8 +208,6 @@ mod tests {
             let last = NodeId(scenario.cast.total() - 1);
             for (target, count) in [
                 (None, 4),
-                (Some(Target::Node(NodeId(0))), 4),
-                (Some(Target::Node(last)), 4),
                 (Some(Target::Link(NodeId(0), last)), 4),
                 (Some(Target::Message(MessageId(3), last)), 3),
             ] {
@@ -239,39 +216,5 @@ mod tests {
                 assert!(all.iter().all(|one| parsed(one, &scenario).len() == 1));
             }
         }
-    }
-
-    /// The faults offered for replica 2 after the fault named `title` has been applied to it.
-    fn after(title: &str) -> Vec<CommonFault> {
-        let (scenario, target) = (Scenario::default(), Some(Target::Node(NodeId(2))));
-        let mut session = Session::open(&scenario);
-        for one in common(target, &scenario, &[]) {
-            if one.title == title {
-                session.inject(parsed(&one, &scenario));
-            }
-        }
-        session.seek(Time(100_000));
-        session.continue_move(&mut || true);
-        common(target, &scenario, &session.present(Span::ZERO).actors)
-    }
-
-    #[test]
-    fn the_faults_follow_the_state_of_the_node() {
-        let names = |title| -> Vec<_> { after(title).iter().map(|it| it.fault.name).collect() };
-        assert_eq!(names(""), ["crash", "partition", "slow", "omit"]);
-        let down = ["restart", "restart", "restart", "partition"];
-        assert_eq!(names("Crash"), down);
-        assert_eq!(names("Partition off"), ["crash", "heal", "slow", "omit"]);
-        assert_eq!(names("Slow down"), ["crash", "partition", "heal", "omit"]);
-        for one in after("Crash") {
-            assert_eq!(parsed(&one, &Scenario::default()).len(), 1);
-        }
-    }
-
-    #[test]
-    fn a_node_is_partitioned_off_from_clients_too() {
-        let order = parsed(&after("")[1], &Scenario::default());
-        let groups = [vec![NodeId(2)], [0, 1, 3, 4].map(NodeId).to_vec()];
-        assert_eq!(order[0].args.groups("groups"), groups);
     }
 }

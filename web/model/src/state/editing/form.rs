@@ -1,5 +1,6 @@
 //! Applies edits of form fields: typing in one field is one undo step, and keeps the current instant.
 
+use super::remember_original;
 use crate::action::{Action, Edit};
 use crate::edit::setup::{ScriptLoss, byzantine_nodes, script_losses};
 use crate::narration::narrator::Narrator;
@@ -57,13 +58,7 @@ pub(crate) fn edit(state: &mut State, edit: &Edit) {
     if is_main && follow::replays_settings(state) {
         seek_to = None;
     }
-    if state.ui.mode.has_sliders {
-        state
-            .ui
-            .side
-            .original
-            .get_or_insert_with(|| state.track.scenario.clone());
-    }
+    remember_original(state);
     remember_latency(state, &before.latency, &changed.latency);
     if amends {
         state.track.session.amend(&changed);

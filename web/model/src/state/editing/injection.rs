@@ -1,16 +1,17 @@
 //! Injects a fault at the node, link or message that the user picked, and reports what changed.
 
+use super::by_hand;
 use crate::action::{Action, UiAction};
 use crate::edit::applicable::{self, fits};
+use crate::edit::by_hand::{Deed, has_story};
 use crate::edit::forms::{self, Draft, node_lists};
 use crate::edit::setup::parse_actions;
 use crate::narration::narrator::Narrator;
 use crate::state::State;
-use crate::state::editing;
 use crate::text::ms;
 use crate::ui::{Picture, Target};
 use crate::visibility::Fact;
-use quorumscope_core::engine::fault::{Fault, FaultInjection, actions};
+use quorumscope_core::engine::fault::{Fault, FaultInjection, actions, brief};
 use quorumscope_core::engine::model::knob::Parameter;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::t;
@@ -92,7 +93,7 @@ fn inject_draft(state: &mut State, fault: &'static Fault, draft: Draft) {
     let entry = forms::entry(fault, &draft, scenario.spec, now).ok();
     let is_valid = |entry: &Value| parse_actions(std::slice::from_ref(entry), scenario).is_ok();
     match entry.filter(is_valid) {
-        Some(entry) => editing::inject(state, &[entry]),
+        Some(entry) => by_hand::apply(state, Deed::Inject(vec![entry])),
         None => open_form(state, fault, draft),
     }
 }
@@ -113,6 +114,15 @@ pub(crate) fn confirm_injection(state: &mut State, before: &Scenario, entries: &
     if entries.iter().any(is_armed) {
         (state.ui.tools.fault, state.ui.tools.draft) = (None, None);
     }
+}
+
+/// The sentence for the end of a script action.
+pub(super) fn describe_end(state: &State, index: usize) -> String {
+    let scenario = &state.track.scenario;
+    let action = scenario.script.get(index);
+    action
+        .map(|it| brief(it, scenario, true, None))
+        .unwrap_or_default()
 }
 
 /// Announces what was undone or redone, and the current time.
@@ -155,7 +165,12 @@ fn describe_added_actions(state: &State, one: &Scenario, other: &Scenario) -> Op
         repeats: &[],
     };
     let extra = |action: &&FaultInjection| !other.script.contains(action);
-    let extra = one.script.iter().filter(extra).take(MAX_NAMED);
+    let mut extra = Vec::from_iter(one.script.iter().filter(extra));
+    // The requests that came with a fault are not the news.
+    if extra.iter().any(|it| has_story(it)) {
+        extra.retain(|it| has_story(it));
+    }
+    let extra = extra.into_iter().take(MAX_NAMED);
     let text: Vec<String> = extra
         .map(|action| narrator.describe_action(action))
         .collect();

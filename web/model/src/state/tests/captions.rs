@@ -6,6 +6,7 @@ mod file;
 use super::experiments::paused;
 use super::*;
 use crate::action::{Navigation, UiAction};
+use crate::edit::by_hand::Deed;
 use crate::edit::experiments::fitting;
 use crate::edit::setup::with_traitors;
 use crate::narration::narrator::Tone;
@@ -243,9 +244,8 @@ fn failures(system: &str) -> Vec<(&'static str, Vec<Shown>)> {
         let mut page = paused(&calm);
         page.finish(Navigation::PauseAt(Time(at.0.saturating_sub(1))));
         let mut play = |title, action| {
-            let index = page.faults();
-            page.act(Change::Inject(action));
-            crate::state::follow::follow(&mut page.state, crate::state::follow::Cue::Action(index));
+            page.state.playback.apply(Command::Play);
+            page.act(Change::ByHand(Deed::Inject(vec![action])));
             stories.push((title, page.story()));
         };
         play(title, fault);

@@ -175,7 +175,7 @@ fn the_overview_returns_when_the_selection_that_replaced_it_is_cleared() {
     let mut page = Page::open("?autoplay=0");
     for _ in 0..2 {
         page.act(press(1));
-        assert_eq!(page.state.ui.shown_panel(), Some(Panel::Inspect));
+        page.act(UiAction::OpenPanel(Panel::Inspect));
         assert_eq!(page.state.ui.selection.history, []);
         page.act(press(2));
         page.act(UiAction::Select(None));

@@ -9,6 +9,7 @@ use quorumscope_core::analysis::cue::Sign;
 use quorumscope_core::analysis::experiment::Plan;
 use quorumscope_core::analysis::outcome::slices::finish;
 use quorumscope_core::analysis::outcome::story::{self, Ending, Part, Story};
+use quorumscope_core::engine::check::property::PropertyStatus;
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::systems;
 
@@ -137,7 +138,10 @@ fn an_experiment_with_a_fault_starts_from_a_run_without_faults_or_violations() {
             let (start, case) = (experiment.start(&opening), (system.name, experiment.title));
             assert!(!story::is_possible(&start), "{case:?}");
             assert!(
-                finished(&start).properties().iter().all(|it| it.holds()),
+                finished(&start)
+                    .properties()
+                    .iter()
+                    .all(PropertyStatus::holds),
                 "{case:?}"
             );
             count += 1;

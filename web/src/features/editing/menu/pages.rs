@@ -10,6 +10,7 @@ use quorumscope_core::engine::network::latency::Regions;
 use quorumscope_core::t;
 use quorumscope_model::action::{Action, Change, Edit, UiAction};
 use quorumscope_model::edit::applicable::{ApplicableFault, applicable, common};
+use quorumscope_model::edit::by_hand::{Deed, Offer, offers};
 use quorumscope_model::edit::forms::{Draft, entry, labels};
 use quorumscope_model::edit::setup::Field;
 use quorumscope_model::edit::setup::regions::{moved, neighbours, to_each};
@@ -78,14 +79,17 @@ impl Pages<'_> {
         } else {
             &[]
         };
-        let mut frequent = Vec::new();
+        let own = self.offers();
+        let on = |it: &Offer| self.context.on(Change::ByHand(it.deed.clone()));
+        let mut frequent =
+            Vec::from_iter(own.iter().map(|it| item(it.title, &it.description, on(it))));
         for one in common(view.fault_target(), &view.scenario, actors) {
             let onclick = self.apply(one.fault, &one.draft);
             frequent.push(item(&one.title, &one.description, onclick));
         }
         let byzantine = Field::first(view.scenario.spec).contains(&Field::Byzantine);
         let typical = |offer: &&ApplicableFault| match offer.fault.name {
-            "corrupt" => byzantine,
+            "corrupt" => byzantine && own.iter().all(|it| it.fault != "corrupt"),
             "request" | "event" | "surge" => true,
             _ => view.scenario.spec.owns(offer.fault),
         };
@@ -98,6 +102,21 @@ impl Pages<'_> {
             others.push(item(t!("Inspect"), "", inspect(self.context)));
         }
         html! { <>{ group(t!("Common faults"), "", frequent) }{ self.region() }{ group("", "", others) }</> }
+    }
+
+    /// The common faults of the selected node.
+    fn offers(&self) -> Vec<Offer> {
+        let view = &self.context.view;
+        let Some(Target::Node(node) | Target::Cell(node, _)) = view.fault_target() else {
+            return Vec::new();
+        };
+        let known = view.world_for(Fact::GlobalState, |it| {
+            offers(node, &view.scenario, Some(it))
+        });
+        let mut all = known.unwrap_or_else(|| offers(node, &view.scenario, None));
+        // A lesson's run keeps its start.
+        all.retain(|it| it.fault != "corrupt" || view.ui.place.study.is_none());
+        all
     }
 
     /// The selected node, and the regions of the run.
@@ -125,7 +144,9 @@ impl Pages<'_> {
             (t!("Restart all its servers"), "restart", down),
         ] {
             if !nodes.is_empty() && view.ui.allows(Fact::GlobalState) {
-                let onclick = self.context.on(Change::InjectAll(to_each(action, &nodes)));
+                let onclick = self
+                    .context
+                    .on(Change::ByHand(Deed::Inject(to_each(action, &nodes))));
                 items.push(item(title, "", onclick));
             }
         }
@@ -236,7 +257,7 @@ impl Pages<'_> {
     fn apply(&self, fault: &'static Fault, draft: &Draft) -> Callback<MouseEvent> {
         let view = &self.context.view;
         match entry(fault, draft, view.scenario.spec, view.present.now) {
-            Ok(entry) => self.context.on(Change::Inject(entry)),
+            Ok(entry) => self.context.on(Change::ByHand(Deed::Inject(vec![entry]))),
             Err(_) => self
                 .context
                 .on(UiAction::FillFault(fault.name, draft.clone())),

@@ -8,7 +8,7 @@ use crate::t;
 
 pub(crate) const CORRUPT: Fault = Fault {
     name: "corrupt",
-    title: "Make Byzantine",
+    title: "Make traitor",
     noun: "the Byzantine fault",
     says: "From now on the node deviates from the protocol. Byzantine nodes may collude, but cannot \
         forge a correct node's signature.",

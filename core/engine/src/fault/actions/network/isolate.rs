@@ -7,11 +7,11 @@ use crate::model::knob::{NodeFilter, Parameter, ParameterType};
 
 pub(crate) const ISOLATE: Fault = Fault {
     name: "isolate",
-    title: "Isolate",
-    noun: "the isolation",
+    title: "Cut off",
+    noun: "the cut-off",
     says: "A partition cuts one node off from all other nodes, clients included. It keeps running.",
     tells: |_| "{Node} is cut off from all other nodes[{?hold}; messages are held back].",
-    ends: |_| "The isolation of {node} ends.",
+    ends: |_| "{Node} is no longer cut off.",
     family: Family::Partition,
     knobs: &[
         Parameter::required(

@@ -19,7 +19,7 @@ const CORRUPTION: &str = "corruption";
 
 pub(crate) const OMIT: Fault = Fault {
     name: "omit",
-    title: "Omission",
+    title: "Lose messages",
     noun: "the message loss",
     says: "A node's outgoing or incoming messages are lost, at random or through queue overflow.",
     tells: start_template,

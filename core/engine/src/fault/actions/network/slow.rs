@@ -9,8 +9,8 @@ use crate::t;
 
 pub(crate) const SLOW: Fault = Fault {
     name: "slow",
-    title: "Delay messages",
-    noun: "the delay",
+    title: "Slow down",
+    noun: "the slowdown",
     says: "Adds latency to a node's outgoing messages, to one link, or to the whole network.",
     tells: |args| match args.name("tail") {
         Some("exponential") => {
@@ -26,7 +26,7 @@ pub(crate) const SLOW: Fault = Fault {
              take {extra_ms} longer[, and up to {spread_ms} on top]."
         }
     },
-    ends: |_| "The delay of {kinds|all} messages[ from {from}][ to {to}][{?both} and back] ends.",
+    ends: |_| "The slowdown of {kinds|all} messages[ from {from}][ to {to}][{?both} and back] ends.",
     family: Family::Timing,
     knobs: &[
         FROM,

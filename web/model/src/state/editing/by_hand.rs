@@ -1,0 +1,167 @@
+//! Applies a fault or a repair that the visitor has made, and follows its story.
+
+use super::{injection, open_chosen, remember_original, show_problem};
+use crate::action::Navigation;
+use crate::edit::by_hand::{self, Deed, further_requests, has_story, in_time, time_limit};
+use crate::edit::setup::{check, parse_actions};
+use crate::playback::Command;
+use crate::state::follow::{Cue, follow};
+use crate::state::{State, editing, panels, speed};
+use crate::text::ms;
+use crate::ui::{Notice, Target};
+use crate::visibility::Fact;
+use quorumscope_core::engine::base::time::{Span, Time};
+use quorumscope_core::engine::fault::FaultInjection;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::t;
+use serde_json::{Value, json};
+use std::rc::Rc;
+
+pub(crate) fn apply(state: &mut State, deed: Deed) {
+    state.ui.tools.partitioning = false;
+    match deed {
+        Deed::Inject(entries) => inject(state, &entries),
+        // A lesson's goal counts the actions that were added.
+        Deed::End(_) if state.ui.place.study.is_some() => {
+            editing::inject(state, &[json!({ "do": "heal" })]);
+        }
+        Deed::End(indices) => end(state, &indices),
+        Deed::Traitor(node, is_traitor) => make_traitor(state, node, is_traitor),
+        Deed::Toggle(node) => toggle(state, node),
+    }
+}
+
+/// Whether the page may add work to the run. A lesson's run is its author's, an exercise would give
+/// away its faults, and runs side by side are compared by their totals.
+fn is_free(state: &State) -> bool {
+    state.ui.place.study.is_none() && state.ui.allows(Fact::Faults) && !state.has_comparison()
+}
+
+/// The instant of an action that is added now: the events of the present one have happened.
+fn next_instant(state: &State) -> Time {
+    let now = state.track.session.now();
+    now + Span((now > Time::ZERO).into())
+}
+
+pub(crate) fn inject(state: &mut State, entries: &[Value]) {
+    let before = Rc::clone(&state.track.scenario);
+    let actions = parse_actions(entries, &before).ok();
+    let Some(actions) = actions.filter(|it| is_free(state) && it.iter().all(has_story)) else {
+        return editing::inject(state, entries);
+    };
+    let (now, session) = (next_instant(state), &state.track.session);
+    let is_repair = actions
+        .iter()
+        .all(|it| matches!(it.fault.name, "restart" | "heal"));
+    // Only the time limit ends a system that keeps running.
+    let is_endless = session.reader().event_log(|log| {
+        let last = log.events.last().map_or(Time::ZERO, |it| it.at);
+        !session.horizon().1 || last.0 >= before.until.0 / 4 * 3
+    });
+    let nodes = Vec::from_iter(actions.iter().flat_map(FaultInjection::subjects));
+    let earlier = session.reader().with_world(|it| in_time(it, &nodes, now));
+    let earlier = earlier.filter(|_| !is_repair && !is_endless);
+    let at = earlier.unwrap_or(now);
+    let mut scenario = with_work(state, at);
+    let index = scenario.script.len();
+    scenario
+        .script
+        .extend(actions.into_iter().map(|it| FaultInjection {
+            // A duration was counted from the present.
+            until: it.until.map(|end| at + end.since(now).max(Span(1))),
+            at,
+            ..it
+        }));
+    if !continue_with(state, &scenario, at) {
+        return;
+    }
+    if earlier.is_some() {
+        state.notice = Some(Notice::info(t!(
+            "This system runs once, and the fault came too late to matter. The run is replayed with it at {time}.",
+            time = ms(at)
+        )));
+    }
+    injection::confirm_injection(state, &before, entries);
+    follow(state, Cue::Hand(index));
+}
+
+fn end(state: &mut State, indices: &[usize]) {
+    let at = state.track.session.now() + Span(1);
+    let mut scenario = if is_free(state) {
+        with_work(state, at)
+    } else {
+        (*state.track.scenario).clone()
+    };
+    for index in indices {
+        if let Some(action) = scenario.script.get_mut(*index) {
+            action.until = Some(at);
+        }
+    }
+    if let Some(index) = indices.first()
+        && continue_with(state, &scenario, at)
+    {
+        state.edits.injected_at = Some(at);
+        let ended = injection::describe_end(state, *index);
+        state.narration.announcer.queue_user_action(ended);
+        follow(state, Cue::Hand(*index));
+    }
+}
+
+/// The open scenario, with the requests and the time that a change at an instant needs.
+fn with_work(state: &State, at: Time) -> Scenario {
+    let mut scenario = (*state.track.scenario).clone();
+    let reader = state.track.session.reader();
+    (scenario.script).extend(reader.with_world(|it| further_requests(it, at)));
+    scenario.until = time_limit(&scenario, at);
+    scenario
+}
+
+/// Goes on at an instant of a scenario that is the same until then; false if that cannot be run.
+fn continue_with(state: &mut State, scenario: &Scenario, at: Time) -> bool {
+    if let Err(problem) = check(scenario) {
+        show_problem(state, &problem);
+        return false;
+    }
+    panels::note_first_fault(state);
+    remember_original(state);
+    state.track.session.continue_with(scenario, at);
+    (state.edits.action_error, state.notice) = (None, None);
+    state.playback.apply(Command::Moved { is_step: false });
+    state.continue_seek();
+    state.on_run_changed();
+    true
+}
+
+/// A traitor of the main setting lies from the start, and may need another client.
+fn make_traitor(state: &mut State, node: NodeId, is_traitor: bool) {
+    let (before, baseline) = (Rc::clone(&state.track.scenario), state.track.baseline);
+    let has_begun = state.track.session.now() > Time::ZERO;
+    panels::note_first_fault(state);
+    remember_original(state);
+    let original = state.ui.side.original.take();
+    open_chosen(
+        state,
+        &by_hand::with_traitor(&before.unannotated(), node, is_traitor),
+    );
+    state.ui.side.original = original;
+    speed::set_baseline(state, baseline);
+    if has_begun && is_traitor && state.notice.is_none() {
+        let text = t!("A traitor lies from the start, so the run is replayed.");
+        state.notice = Some(Notice::info(text.into()));
+    }
+    state.navigate(&Navigation::Seek(Time::ZERO));
+    follow(state, Cue::Run);
+}
+
+fn toggle(state: &mut State, node: Option<NodeId>) {
+    let node = match (node, state.ui.selection.current) {
+        (Some(node), _) | (None, Some(Target::Node(node))) if state.ui.can_break() => node,
+        _ => return,
+    };
+    let (reader, scenario) = (state.track.session.reader(), &state.track.scenario);
+    let offers = reader.with_world(|world| by_hand::offers(node, scenario, Some(world)));
+    if let Some(offer) = offers.into_iter().next() {
+        apply(state, offer.deed);
+    }
+}
