@@ -60,9 +60,13 @@ pub(crate) const MEASURED: &[Visit] = &[
     Visit::new("the tour can be played", &[TOUR_TEXT, START, TOUR]).limit(871_000),
     Visit::new(
         "a frame with a preset, in all",
-        &[START, PLAYER, &[PRESETS, "host", "en.titles.json"]],
+        &[
+            START,
+            PLAYER,
+            &[PRESETS, "host", "stories", "en.titles.json"],
+        ],
     )
-    .limit(908_000),
+    .limit(952_000),
     Visit::new("the first screen", &[START, PLAYER, FIRST_SCREEN]).limit(979_000),
     Visit::new("a QR code", &[&["share"]])
         .after(&[START, PLAYER, FIRST_SCREEN])
