@@ -32,11 +32,14 @@ pub(crate) fn first_hint(context: &PageContext) -> Html {
     let (view, viewport) = (&context.view, &context.view.ui.viewport);
     let zoom = viewport.scale / viewport.text_scale;
     let place = || free_place((SIZE.0 / zoom, SIZE.1 / zoom), &view.layout());
-    let Some(place) = view.hints_at_breaking().then(place).flatten() else {
-        return Html::default();
-    };
-    let [x, y] = [place.x, place.y].map(|it| hundredths(it * viewport.scale));
-    html! { <p class="first-hint" style={format!("left:{x}px;top:{y}px")}>{ t!("Click or tap a node to break it.") }</p> }
+    let style = view.hints_at_breaking().then(place).flatten().map(|place| {
+        let [x, y] = [place.x, place.y].map(|it| hundredths(it * viewport.scale));
+        format!("left:{x}px;top:{y}px")
+    });
+    let text = style
+        .as_ref()
+        .map(|_| t!("Click or tap a node to break it."));
+    html! { <p class="first-hint" hidden={text.is_none()} {style}>{ text }</p> }
 }
 
 /// Describes the effect of the stroke being drawn.

@@ -21,7 +21,9 @@ impl Feature for Entry {
     fn view(&self, slot: Slot, context: &PageContext) -> Option<Html> {
         Some(match slot {
             Slot::Overlay => {
-                html! { <>{ stage_controls::heal(context) }<menu::Menu ..context.clone() /></> }
+                // Yew inserts before an empty component at its former next sibling, which the same
+                // render may have removed. An element around the menu is a position that lasts.
+                html! { <>{ stage_controls::heal(context) }<div><menu::Menu ..context.clone() /></div></> }
             }
             Slot::SelectedNode => stage_controls::node_faults(context)?,
             Slot::Timeline => html! { <script_actions::ScriptActions ..context.clone() /> },

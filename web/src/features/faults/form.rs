@@ -85,15 +85,7 @@ pub(super) fn FaultForm(props: &FormProps) -> Html {
         .into_iter()
         .chain(lasts);
     let picking = node_lists::active(fault, view.ui.tools.picking, &view.scenario);
-    let how = picking.map_or(
-        t!("Click a target to apply it now, with these values."),
-        |_| t!("Pick the nodes here or on the stage."),
-    );
-    let how = if view.ui.tools.partitioning && picking.is_none() {
-        t!("Draw a line between the nodes on the stage, or enter the groups here.")
-    } else {
-        how
-    };
+    let how = instruction(picking.is_some(), view.ui.tools.partitioning);
     let field = |parameter: &'static Parameter| {
         let (error, is_active) = (
             error(parameter.name),
@@ -110,6 +102,17 @@ pub(super) fn FaultForm(props: &FormProps) -> Html {
             <p key="whole" class="error" role="alert" hidden={!field_error.as_ref().is_some_and(|(at, _)| at.is_empty())}>{ error("") }</p>
             <button key="do" type="submit" class="button strong">{ t!("Apply now, at {at} ms", at = decimal(view.present.now.ms(), 1)) }</button>
         </form>
+    }
+}
+
+/// How the stage helps to fill in the form.
+fn instruction(is_picking: bool, is_drawing: bool) -> &'static str {
+    if is_picking {
+        t!("Pick the nodes here or on the stage.")
+    } else if is_drawing {
+        t!("Draw a line between the nodes on the stage, or enter the groups here.")
+    } else {
+        t!("Click a target to apply it now, with these values.")
     }
 }
 
