@@ -137,7 +137,7 @@ mod tests {
 
     #[test]
     fn the_hint_avoids_a_card_in_the_corner() {
-        let scenario = Scenario::parse(r#"{ "protocol": "raft", "n": 3 }"#).unwrap();
+        let scenario = Scenario::parse(r#"{ "protocol": "raft", "nodes": 3 }"#).unwrap();
         let present = seek(&mut Session::open(&scenario), Time(1_000));
         let layout = Layout::of((390.0, 380.0), &present);
         let hint = free_place((120.0, 32.0), &layout).unwrap();

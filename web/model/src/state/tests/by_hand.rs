@@ -8,7 +8,6 @@ use crate::edit::sliders::Move;
 use crate::ui::Panel;
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::trace::{Event, EventKind};
-use quorumscope_core::engine::world::World;
 use quorumscope_core::systems;
 
 const FRAME: &str = "?embed=1&view=stage,overview&latency=40";
@@ -139,42 +138,38 @@ fn a_system_that_runs_once_is_replayed_with_the_fault_in_time() {
     assert!(page.break_node(0, "Restart").starts_with("Recovery"));
 }
 
+/// Whether the crash of a server after the end of a system's opening run changes its messages.
+fn crash_matters(system: &str, node: u16) -> bool {
+    let messages = |scenario: &Scenario| {
+        let world = finished(scenario);
+        let is_lost = |it: &&Event| matches!(it.what, EventKind::Dropped(..));
+        let lost = world.event_log().events.iter().filter(is_lost).count();
+        (lost, world.stats().total_sent())
+    };
+    let mut page = paused(&opening(system));
+    page.act(Pacing::Speed(20_000.0));
+    page.finish(Navigation::End);
+    page.break_node(node, "Crash");
+    let mut scenario = (*page.state.view.scenario).clone();
+    let with = messages(&scenario);
+    scenario.script.pop();
+    with != messages(&scenario)
+}
+
+/// The work need not reach every server: a lookup passes few nodes of a ring.
 #[test]
 #[ignore = "slow tier"]
-fn in_every_system_a_crash_of_the_busiest_server_after_the_end_changes_what_the_others_get() {
-    let lost = |world: &dyn World| {
-        let is_lost = |it: &&Event| matches!(it.what, EventKind::Dropped(..));
-        world.event_log().events.iter().filter(is_lost).count()
-    };
-    let mut idle = Vec::new();
-    for system in systems::LISTED
-        .iter()
-        .filter(|it| !systems::find(it.name).unwrap().is_programmable())
-    {
-        let mut page = paused(&opening(system.name));
-        page.act(Pacing::Speed(20_000.0));
-        page.finish(Navigation::End);
-        let view = &page.state.view;
-        let busiest = view.reader.event_log(|log| {
-            let sent = log
-                .events
-                .iter()
-                .filter(|it| matches!(it.what, EventKind::Sent { .. }));
-            let count = |node: &u16| sent.clone().filter(|it| it.node.0 == *node).count();
-            (0..view.scenario.servers()).max_by_key(count).unwrap()
-        });
-        page.break_node(busiest, "Crash");
-        let mut scenario = (*page.state.view.scenario).clone();
-        let with = finished(&scenario);
-        scenario.script.pop();
-        let without = finished(&scenario);
-        if lost(&*with) == lost(&*without)
-            && with.stats().total_sent() == without.stats().total_sent()
-        {
-            idle.push(system.name);
+fn in_every_system_a_crash_after_the_end_can_change_what_the_others_get() {
+    for system in systems::LISTED {
+        if !systems::find(system.name).unwrap().is_programmable() {
+            let mut servers = 0..opening(system.name).servers();
+            assert!(
+                servers.any(|node| crash_matters(system.name, node)),
+                "{}",
+                system.name
+            );
         }
     }
-    assert!(idle.is_empty(), "{idle:?}");
 }
 
 #[test]

@@ -5,7 +5,7 @@ use crate::action::{Action, Change, Edit, External};
 use crate::address::{self, options::options};
 use crate::edit::setup::{check, latency, reconciled};
 use crate::edit::sliders::Move;
-use crate::state::features::{links, outcome};
+use crate::state::features::{links, outcome, stories};
 use crate::state::startup::Startup;
 use crate::state::{Environment, State, editing, update};
 use crate::ui::Theme;
@@ -58,6 +58,7 @@ impl Frame {
         state.install(0, &links::Links);
         state.install(1, &editing::Editing);
         state.install(2, &outcome::Explaining);
+        state.install(3, &stories::Telling);
         drop(update(&mut state, External::FeaturesChanged.into()));
         Self {
             baseline: Baseline::new(&state.view),
