@@ -11,6 +11,7 @@ mod check;
 mod compare;
 mod describe;
 mod export;
+mod failures;
 mod fuzz;
 mod input;
 mod interrupt;
@@ -89,6 +90,8 @@ pub(crate) enum Command {
     Schema(schema::Args),
     /// Compare the consensus systems by cluster size: the cost of a decision, and of a failed leader
     Compare(compare::Args),
+    /// Make one node fail in every way, and print a table of what became of each run
+    Failures(failures::Args),
     /// Export a run, or a time range of it, to standard output
     Export(export::Args),
     /// Print a link that contains a scenario and the first digits of its trace hash
@@ -118,6 +121,7 @@ impl Command {
             Self::Check(args) => args.perform(),
             Self::Schema(args) => args.perform(),
             Self::Compare(args) => args.perform(allocated),
+            Self::Failures(args) => args.perform(),
             Self::Describe(args) => args.perform(),
             Self::Export(args) => args.perform(allocated),
             Self::Link(args) => args.perform(allocated),

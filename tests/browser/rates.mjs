@@ -1,4 +1,4 @@
-// Times sweeps, searches and the map of the bound. It needs a page from `cargo xtask build`, and an idle machine.
+// Times sweeps, searches, the map of the bound and the table of failure models. It needs a page from `cargo xtask build`, and an idle machine.
 
 import { closeAll, newPage } from './chromium.mjs';
 
@@ -46,7 +46,30 @@ async function map(system) {
   return seconds.toFixed(1);
 }
 
+/**
+ * The seconds from choosing the table of failure models until it is complete, and the longest frame.
+ * @param {string} query
+ */
+async function failures(query) {
+  const page = await newPage({ path: `?${query}&autoplay=0`, calm: true });
+  await page.locator('#bottom-panel').waitFor();
+  await page.evaluate(`globalThis.longest = 0;
+    requestAnimationFrame(function frame(now) {
+      longest = Math.max(longest, now - (globalThis.last ?? now));
+      globalThis.last = now;
+      requestAnimationFrame(frame);
+    })`);
+  const began = performance.now();
+  await page.locator('#bottom-panel').selectOption({ label: 'Failure models' });
+  await page.locator('.failure-table[aria-busy=false] table').waitFor();
+  const seconds = (performance.now() - began) / 1000;
+  const longest = Number(await page.evaluate('longest'));
+  await page.context().close();
+  return `${seconds.toFixed(1)} s, longest frame ${Math.round(longest)} ms`;
+}
+
 await sweep('pbft');
+for (const query of ['n=4', 'n=16', 'protocol=raft&n=4', 'protocol=raft&n=16']) console.log(`${query}: table of failure models ${await failures(query)}`);
 for (const system of ['pbft', 'generals']) console.log(`${system}: map of the bound ${await map(system)} s`);
 for (const system of ['pbft', 'raft']) {
   console.log(`${system}: sweep ${await sweep(system)} s; runs per second ${await search(system, true)} with workers, ${await search(system, false)} without`);

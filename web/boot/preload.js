@@ -10,7 +10,7 @@ export const PROGRAM = { script: 'quorumscope-web.js', wasm: 'quorumscope-web_bg
 
 /** The split point of each value of `view`, for the bottom panel and for the side panel. */
 const PANELS = [
-  new Map([['spacetime', 'diagram'], ['table', 'logs'], ['charts', 'charts'], ['path', 'critical_path']]),
+  new Map([['spacetime', 'diagram'], ['table', 'logs'], ['charts', 'charts'], ['path', 'critical_path'], ['failures', 'failure_table']]),
   new Map([['settings', 'settings'], ['faults', 'faults'], ['log', 'events'], ['inspect', 'inspector'], ['scenarios', 'gallery']]),
 ];
 

@@ -20,6 +20,7 @@ mod editing;
 mod editor;
 mod events;
 mod export;
+mod failure_table;
 mod faults;
 mod formulas;
 mod gallery;
@@ -88,6 +89,7 @@ loader::table! {
     charts:         GLOSSARY, [If(|it| matches!(it.ui.bottom.panel, BottomPanel::Chart(_)))];
     logs:           MAIN,     [If(|it| it.ui.bottom.panel.has(BottomPanel::Table))];
     critical_path:  MAIN,     [If(|it| it.ui.bottom.panel == BottomPanel::Path)];
+    failure_table:  MAIN,     [If(|it| it.ui.bottom.panel == BottomPanel::Failures)];
     stories:        MAIN,     [If(needs_stories)];
     outcome:        MAIN,     [If(needs_outcome), If(draws_other_instants)];
     conflicts:      MAIN,     [If(may_show_conflict), If(draws_other_instants)];

@@ -5,6 +5,7 @@ mod commands;
 mod compatibility;
 mod costs;
 mod describe;
+mod failures;
 mod figures;
 mod input;
 #[cfg(unix)]

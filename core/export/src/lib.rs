@@ -33,7 +33,7 @@ pub mod yaml;
 
 pub use fitting::{Exported, Refusal, export_at};
 #[doc(hidden)]
-pub use formats::csv::inert;
+pub use formats::csv::{inert, text_cell};
 pub use formats::space_time::escape;
 pub use quorumscope_engine::report;
 pub use size::Size;

@@ -223,6 +223,8 @@ pub enum UiAction {
     Reveal(bool),
     /// Chooses among the responses at the current instant, by client and request number.
     ShowPathOf((NodeId, u32)),
+    /// Chooses the node that fails in the table of failure models.
+    FailNode(NodeId),
     /// Shows logical timestamps in the diagram.
     Timestamps(bool),
     /// Shows a diagram of each compared run, or that of the first alone.

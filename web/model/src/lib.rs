@@ -39,6 +39,8 @@ pub mod narration;
 
 pub mod evidence;
 
+pub mod failure_table;
+
 pub mod view;
 
 pub mod address;

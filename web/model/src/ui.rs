@@ -114,6 +114,8 @@ pub enum BottomPanel {
     Chart(u8),
     /// The critical path of a response, with the diagram.
     Path,
+    /// The table of failure models.
+    Failures,
 }
 
 impl BottomPanel {
@@ -134,6 +136,7 @@ impl BottomPanel {
             "stage" => Some(Self::Hidden),
             "spacetime" => Some(Self::SpaceTime),
             "path" => Some(Self::Path),
+            "failures" => Some(Self::Failures),
             "table" | "ledger" => Some(Self::Table),
             _ => (0..)
                 .zip(charts_of(system))
@@ -183,6 +186,8 @@ pub enum PageRegion {
     Reason,
     /// The comparison of outcomes before and after the last edit.
     OutcomeComparison,
+    /// The panel below the stage.
+    Bottom,
 }
 
 /// The dialogs.

@@ -39,7 +39,7 @@ pub(super) fn page(
     let announcement = if is_screen { "" } else { &view.announcement };
     let is_bottom_loading = loading
         .awaited()
-        .any(|id| matches!(id, Id::Diagram | Id::Charts | Id::Logs));
+        .any(|id| matches!(id, Id::Diagram | Id::Charts | Id::Logs | Id::FailureTable));
     let about = view.has_commentary();
     let hash = format!("{:016x}", view.present.hash);
     let end = view.final_hash.map(|end| format!("{end:016x}"));

@@ -25,6 +25,7 @@ const SPECIALIZED: &[&str] = &[
     "sweep",
     "counterexample",
     "bound_map",
+    "failure_table",
     "critical_path",
     "audit",
     "auditor",

@@ -274,7 +274,7 @@ impl<R: AsyncFnMut(&mut Evaluation)> Checker<'_, R> {
         let charts = systems::charts_of(scenario.spec.name)
             .iter()
             .map(|chart| chart.name);
-        let shared = ["stage", "spacetime", "table"];
+        let shared = ["stage", "spacetime", "table", "failures"];
         let path = (scenario.cast.clients() > 0).then_some("path");
         let known: Vec<&str> = shared.into_iter().chain(path).chain(charts).collect();
         for view in step.start_view.iter().chain(&step.view) {

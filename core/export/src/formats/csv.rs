@@ -32,7 +32,8 @@ pub fn inert(cell: &str) -> String {
 }
 
 /// A cell with a text. Any text may come from a user, so all are guarded.
-pub(crate) fn text_cell(text: &str) -> String {
+#[must_use]
+pub fn text_cell(text: &str) -> String {
     let text = inert(text);
     match text.contains([',', ';', '"', '\n']) {
         true => format!("\"{}\"", text.replace('"', "\"\"")),

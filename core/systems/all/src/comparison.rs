@@ -332,7 +332,9 @@ fn leader(scenario: &Scenario, at: Time, budget: &mut u64) -> Option<NodeId> {
 }
 
 /// The running node that leads in the latest round.
-fn leading(world: &dyn World) -> Option<NodeId> {
+#[doc(hidden)]
+#[must_use]
+pub fn leading(world: &dyn World) -> Option<NodeId> {
     let servers = (0..world.scenario().servers()).map(NodeId);
     let leaders = servers.filter(|node| world.node_status(*node).up && world.sketch(*node).leads);
     leaders.max_by_key(|node| world.sketch(*node).round)

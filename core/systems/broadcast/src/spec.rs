@@ -39,7 +39,7 @@ pub const SPEC: &Spec = &Spec {
         ..Sentences::PLAIN
     },
     knobs: settings::PARAMETERS,
-    no_lies: "these algorithms tolerate only crashes and network faults",
+    no_lies: "the algorithm assumes that every node follows it",
     promises: properties::ALL,
     workload: &[],
     names_slot: |sequence| Some(Id(sequence).name()),

@@ -47,7 +47,7 @@ const MODEL: &[&[&str]] = &[
     &["playback"],
     &["visibility"],
     &["scene", "edit"],
-    &["narration", "evidence"],
+    &["narration", "evidence", "failure_table"],
     &["view"],
     &["address", "embed"],
     &["action"],

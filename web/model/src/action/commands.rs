@@ -198,6 +198,22 @@ pub fn game(view: &View) -> Command {
     ))
 }
 
+/// The command that opens the table of failure models. From the course it goes to Explore first.
+pub fn failure_table(view: &View) -> Command {
+    let show = UiAction::ShowBottomPanel(BottomPanel::Failures);
+    let (mode, title) = (&view.ui.mode, text!("Failure models"));
+    let command = if view.ui.place.study.is_some() {
+        let explore = Change::Study(CourseAction::GoTo(Section::Explore));
+        let is_open = !mode.locked && !mode.embed && mode.hidden.is_empty();
+        Command::new(title, explore).then(show).enabled(is_open)
+    } else {
+        Command::new(title, show).enabled(view.ui.offers_failure_table())
+    };
+    command.then(UiAction::ScrollTo(PageRegion::Bottom)).keywords(text!(
+        "types, kinds, classes, failures, faults, compare, comparison, difference, table, fail-stop, fail-restart, fail-silent, omission, timing, partition, Byzantine"
+    ))
+}
+
 /// The command that opens the map of n against f, for a system with a bound on traitors.
 fn bound_map(view: &View) -> Command {
     Command::dialog(view, text!("Map of the bound"), Dialog::BoundMap)
@@ -364,6 +380,7 @@ fn unlisted(view: &View) -> Vec<Command> {
             Dialog::Counterexample { searches: true },
         )
         .keywords(text!("violate, violation, shrink")),
+        failure_table(view),
         game(view),
         tour(view),
         Command::panel(view, Panel::Log),
@@ -404,7 +421,9 @@ pub fn all(view: &View) -> Vec<Command> {
         }
     }
     for (panel, title) in view.bottom_panels() {
-        all.push(Command::new(title, UiAction::ShowBottomPanel(panel)));
+        if panel != BottomPanel::Failures {
+            all.push(Command::new(title, UiAction::ShowBottomPanel(panel)));
+        }
         if panel == BottomPanel::SpaceTime {
             all.extend(
                 diagram(view)

@@ -65,6 +65,8 @@ pub struct Tabs {
     pub aligned: Option<bool>,
     /// The client and the number of the request whose critical path is shown.
     pub request: Option<(NodeId, u32)>,
+    /// The node that fails in the table of failure models, if the visitor has chosen one.
+    pub failing: Option<NodeId>,
     /// The narration's level of detail.
     pub level: Option<Level>,
     /// The node whose knowledge alone is shown.
@@ -173,6 +175,7 @@ impl LinkView {
         bottom.window = tabs.zoom.unwrap_or(bottom.window);
         bottom.timestamps = tabs.timestamps.or(bottom.timestamps);
         (bottom.request, bottom.aligned) = (tabs.request, tabs.aligned);
+        bottom.failing = tabs.failing;
         if shows_faults {
             bottom.reason = tabs.reason;
         }
@@ -222,6 +225,9 @@ impl Tabs {
             timestamps: bottom.timestamps.filter(|_| has_diagram),
             aligned: bottom.aligned.filter(|_| is_compared),
             request: bottom.request.filter(|_| bottom.panel == BottomPanel::Path),
+            failing: bottom
+                .failing
+                .filter(|_| bottom.panel == BottomPanel::Failures),
             level: Some(ui.preferences.level).filter(|it| *it != Level::Summary),
             viewpoint: ui.visibility().viewpoint(),
             witnesses: ui
@@ -243,6 +249,7 @@ impl Tabs {
             Some(BottomPanel::Both) => Some("spacetime,table"),
             Some(BottomPanel::Chart(_)) if !is_exercise => Some("charts"),
             Some(BottomPanel::Path) if !is_exercise => Some("path"),
+            Some(BottomPanel::Failures) if !is_exercise => Some("failures"),
             _ => None,
         };
         let side = match self.side {

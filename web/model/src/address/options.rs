@@ -17,7 +17,13 @@ const MAX_SECONDS: f64 = 1e6;
 
 /// The tabs of the bottom panel and of the side panel.
 const TAB_GROUPS: [&[Part]; 2] = [
-    &[Part::SpaceTime, Part::Table, Part::Charts, Part::Path],
+    &[
+        Part::SpaceTime,
+        Part::Table,
+        Part::Charts,
+        Part::Path,
+        Part::Failures,
+    ],
     &[
         Part::Settings,
         Part::Faults,
@@ -31,7 +37,7 @@ const TAB_GROUPS: [&[Part]; 2] = [
 pub(crate) const COMPARISON: &str = "comparison";
 
 /// The valid values of `view`.
-pub const VIEWS: [&str; 12] = [
+pub const VIEWS: [&str; 13] = [
     "stage",
     "overview",
     COMPARISON,
@@ -39,6 +45,7 @@ pub const VIEWS: [&str; 12] = [
     "table",
     "charts",
     "path",
+    "failures",
     "settings",
     "faults",
     "log",
@@ -181,8 +188,10 @@ pub fn options(pairs: &[(String, String)]) -> Options {
             .push(t!("view=overview has no effect in a lesson.").into());
     }
     // A host that hides the charts wants no other analysis either, unless it asks for it.
-    if options.hidden.contains(&Part::Charts) && !options.views.contains(&"path") {
-        options.hidden.push(Part::Path);
+    for part in [Part::Path, Part::Failures] {
+        if options.hidden.contains(&Part::Charts) && !options.views.contains(&part.name()) {
+            options.hidden.push(part);
+        }
     }
     let unnamed = displaced_tabs(&options.views);
     options.hidden.extend(unnamed);
@@ -391,6 +400,7 @@ mod tests {
             Part::SpaceTime,
             Part::Charts,
             Part::Path,
+            Part::Failures,
         ];
         assert_eq!(options.hidden, hidden);
         assert!(options.locked);
@@ -434,7 +444,10 @@ mod tests {
             hidden("?view=stage,log"),
             [Part::Settings, Part::Faults, Part::Inspect, Part::Scenarios]
         );
-        assert_eq!(hidden("?view=spacetime,table"), [Part::Charts, Part::Path]);
+        assert_eq!(
+            hidden("?view=spacetime,table"),
+            [Part::Charts, Part::Path, Part::Failures]
+        );
     }
 
     #[test]

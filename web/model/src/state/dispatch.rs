@@ -111,6 +111,7 @@ impl State {
             UiAction::ChartCursor(position) => self.ui.bottom.cursor = position,
             UiAction::Reveal(on) => self.ui.bottom.revealed = on,
             UiAction::ShowPathOf(request) => self.ui.bottom.request = Some(request),
+            UiAction::FailNode(node) => self.ui.bottom.failing = Some(node),
             UiAction::Timestamps(on) => self.ui.bottom.timestamps = Some(on),
             UiAction::ScrollTo(position) => self.emit(Effect::ScrollTo(position)),
             UiAction::ShowDialog(dialog) => self.show_dialog(dialog),
@@ -251,14 +252,18 @@ impl State {
         let system = self.track.scenario.spec.name;
         let panel = BottomPanel::of(&self.track.scenario);
         self.track.on_run_changed(&mut || !stop.passed());
-        if self.track.scenario.spec.name != system {
-            panels::show_default_bottom_panel(self);
-            switch_system::on_system_changed(self);
-        } else if BottomPanel::of(&self.track.scenario) != panel {
+        let is_other = self.track.scenario.spec.name != system;
+        // The table of failure models is about whichever system is on the stage.
+        if (is_other || BottomPanel::of(&self.track.scenario) != panel)
+            && self.ui.bottom.panel != BottomPanel::Failures
+        {
             panels::show_default_bottom_panel(self);
         }
+        if is_other {
+            switch_system::on_system_changed(self);
+        }
         let latency = self.track.scenario.latency.sampled_mean();
-        if self.track.scenario.spec.name != system {
+        if is_other {
             self.ui.bottom.window = Window::initial(&self.track.scenario, latency);
         } else if latency != before {
             speed::set_baseline(self, self.track.baseline);

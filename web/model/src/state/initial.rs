@@ -158,6 +158,7 @@ fn first_bottom_panel(options: &Options, scenario: &Scenario) -> BottomPanel {
     match (wants("spacetime"), wants("table")) {
         (true, _) => BottomPanel::SpaceTime,
         (_, true) => BottomPanel::Table,
+        _ if wants("failures") => BottomPanel::Failures,
         _ if wants("path") => BottomPanel::Path,
         _ if !options.shows_bottom_panel() || wants("stage") && !wants("charts") => {
             BottomPanel::Hidden

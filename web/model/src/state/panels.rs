@@ -69,7 +69,10 @@ pub(super) fn open_panel(state: &mut State, panel: Panel) {
 pub(super) fn open_bottom_panel(state: &mut State, panel: BottomPanel) {
     state.ui.bottom.show(panel);
     state.ui.bottom.reason = ReasonMode::Dismissed;
-    save_panel(state, bottom_key(state), &BOTTOM_PANELS, panel);
+    // The table would take the stage's room, and its runs the processor, at the start of every visit.
+    if panel != BottomPanel::Failures {
+        save_panel(state, bottom_key(state), &BOTTOM_PANELS, panel);
+    }
 }
 
 pub(super) fn restore_side_panel(state: &mut State) {
@@ -79,7 +82,8 @@ pub(super) fn restore_side_panel(state: &mut State) {
 }
 
 pub(super) fn restore_bottom_panel(state: &mut State) {
-    if let Some(panel) = saved_panel(state, &bottom_key(state), &BOTTOM_PANELS) {
+    let saved = saved_panel(state, &bottom_key(state), &BOTTOM_PANELS);
+    if let Some(panel) = saved.filter(|_| state.ui.bottom.panel != BottomPanel::Failures) {
         state.ui.bottom.show(panel);
     }
 }
@@ -102,6 +106,7 @@ pub(crate) fn show_bottom_panel(state: &mut State, panel: BottomPanel) {
         BottomPanel::Chart(_) => Some(Part::Charts),
         BottomPanel::Table => Some(Part::Table),
         BottomPanel::Path => Some(Part::Path),
+        BottomPanel::Failures => Some(Part::Failures),
         BottomPanel::SpaceTime | BottomPanel::Both => Some(Part::SpaceTime),
         BottomPanel::Hidden => None,
     };

@@ -10,6 +10,7 @@ mod course;
 mod critical_path;
 mod editing;
 mod experiments;
+mod failure_table;
 mod follow;
 mod journeys;
 mod lesson;

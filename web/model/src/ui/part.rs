@@ -39,11 +39,13 @@ pub enum Part {
     Charts,
     /// The critical path.
     Path,
+    /// The table of failure models.
+    Failures,
 }
 
 impl Part {
     /// Every part.
-    pub const ALL: [Self; 18] = [
+    pub const ALL: [Self; 19] = [
         Self::Header,
         Self::Phases,
         Self::Stage,
@@ -62,6 +64,7 @@ impl Part {
         Self::Table,
         Self::Charts,
         Self::Path,
+        Self::Failures,
     ];
 
     /// Its name in addresses and in the style sheet.
@@ -86,6 +89,7 @@ impl Part {
             Self::Table => "table",
             Self::Charts => "charts",
             Self::Path => "path",
+            Self::Failures => "failures",
         }
     }
 }

@@ -39,6 +39,12 @@ impl View {
                 (BottomPanel::Path, text!("Where the time goes")),
             );
         }
+        if ui.offers_failure_table() || chosen == BottomPanel::Failures {
+            all.insert(
+                all.len() - 1,
+                (BottomPanel::Failures, text!("Failure models")),
+            );
+        }
         // Omit "No diagram" in an embed, whose parts the host chooses, and if the stage is hidden
         // too.
         if chosen != BottomPanel::Hidden && (ui.mode.embed || !shown(Part::Stage)) {

@@ -191,6 +191,25 @@ impl Ui {
         }
     }
 
+    /// Whether the table of failure models may be shown. It holds the run's script, and tells what
+    /// becomes of it.
+    #[must_use]
+    pub fn allows_failure_table(&self) -> bool {
+        [Fact::Script, Fact::Future, Fact::Chart]
+            .iter()
+            .all(|it| self.allows(*it))
+    }
+
+    /// Whether the visitor may open that table. In the course only a step opens it, since it would
+    /// answer the questions of others.
+    #[must_use]
+    pub fn offers_failure_table(&self) -> bool {
+        let (mode, hidden) = (&self.mode, &self.mode.hidden);
+        let has_room = !mode.hides_bottom && !hidden.contains(&Part::Bottom);
+        let is_free = !mode.locked && self.place.study.is_none();
+        has_room && is_free && !hidden.contains(&Part::Failures) && self.allows_failure_table()
+    }
+
     /// Whether a dialog is available. Most would reveal the script of an exercise.
     #[must_use]
     pub fn may_open(&self, dialog: Dialog) -> bool {
@@ -396,6 +415,8 @@ pub struct BottomState {
     pub cursor: Option<(f64, f64)>,
     /// The client and the number of the request whose critical path is shown at its response.
     pub request: Option<(NodeId, u32)>,
+    /// The node that fails in the table of failure models; `None` for the leader.
+    pub failing: Option<NodeId>,
 }
 
 impl BottomState {
@@ -413,6 +434,7 @@ impl BottomState {
             revealed: false,
             cursor: None,
             request: None,
+            failing: None,
         }
     }
 

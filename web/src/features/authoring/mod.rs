@@ -287,6 +287,7 @@ fn capture(view: &View) -> Capture {
         BottomPanel::SpaceTime | BottomPanel::Both => "spacetime",
         BottomPanel::Table => "table",
         BottomPanel::Path => "path",
+        BottomPanel::Failures => "failures",
         BottomPanel::Chart(_) | BottomPanel::Hidden => {
             view.chart().map_or("stage", |chart| chart.name)
         }

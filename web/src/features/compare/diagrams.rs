@@ -36,13 +36,17 @@ pub(super) fn paint(state: &mut State, theme: &Rc<Theme>) {
     }
 }
 
-/// Says which runs the bottom panel shows. A lesson labels its diagrams itself, and a chart that
-/// sweeps a setting shows no single run.
+/// Says which runs the bottom panel shows. A lesson labels its diagrams itself, and neither a
+/// chart that sweeps a setting nor the table of failure models shows a single run.
 pub(super) fn bar(context: &PageContext) -> Option<Html> {
     let view = &context.view;
     view.comparison.as_ref()?;
     let is_sweep = (view.chart()).is_some_and(|it| matches!(it.plot, Source::Sweep(_)));
-    if view.ui.place.study.is_some() || view.ui.bottom.panel == BottomPanel::Hidden || is_sweep {
+    let has_no_run = matches!(
+        view.ui.bottom.panel,
+        BottomPanel::Hidden | BottomPanel::Failures
+    );
+    if view.ui.place.study.is_some() || has_no_run || is_sweep {
         return None;
     }
     let checked = view.is_aligned();

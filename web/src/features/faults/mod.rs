@@ -1,7 +1,6 @@
 //! The faults panel: injects any fault, with a form generated from its parameters.
 
 mod choices;
-mod failures;
 mod form;
 mod script;
 mod what_if;
@@ -10,7 +9,7 @@ use crate::features::{Feature, Slot};
 use crate::widgets::PageContext;
 use quorumscope_core::engine::fault::{Family, Fault, actions};
 use quorumscope_core::{t, text};
-use quorumscope_model::action::{Action, UiAction};
+use quorumscope_model::action::{Action, UiAction, commands};
 use quorumscope_model::ui::Panel;
 use quorumscope_model::visibility::Fact;
 use yew::prelude::*;
@@ -19,7 +18,17 @@ pub(super) struct Entry;
 
 impl Feature for Entry {
     fn view(&self, slot: Slot, context: &PageContext) -> Option<Html> {
-        (slot == Slot::Panel(Panel::Faults)).then(|| html! { <>{ faults(context) }{ what_if::what_if(context) }{ failures::failures(context) }</> })
+        (slot == Slot::Panel(Panel::Faults)).then(|| html! { <>{ faults(context) }{ what_if::what_if(context) }{ failure_models(context) }</> })
+    }
+}
+
+/// The way to the table of failure models. In the course it would leave the step.
+fn failure_models(context: &PageContext) -> Html {
+    let command = commands::failure_table(&context.view);
+    html! {
+        <p class="failure-models" hidden={!context.view.ui.offers_failure_table()}>
+            <button type="button" class="button" onclick={context.on_all(command.actions)}>{ t!("Compare the failure models") }</button>
+        </p>
     }
 }
 

@@ -300,6 +300,7 @@ pub(crate) fn scroll_to(region: PageRegion) {
         PageRegion::Verdict => ".phase-bar .verdict",
         PageRegion::Reason => ".explanation",
         PageRegion::OutcomeComparison => ".futures",
+        PageRegion::Bottom => ".deck .bar select",
     };
     let found = web_sys::window()
         .and_then(|window| window.document())

@@ -26,12 +26,13 @@ pub(crate) const SIDE_PANELS: [(&str, Panel); Panel::ALL.len()] = [
     ("gallery", Panel::Presets),
 ];
 /// The panels below the stage, by their stored names.
-pub(crate) const BOTTOM_PANELS: [(&str, BottomPanel); 13] = [
+pub(crate) const BOTTOM_PANELS: [(&str, BottomPanel); 14] = [
     ("spacetime", BottomPanel::SpaceTime),
     ("ledger", BottomPanel::Table),
     ("hidden", BottomPanel::Hidden),
     ("both", BottomPanel::Both),
     ("path", BottomPanel::Path),
+    ("failures", BottomPanel::Failures),
     ("chart-1", BottomPanel::Chart(0)),
     ("chart-2", BottomPanel::Chart(1)),
     ("chart-3", BottomPanel::Chart(2)),
@@ -78,6 +79,7 @@ impl LinkView {
         put("deck", name(&BOTTOM_PANELS, tabs.bottom));
         put("through", tabs.viewpoint.map(|it| it.0.into()));
         put("request", tabs.request.map(|it| json!([it.0.0, it.1])));
+        put("failing", tabs.failing.map(|it| it.0.into()));
         put("audit", tabs.witnesses.map(pooled));
         put(
             "beside",
@@ -116,6 +118,7 @@ impl LinkView {
             timestamps: view["timestamps"].as_bool(),
             aligned: view["aligned"].as_bool(),
             request: node(&view["request"][0]).zip(number),
+            failing: node(&view["failing"]),
             level: named(&LEVELS, &view["level"]),
             viewpoint: node(&view["through"]),
             witnesses: view["audit"].as_array().map(|pooled| {

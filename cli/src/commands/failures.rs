@@ -1,0 +1,194 @@
+//! `quorumscope failures`: one node fails in every way, and a table says what became of each run.
+
+use super::input::Input;
+use super::link::Page;
+use super::{Outcome, limits, print, style};
+use console::{Alignment, measure_text_width, pad_str};
+use quorumscope_core::analysis::outcome::slices::finish;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::export::link::{ENGINE, LinkExtras, fragment};
+use quorumscope_model::edit::variation::{Variation, apply_variation};
+use quorumscope_model::failure_table::{Cell, Question, Row, Table};
+use serde_json::{Value, json};
+use std::process::ExitCode;
+
+/// The characters of a row's picture.
+const STRIP: usize = 30;
+
+#[derive(clap::Args)]
+pub(crate) struct Args {
+    #[command(flatten)]
+    input: Input,
+    /// The server that fails, by its number; by default the leader, or else server 0
+    #[arg(long, value_name = "NUMBER")]
+    node: Option<u16>,
+    /// Add a column: a system such as raft, two such as raft,paxos, or a change such as nodes:7
+    #[arg(long, value_name = "SYSTEM")]
+    beside: Option<String>,
+    /// Print JSON, in which each row has its link
+    #[arg(long, group = "format")]
+    json: bool,
+    /// Print CSV
+    #[arg(long, group = "format")]
+    csv: bool,
+    /// Print a figure in SVG
+    #[arg(long, group = "format")]
+    svg: bool,
+    #[command(flatten)]
+    page: Page,
+}
+
+impl Args {
+    pub(super) fn perform(self) -> Outcome {
+        let scenario = self.input.read()?;
+        let beside = self.check(&scenario)?;
+        let question = Question::new(&scenario, self.node.map(NodeId), beside.as_ref());
+        let table = match finish(question.answer()) {
+            Ok(table) => table,
+            Err(why) => {
+                eprintln!("{}", style::refusal(&why));
+                return Ok(ExitCode::from(limits::STATUS));
+            }
+        };
+        let left_out = table.left_out(&scenario);
+        left_out.iter().for_each(|it| style::warn(it));
+        let text = match (self.json, self.csv, self.svg) {
+            (true, ..) => format!("{:#}\n", self.document(&table, left_out.as_deref())?),
+            (_, true, _) => table.csv(),
+            (.., true) => table.svg(),
+            _ => text(&table),
+        };
+        print(|out| out.write_all(text.as_bytes()))?;
+        Ok(ExitCode::SUCCESS)
+    }
+
+    /// Rejects the flags that the table would ignore, and reads `--beside`.
+    fn check(&self, scenario: &Scenario) -> Result<Option<Variation>, String> {
+        let servers = scenario.servers();
+        if let Some(node) = self.node.filter(|it| *it >= servers) {
+            return Err(format!(
+                "--node {node}: the servers are 0 to {}",
+                servers - 1
+            ));
+        }
+        if !self.json && !self.page.address.is_empty() {
+            style::warn("--page has no effect: only --json has links");
+        }
+        let Some(text) = &self.beside else {
+            return Ok(None);
+        };
+        match text
+            .parse()
+            .map_err(|wanted| format!("--beside: {text:?} is not {wanted}"))?
+        {
+            Variation::Without(_) | Variation::WithoutCauses(_) => {
+                Err("--beside: the first row already is the run without faults".into())
+            }
+            variation => match apply_variation(scenario, &variation) {
+                Ok(_) => Ok(Some(variation)),
+                Err(problem) => Err(format!("--beside: {problem}")),
+            },
+        }
+    }
+
+    /// The link that opens a row's run above this table.
+    fn link(&self, scenario: &Scenario) -> Result<String, String> {
+        let mut view = json!({ "deck": "failures" });
+        if let Some(node) = self.node {
+            view["failing"] = node.into();
+        }
+        if let Some(beside) = &self.beside {
+            view["beside"] = beside.as_str().into();
+        }
+        let extras = LinkExtras {
+            engine: Some(ENGINE.into()),
+            view: Some(view),
+            ..LinkExtras::default()
+        };
+        let fragment = fragment(scenario, &extras).map_err(|it| it.to_string())?;
+        Ok(format!("{}{fragment}", self.page.address))
+    }
+
+    fn document(&self, table: &Table, left_out: Option<&str>) -> Result<Value, String> {
+        let result = |it: &Cell| {
+            json!({ "sign": it.tone.sign(), "says": it.words, "story": it.story,
+                "outcome": it.kind.map(|it| it.name()) })
+        };
+        let mut rows = Vec::new();
+        for row in &table.rows {
+            let link = row.scenario.as_ref().map(|it| self.link(it)).transpose()?;
+            let heard = Value::from_iter(row.heard.iter().map(|it| it.at.ms()));
+            rows.push(
+                json!({ "failure": row.class.name(), "title": row.class.title(),
+                "fault": row.fault, "heard_ms": heard, "like_crash": row.is_like_crash,
+                "results": Value::from_iter(row.cells.iter().map(result)), "link": link }),
+            );
+        }
+        let same = table.same.as_ref().map(|it| [it.start.ms(), it.end.ms()]);
+        Ok(
+            json!({ "node": table.node, "at_ms": table.at.ms(), "witness": table.witness,
+            "same_ms": same, "seed": table.base.seed, "left_out": left_out,
+            "columns": table.columns, "rows": rows }),
+        )
+    }
+}
+
+/// A row's picture: `|` for messages, `!` for those of a traitor, and `~` where it is like a crash.
+fn strip(table: &Table, row: &Row) -> String {
+    if row.scenario.is_none() {
+        return String::new();
+    }
+    let place = |at| ((table.place(at) * STRIP as f32) as usize).min(STRIP - 1);
+    let mut signs = ['.'; STRIP];
+    if let Some(same) = table.same.as_ref().filter(|_| row.is_like_crash) {
+        signs[place(same.start)..=place(same.end)].fill('~');
+    }
+    for heard in &row.heard {
+        let sign = &mut signs[place(heard.at)];
+        *sign = if heard.is_from_traitor || *sign == '!' {
+            '!'
+        } else {
+            '|'
+        };
+    }
+    String::from_iter(signs)
+}
+
+fn text(table: &Table) -> String {
+    let head = [table.subject(), String::new(), table.hearing()].into_iter();
+    let mut lines = vec![Vec::from_iter(head.chain(table.columns.clone()))];
+    for row in &table.rows {
+        let first = [
+            row.class.title().into(),
+            row.fault.clone(),
+            strip(table, row),
+        ];
+        let results = row
+            .cells
+            .iter()
+            .map(|it| format!("{} {}", it.tone.sign(), it.words));
+        lines.push(first.into_iter().chain(results).collect());
+    }
+    let widest = |column: usize| lines.iter().map(|it| measure_text_width(&it[column])).max();
+    let mut out = String::new();
+    for line in &lines {
+        let cells = line.iter().enumerate();
+        let cells = cells
+            .map(|(column, it)| pad_str(it, widest(column).unwrap_or(0), Alignment::Left, None));
+        out += Vec::from_iter(cells).join("  ").trim_end();
+        out.push('\n');
+    }
+    let [from, to] = table.axis();
+    out +=
+        &format!("\nThe pictures go from {from} to {to}: | is a message, ! one from a traitor.\n");
+    let sameness = table.sameness().map(|it| format!("~ {it}"));
+    for note in sameness
+        .into_iter()
+        .chain(table.reasons())
+        .chain([table.caveat()])
+    {
+        out += &(note + "\n");
+    }
+    out
+}

@@ -1,0 +1,85 @@
+// The table of failure models: its ways in, its rows, its second column and its files.
+
+import assert from 'node:assert/strict';
+import { readFile } from 'node:fs/promises';
+import { test } from 'node:test';
+import { openPanel } from './controls.mjs';
+import { accessible, becomes, fitsSideways, idle, openPage, scenarioOf } from './harness.mjs';
+
+const row = (page, name) => page.locator(`tr[data-failure="${name}"]`);
+const results = (page, name) => row(page, name).locator('.result').allInnerTexts();
+const complete = (page) => page.locator('.failure-table[aria-busy=false] table').waitFor();
+const button = (page, name) => page.getByRole('button', { name, exact: true });
+
+test('Faults leads to the table, a key plays a row, and a reload keeps the row and the node', async () => {
+  const page = await openPage({ path: '?autoplay=0' });
+  await openPanel(page, 'Faults');
+  await button(page, 'Compare the failure models').click();
+  await complete(page);
+  assert.equal(await page.getByRole('rowheader').count(), 10);
+  assert.match((await results(page, 'timing'))[0], /Replaced, though alive/);
+  assert.match(await row(page, 'partition').getByRole('cell').first().textContent(), /like a crash until/);
+  await accessible(page);
+
+  await page.getByLabel('Who fails').selectOption({ label: 'Replica 2' });
+  await complete(page);
+  assert.match((await results(page, 'fail-stop'))[0], /Masked/);
+  await row(page, 'fail-stop').getByRole('button').focus();
+  await page.keyboard.press('Enter');
+  await scenarioOf(page, ({ script }) => script?.[0].do === 'crash' && script[0].node === 2);
+  await page.reload();
+  await complete(page);
+  assert.equal(await page.locator('tr.playing').getAttribute('data-failure'), 'fail-stop');
+  assert.equal(await page.locator('.left-out').innerText(), '');
+});
+
+test('on a phone, Search leads to the table, and a tap plays a row', async () => {
+  const page = await openPage({ path: '?protocol=raft&autoplay=0', width: 390, height: 844, touch: true });
+  await page.keyboard.press('/');
+  await page.locator('.search input').fill('types of failures');
+  await button(page, 'Failure models').tap();
+  await complete(page);
+  await fitsSideways(page);
+  await accessible(page);
+  await row(page, 'byzantine').locator('.result').tap();
+  await scenarioOf(page, ({ script }) => script?.[0].do === 'corrupt');
+  await becomes(() => page.locator('tr.playing').getAttribute('data-failure'), 'byzantine');
+});
+
+test('a second system gets a column, which the files have too', async () => {
+  const page = await openPage({ path: '?view=failures&beside=raft&autoplay=0' });
+  await complete(page);
+  const [pbft, raft] = await results(page, 'byzantine');
+  assert.match(pbft, /^✓/);
+  assert.match(raft, /^✕ Violates/);
+  for (const format of ['SVG', 'CSV']) {
+    const [download] = await Promise.all([page.waitForEvent('download'), button(page, `Save the table as ${format}`).click()]);
+    assert.equal(download.suggestedFilename(), `pbft-failure-models.${format.toLowerCase()}`);
+    assert.ok((await readFile(await download.path(), 'utf8')).includes(raft.slice(2)));
+  }
+});
+
+test('a frame names the faults that it leaves out, a read-only one plays nothing, and an exercise has no table', async () => {
+  const frame = (query) => openPage({ path: `?embed=1&view=stage,failures&preset=crashed-primary${query}`, width: 640, height: 400 });
+  const page = await frame('');
+  await complete(page);
+  assert.match(await page.locator('.left-out').innerText(), /leaves out .*crashes/);
+  await fitsSideways(page);
+  await row(page, 'timing').getByRole('button').click();
+  await becomes(() => page.locator('tr.playing').getAttribute('data-failure'), 'timing');
+
+  const locked = await frame('&editable=0');
+  await complete(locked);
+  assert.equal(await locked.locator('tr.playable').count(), 0);
+  const exercise = await frame('&reveal=0');
+  await exercise.locator('.failure-table.concealed').waitFor();
+});
+
+test('the last step of a chapter has the table, and plays its rows', async () => {
+  const page = await openPage({ path: '?chapter=it-stops&step=7' });
+  await complete(page);
+  await row(page, 'fail-silent').getByRole('button').click();
+  await idle(page);
+  assert.equal(await page.locator('tr.playing').getAttribute('data-failure'), 'fail-silent');
+  assert.match(page.url(), /chapter=it-stops/);
+});

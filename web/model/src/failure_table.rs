@@ -1,0 +1,187 @@
+//! The table of failure models: in each row the same node fails at the same instant, in another way.
+//!
+//! Every cell is a real run. `plan` chooses the node, the instant and the length of a long wait from
+//! trial runs, `class` makes each failure model a script action, `verdict` words what became of the
+//! run, and `hearing` compares what one correct node received. The page and the command line show
+//! the same [`Table`].
+
+mod class;
+mod files;
+mod hearing;
+mod plan;
+mod verdict;
+mod words;
+
+pub use class::Class;
+pub use hearing::Heard;
+pub use verdict::{Cell, Tone};
+
+use crate::edit::variation::{Variation, apply_variation};
+use hearing::Run;
+use plan::Plan;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::text::template::capital;
+use quorumscope_core::t;
+use std::ops::Range;
+use std::rc::Rc;
+
+/// What a table is a function of. The run of any of its rows asks the same question, so the table
+/// stays while they are played.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Question {
+    base: Scenario,
+    node: Option<NodeId>,
+    /// How the run of each further column differs.
+    beside: Vec<Variation>,
+}
+
+impl Question {
+    /// The table for a scenario without its faults. By default the leader fails.
+    #[must_use]
+    pub fn new(scenario: &Scenario, node: Option<NodeId>, beside: Option<&Variation>) -> Self {
+        // A run without one of its faults is the first row again.
+        let differs =
+            |it: &&Variation| !matches!(it, Variation::Without(_) | Variation::WithoutCauses(_));
+        let runs = beside.filter(differs).map(Variation::runs);
+        Self {
+            base: plan::base(scenario),
+            node: node.filter(|it| it.0 < scenario.servers()),
+            beside: runs.map_or(Vec::new(), |(second, third)| {
+                [second].into_iter().chain(third).collect()
+            }),
+        }
+    }
+
+    /// Makes all runs, in [slices](quorumscope_core::analysis::outcome::slices).
+    ///
+    /// # Errors
+    /// Fails with a sentence if the runs are too long, or a further column cannot be run.
+    pub async fn answer(&self) -> Result<Table, String> {
+        let mut bases = vec![self.base.clone()];
+        for variation in &self.beside {
+            let varied = apply_variation(&self.base, variation).map_err(|it| it.to_string())?;
+            bases.push(varied.scenario);
+        }
+        let plan = Plan::new(self, &bases).await.ok_or_else(words::too_long)?;
+        let mut rows = Vec::new();
+        for class in Class::ALL {
+            rows.push(self.row(class, &plan, &bases).await);
+        }
+        Ok(Table {
+            columns: words::columns(&bases, &self.beside),
+            same: hearing::mark_same(&mut rows, &plan),
+            base: self.base.clone(),
+            node: plan.node,
+            leader: plan.leader,
+            witness: plan.witness,
+            at: plan.at,
+            window: plan.window(),
+            rows,
+        })
+    }
+
+    async fn row(&self, class: Class, plan: &Plan, bases: &[Scenario]) -> Row {
+        let mut row = Row {
+            class,
+            fault: String::new(),
+            scenario: None,
+            heard: Vec::new(),
+            is_like_crash: false,
+            cells: Vec::new(),
+        };
+        let (fault, run) = match class.run(&self.base, plan).await {
+            Ok(found) => found,
+            Err(why) => {
+                // The other runs get their faults from this one.
+                row.cells.resize(bases.len(), Cell::absent(t!("not run")));
+                row.cells[0] = why;
+                return row;
+            }
+        };
+        let scenario = Rc::new(run.world.scenario().clone());
+        row.cells.push(verdict::of(class, &*run.world).await);
+        for (variation, base) in self.beside.iter().zip(&bases[1..]) {
+            let cell = beside(class, &scenario, variation, base).await;
+            row.cells.push(cell);
+        }
+        (row.fault, row.scenario, row.heard) = (fault, Some(scenario), run.heard);
+        row
+    }
+}
+
+/// The cell of a further column: the very run that the page shows beside the row's.
+async fn beside(class: Class, first: &Scenario, variation: &Variation, base: &Scenario) -> Cell {
+    let varied = match apply_variation(first, variation) {
+        Ok(varied) => varied,
+        Err(problem) => return Cell::impossible(format!("{}.", capital(&problem.to_string()))),
+    };
+    if class == Class::Byzantine && class::lies(base).is_empty() {
+        return class::without_lies(base);
+    }
+    let is_own = |it: &&(usize, String)| first.script[it.0].is_failure();
+    if let Some((_, why)) = varied.omitted.iter().find(is_own) {
+        return Cell::impossible(format!("{}.", capital(why)));
+    }
+    match Run::of(&varied.scenario, None).await {
+        Some(run) => verdict::of(class, &*run.world).await,
+        None => Cell::too_long(),
+    }
+}
+
+/// The table of one [`Question`].
+#[derive(Clone, Debug, PartialEq)]
+pub struct Table {
+    /// The scenario of its first row.
+    pub base: Scenario,
+    /// The node that fails.
+    pub node: NodeId,
+    /// The node that leads at the instant of the fault, if any.
+    pub leader: Option<NodeId>,
+    /// The correct node that hears most from the failed one, if any hears from it.
+    pub witness: Option<NodeId>,
+    /// The instant of the fault.
+    pub at: Time,
+    /// The time that each row's picture covers.
+    pub window: Range<Time>,
+    /// The stretch in which the witness hears the same in all rows that are like a crash.
+    pub same: Option<Range<Time>>,
+    /// The title of each column of results.
+    pub columns: Vec<String>,
+    /// One row for each of [`Class::ALL`].
+    pub rows: Vec<Row>,
+}
+
+/// One way to fail.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Row {
+    /// Its failure model.
+    pub class: Class,
+    /// The size of its fault, in a few words; empty if the model says it all.
+    pub fault: String,
+    /// Its run; `None` if the system cannot fail this way.
+    pub scenario: Option<Rc<Scenario>>,
+    /// What the witness receives from the failed node within the window.
+    pub heard: Vec<Heard>,
+    /// Whether that is the same as after a crash, throughout [`Table::same`].
+    pub is_like_crash: bool,
+    /// Its result in each column.
+    pub cells: Vec<Cell>,
+}
+
+impl Table {
+    /// The index of the row whose run this is.
+    #[must_use]
+    pub fn row_of(&self, scenario: &Scenario) -> Option<usize> {
+        let mut rows = self.rows.iter();
+        rows.position(|it| it.scenario.as_deref() == Some(scenario))
+    }
+
+    /// Where an instant lies in the window, from 0 to 1.
+    #[must_use]
+    pub fn place(&self, at: Time) -> f32 {
+        let Range { start, end } = self.window;
+        (at.min(end).since(start).0 as f64 / end.since(start).0.max(1) as f64) as f32
+    }
+}

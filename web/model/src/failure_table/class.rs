@@ -1,0 +1,244 @@
+//! The rows: each failure model as script actions that fit the run.
+
+use super::hearing::Run;
+use super::plan::{Plan, delay, round_up};
+use super::verdict::Cell;
+use quorumscope_core::engine::base::time::Span;
+use quorumscope_core::engine::check::no_effect;
+use quorumscope_core::engine::fault::behaviours::{DELAY, PUPPET, REPLAY, SILENT, WITHHOLD};
+use quorumscope_core::engine::fault::{Behaviour, classes};
+use quorumscope_core::engine::model::stage::duration;
+use quorumscope_core::engine::scenario::{Scenario, action_from_value};
+use quorumscope_core::engine::text::template::capital;
+use quorumscope_core::engine::trace::DropReason;
+use quorumscope_core::engine::world::World;
+use quorumscope_core::systems::attack::leading;
+use quorumscope_core::{t, text};
+use serde_json::{Value, json};
+
+/// The shares of a node's messages that are corrupted, in thousandths, until one is hit.
+const CORRUPTED: [u64; 3] = [300, 600, 1000];
+/// How many Byzantine behaviours are tried, until one deviates.
+const MAX_LIES: usize = 4;
+
+/// A row of the table.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Class {
+    /// Nothing fails.
+    None,
+    /// The node crashes for good.
+    FailStop,
+    /// It sends nothing.
+    FailSilent,
+    /// It is cut off from all others.
+    Partition,
+    /// It crashes, and restarts later with its disk.
+    FailRestart,
+    /// Its messages are late.
+    Timing,
+    /// Its router's queue overflows.
+    RouterQueue,
+    /// Its receive buffer overflows.
+    ReceiveBuffer,
+    /// Some of its messages fail their checksum.
+    Corruption,
+    /// It lies.
+    Byzantine,
+}
+
+impl Class {
+    /// All rows. Those that look like a crash stand together.
+    pub const ALL: [Self; 10] = [
+        Self::None,
+        Self::FailStop,
+        Self::FailSilent,
+        Self::Partition,
+        Self::FailRestart,
+        Self::Timing,
+        Self::RouterQueue,
+        Self::ReceiveBuffer,
+        Self::Corruption,
+        Self::Byzantine,
+    ];
+
+    /// Its name in files.
+    #[must_use]
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::None => "none",
+            Self::FailStop => "fail-stop",
+            Self::FailSilent => "fail-silent",
+            Self::Partition => "partition",
+            Self::FailRestart => "fail-restart",
+            Self::Timing => "timing",
+            Self::RouterQueue => "router-queue",
+            Self::ReceiveBuffer => "receive-buffer",
+            Self::Corruption => "corruption",
+            Self::Byzantine => "byzantine",
+        }
+    }
+
+    fn model(self) -> Option<&'static classes::Failure> {
+        classes::ALL.get(match self {
+            Self::None => return None,
+            Self::FailStop => 0,
+            Self::FailRestart => 1,
+            Self::FailSilent => 2,
+            Self::RouterQueue => 3,
+            Self::Corruption => 4,
+            Self::ReceiveBuffer => 5,
+            Self::Timing => 6,
+            Self::Partition => 7,
+            Self::Byzantine => 8,
+        })
+    }
+
+    /// Its name in textbooks.
+    #[must_use]
+    pub fn title(self) -> &'static str {
+        t(self.model().map_or(text!("No failure"), |it| it.title))
+    }
+
+    /// What it is, and how other nodes can tell it from the others; empty without a failure.
+    #[must_use]
+    pub fn definition(self) -> String {
+        let both = |it: &classes::Failure| format!("{} {}", t(it.says), t(it.told_apart));
+        self.model().map(both).unwrap_or_default()
+    }
+
+    /// Its faults, the mildest first, each with its size in a few words.
+    fn faults(self, base: &Scenario, plan: &Plan) -> Vec<(String, Vec<Value>)> {
+        let (node, long) = (plan.node.0, duration(plan.long));
+        let plain = |name: &str| json!({ "do": name, "node": node });
+        let only = |fault: String, entries: Vec<Value>| vec![(fault, entries)];
+        match self {
+            Self::None => only(String::new(), Vec::new()),
+            Self::FailStop => only(String::new(), vec![plain("crash")]),
+            Self::FailSilent => only(String::new(), vec![plain("silence")]),
+            Self::Partition => only(t!("cut off alone").into(), vec![plain("isolate")]),
+            Self::FailRestart => {
+                let at_ms = (plan.at + plan.long).ms();
+                let restart = json!({ "at_ms": at_ms, "do": "restart", "node": node });
+                only(t!("down for {long}", long), vec![plain("crash"), restart])
+            }
+            Self::Timing => {
+                let slow = json!({ "do": "slow", "from": node, "extra_ms": plan.long.ms() });
+                only(t!("{long} late", long), vec![slow])
+            }
+            Self::RouterQueue => queues(base, node, "send"),
+            Self::ReceiveBuffer => queues(base, node, "receive"),
+            Self::Corruption => Vec::from_iter(CORRUPTED.map(|share| {
+                let entry =
+                    json!({ "do": "omit", "node": node, "cause": "corruption", "per_mille": share });
+                (t!("{share} %", share = share / 10), vec![entry])
+            })),
+            Self::Byzantine => Vec::from_iter(lies(base).into_iter().map(|it| {
+                let entry = json!({ "do": "corrupt", "node": node, "behaviour": it.name });
+                (t(it.title).into(), vec![entry])
+            })),
+        }
+    }
+
+    /// The scenario of each of its faults that the node can have.
+    pub(super) fn scenarios(self, base: &Scenario, plan: &Plan) -> Vec<(String, Scenario)> {
+        let faults = self.faults(base, plan).into_iter();
+        let scenarios = faults.filter_map(|(fault, entries)| {
+            let mut scenario = base.clone();
+            for mut entry in entries {
+                if entry.get("at_ms").is_none() {
+                    entry["at_ms"] = plan.at.ms().into();
+                }
+                scenario
+                    .script
+                    .push(action_from_value(&entry, base, "").ok()?);
+            }
+            Some((fault, scenario))
+        });
+        let most = if self == Self::Byzantine {
+            MAX_LIES
+        } else {
+            usize::MAX
+        };
+        scenarios.take(most).collect()
+    }
+
+    /// The first of its runs in which the fault acts, or else the last. The error is the cell that
+    /// says why there is none.
+    pub(super) async fn run(self, base: &Scenario, plan: &Plan) -> Result<(String, Run), Cell> {
+        let mut last = None;
+        for (fault, scenario) in self.scenarios(base, plan) {
+            let run = Run::of(&scenario, Some(plan)).await;
+            let run = run.ok_or_else(Cell::too_long)?;
+            if self.acts(&*run.world) {
+                return Ok((fault, run));
+            }
+            last = Some((fault, run));
+        }
+        last.ok_or_else(|| match self {
+            Self::Byzantine if lies(base).is_empty() => without_lies(base),
+            _ => Cell::impossible(t!(
+                "{Node} cannot fail this way.",
+                node = base.cast.name(plan.node)
+            )),
+        })
+    }
+
+    /// Whether a run shows this class: a queue has overflowed, or a traitor has deviated.
+    pub(super) fn acts(self, world: &dyn World) -> bool {
+        let lost = |reason: DropReason| world.stats().dropped[reason as usize] > 0;
+        match self {
+            Self::RouterQueue => lost(DropReason::RouterQueueOverflow),
+            Self::ReceiveBuffer => lost(DropReason::ReceiveBufferOverflow),
+            Self::Corruption => lost(DropReason::Corruption),
+            _ => {
+                let first = world
+                    .scenario()
+                    .script
+                    .iter()
+                    .position(|it| it.is_failure());
+                first.is_none_or(|it| no_effect::warning(world, it as u32).is_none())
+            }
+        }
+    }
+}
+
+/// Ever smaller queues, and at last a slower one. A still slower one would be a timing failure.
+fn queues(base: &Scenario, node: u16, direction: &str) -> Vec<(String, Vec<Value>)> {
+    let (quick, slow) = (Span(delay(base).0 / 2), delay(base).times(2));
+    let halves = std::iter::successors(Some(base.servers()), |it| (*it > 1).then_some(it / 2));
+    let sizes = halves.map(|it| (it, quick)).chain([(1, slow)]);
+    let queue = |(capacity, service): (u16, Span)| {
+        let service = round_up(service);
+        let entry = json!({ "do": "omit", "node": node, "direction": direction,
+            "capacity": capacity, "service_ms": service.ms() });
+        let service = duration(service);
+        (
+            t!("holds {capacity}, {service} each", capacity, service),
+            vec![entry],
+        )
+    };
+    sizes.map(queue).collect()
+}
+
+/// A system's behaviours that no other row has, the usual ones first.
+pub(super) fn lies(scenario: &Scenario) -> Vec<&'static Behaviour> {
+    let spec = scenario.spec;
+    let usual = leading(spec).iter().filter_map(|it| spec.behaviour(it));
+    let benign = [&SILENT, &WITHHOLD, &DELAY, &REPLAY, &PUPPET].map(|it| it.name);
+    let mut all: Vec<&'static Behaviour> = Vec::new();
+    for behaviour in usual.chain(spec.behaviours.iter().copied()) {
+        if !benign.contains(&behaviour.name) && all.iter().all(|it| it.name != behaviour.name) {
+            all.push(behaviour);
+        }
+    }
+    all
+}
+
+/// The Byzantine cell of a system whose nodes cannot lie.
+pub(super) fn without_lies(scenario: &Scenario) -> Cell {
+    let why = t(scenario.spec.no_lies);
+    Cell::impossible(match why {
+        "" => t!("This system has no Byzantine behaviour that lies.").into(),
+        _ => format!("{}.", capital(why)),
+    })
+}

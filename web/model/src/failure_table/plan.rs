@@ -1,0 +1,222 @@
+//! What all rows share: the run without faults, the node, the instant, and how long "long" is.
+
+use super::hearing::{self, Run};
+use super::{Class, Question};
+use crate::edit::variation::apply_variation;
+use quorumscope_core::analysis::outcome::story::{self, Ending, Part};
+use quorumscope_core::engine::base::time::{Span, Time};
+use quorumscope_core::engine::fault::FaultInjection;
+use quorumscope_core::engine::model::knob::Value;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::model::workload::REQUESTS;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::trace::EventKind;
+use quorumscope_core::engine::world::{World, issued_requests};
+use quorumscope_core::systems::attack::with_traitors;
+use quorumscope_core::systems::comparison::leading;
+use std::ops::Range;
+
+/// Each client makes at least this many requests: before the fault, during it and after a repair.
+const MIN_REQUESTS: i64 = 5;
+/// A run may last at least this many message delays.
+const RUN_DELAYS: u64 = 400;
+/// A long wait is at least this many message delays, also where nothing times out.
+const LONG_DELAYS: u64 = 25;
+/// A node without requests to serve fails before this one of its bursts of messages, at the latest.
+const LATEST_BURST: usize = 4;
+
+/// Whether the table leaves out a script action.
+pub(super) fn is_left_out(action: &FaultInjection) -> bool {
+    action.is_failure() || matches!(action.fault.name, "heal" | "dictate")
+}
+
+/// A scenario without its faults, and with the work and the time that one fault needs.
+pub(super) fn base(scenario: &Scenario) -> Scenario {
+    // The author's notes describe another run, but the names of the nodes hold.
+    let named = Scenario {
+        cast: scenario.cast,
+        ..scenario.unannotated()
+    };
+    let mut base = with_traitors(&named, 0, "");
+    base.script.retain(|it| !is_left_out(it));
+    let (spec, requests) = (base.spec, base.workload.number(REQUESTS.name));
+    let is_short = requests.is_some_and(|it| (1..MIN_REQUESTS).contains(&it));
+    if is_short && !spec.extensions().jobs && !spec.is_programmable() {
+        (base.workload.0).insert(REQUESTS.name, Value::Number(MIN_REQUESTS));
+    }
+    let delays = delay(&base).times(RUN_DELAYS).min(Span::MAX);
+    let least = Scenario::of(spec).until.max(Time::ZERO + round_up(delays));
+    base.until = base.until.max(least.min(Time::ZERO + Span::MAX));
+    base
+}
+
+/// The usual time of one message, to one significant digit.
+pub(super) fn delay(scenario: &Scenario) -> Span {
+    let mean = scenario.latency.sampled_mean().max(Span::from_ms(1)).0;
+    let unit = 10_u64.pow(mean.ilog10());
+    Span((mean + unit / 2) / unit * unit)
+}
+
+/// The next span with one significant digit.
+pub(super) fn round_up(span: Span) -> Span {
+    Span(span.0.next_multiple_of(10_u64.pow(span.0.max(1).ilog10())))
+}
+
+pub(super) struct Plan {
+    pub(super) node: NodeId,
+    pub(super) leader: Option<NodeId>,
+    pub(super) witness: Option<NodeId>,
+    pub(super) at: Time,
+    /// A downtime or a delay that outlasts the timeouts of every column.
+    pub(super) long: Span,
+}
+
+impl Plan {
+    /// `None` if a run without faults is too long. `bases` has that of each column.
+    pub(super) async fn new(question: &Question, bases: &[Scenario]) -> Option<Self> {
+        let base = &question.base;
+        let calm = Run::of(base, None).await?;
+        // Each column has answered a request, so each has a leader and is at work.
+        let mut ready = first_response(&*calm.world);
+        for other in &bases[1..] {
+            ready = ready.max(first_response(&*Run::of(other, None).await?.world));
+        }
+        let by_work = instant_of_work(&*calm.world, ready);
+        let leader = match by_work {
+            Some(at) => leading(&*hearing::until(base, at).await?),
+            None => leading(&*calm.world),
+        };
+        let node = question.node.or(leader).unwrap_or(NodeId(0));
+        let traffic = Traffic::of(&*calm.world, node).await;
+        let at = by_work.filter(|at| traffic.bursts.last() >= Some(at));
+        let at = at.unwrap_or_else(|| traffic.instant(base));
+        let mut plan = Self {
+            node,
+            leader,
+            witness: traffic.witness(base, at),
+            at,
+            long: delay(base).times(LONG_DELAYS),
+        };
+        let crash = Class::FailStop.scenarios(base, &plan).pop()?.1;
+        let others = question.beside.iter();
+        let others = others.filter_map(|it| Some(apply_variation(&crash, it).ok()?.scenario));
+        for scenario in Vec::from_iter(others).iter().chain([&crash]) {
+            let wait = reaction(scenario).await.since(at);
+            plan.long = plan.long.max(Span(wait.0 / 4 * 5));
+        }
+        plan.long = round_up(plan.long).min(Span(base.until.since(at).0 / 4).rounded());
+        Some(plan)
+    }
+
+    /// A little of the time before the fault, and its long wait twice.
+    pub(super) fn window(&self) -> Range<Time> {
+        let lead = self.at.0.min(self.long.0 / 2);
+        Time(self.at.0 - lead)..self.at + self.long.times(2)
+    }
+}
+
+/// When a system has dealt with a fault: its last timeout, the repair that follows, or the response
+/// that had to wait.
+async fn reaction(scenario: &Scenario) -> Time {
+    let stories = story::of(scenario).await;
+    let Some(story) = stories.first() else {
+        return Time::ZERO;
+    };
+    let starts = |part| {
+        story
+            .beats
+            .iter()
+            .filter(move |it| it.part == part)
+            .map(|it| it.during.start)
+    };
+    let detection = starts(Part::Detection).next_back().unwrap_or(Time::ZERO);
+    let repair = starts(Part::Recovery).find(|it| *it >= detection);
+    let done = match story.ending {
+        Some(Ending::Late(late)) => story.start() + late,
+        _ => Time::ZERO,
+    };
+    repair.unwrap_or(detection).max(done)
+}
+
+fn first_response(world: &dyn World) -> Option<Time> {
+    let responses = issued_requests(world).filter_map(|it| Some(it.answered?.0));
+    responses.min()
+}
+
+fn whole_ms(at: Time) -> Time {
+    Time(at.0 / 1000 * 1000)
+}
+
+/// When the first request after `ready` is made; without one, a third into the first request.
+fn instant_of_work(world: &dyn World, ready: Option<Time>) -> Option<Time> {
+    let ready = ready?;
+    let later = issued_requests(world).filter(|it| it.at >= ready);
+    let next = later.map(|it| it.at).min().or_else(|| {
+        let first = issued_requests(world).min_by_key(|it| it.at)?;
+        Some(first.at + Span(first.answered?.0.since(first.at).0 / 3))
+    });
+    next.map(whole_ms)
+}
+
+/// The messages of one node in the run without faults.
+#[derive(Default)]
+struct Traffic {
+    /// The instants at which it sends.
+    bursts: Vec<Time>,
+    /// The first of them at which it leads.
+    leads_from: Option<Time>,
+    /// When each message that arrives was sent, and its recipient.
+    copies: Vec<(Time, NodeId)>,
+}
+
+impl Traffic {
+    async fn of(calm: &dyn World, node: NodeId) -> Self {
+        let mut all = Self::default();
+        hearing::read(calm, &mut |past, event| match &event.what {
+            EventKind::Sent { .. } if event.node == node => {
+                all.bursts.push(event.at);
+                if all.leads_from.is_none() && past.sketch(node).leads {
+                    all.leads_from = Some(event.at);
+                }
+            }
+            EventKind::Delivered(it) if it.from == node && it.to != node => {
+                all.copies.push((it.sent, it.to));
+            }
+            _ => {}
+        })
+        .await;
+        all.bursts.dedup();
+        all
+    }
+
+    /// Just before a burst that is early, but not the first if there are more. A leader has taken
+    /// office by then.
+    fn instant(&self, base: &Scenario) -> Time {
+        let last = self.bursts.len().saturating_sub(1);
+        let before = |end: Time| self.bursts.partition_point(|it| *it <= end);
+        let early = before(Time(base.until.0 / 4)).saturating_sub(1);
+        let index = last.div_ceil(3).min(LATEST_BURST).min(early);
+        let index = index.max(self.leads_from.map_or(0, before)).min(last);
+        let Some(burst) = self.bursts.get(index) else {
+            return Time::ZERO;
+        };
+        let before = index
+            .checked_sub(1)
+            .map_or(Time::ZERO, |it| self.bursts[it]);
+        let lead = (burst.since(before).0 / 2).min(delay(base).0 / 2);
+        whole_ms(Time(burst.0 - lead))
+    }
+
+    /// The server that gets most of the messages from an instant on, or else such a client.
+    fn witness(&self, base: &Scenario, from: Time) -> Option<NodeId> {
+        let mut counts = vec![0_usize; base.total_nodes().into()];
+        for (_, to) in self.copies.iter().filter(|it| it.0 >= from) {
+            if let Some(count) = counts.get_mut(to.index()) {
+                *count += 1;
+            }
+        }
+        let nodes = (0..base.total_nodes()).rev().map(NodeId);
+        let hearers = nodes.filter(|it| counts[it.index()] > 0);
+        hearers.max_by_key(|it| (!base.cast.is_client(*it), counts[it.index()]))
+    }
+}

@@ -1,0 +1,167 @@
+//! The headings and notes of the table.
+
+use super::hearing::MAX_EVENTS;
+use super::{Row, Table, plan};
+use crate::edit::variation::{self, Variation};
+use quorumscope_core::engine::base::time::{Span, Time};
+use quorumscope_core::engine::fault::brief;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::model::stage::duration;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::text::template::capital;
+use quorumscope_core::systems::comparison::short_title;
+use quorumscope_core::t;
+
+/// Of more faults that are left out, only so many are named.
+const MAX_NAMED: usize = 3;
+
+pub(super) fn too_long() -> String {
+    t!(
+        "The table needs runs of at most {most} events. Choose fewer nodes, fewer requests or an earlier time limit.",
+        most = MAX_EVENTS
+    )
+}
+
+pub(super) fn columns(bases: &[Scenario], beside: &[Variation]) -> Vec<String> {
+    let system = |it: &Scenario| {
+        let peers = it.cast.peers();
+        let size = it
+            .cast
+            .role(NodeId(peers.start))
+            .counted(peers.len() as u16);
+        format!("{}, {size}", short_title(it.spec))
+    };
+    let others = beside
+        .iter()
+        .zip(&bases[1..])
+        .map(|(variation, base)| match variation {
+            Variation::Setting(..) => variation::title(&bases[0], variation),
+            _ => system(base),
+        });
+    [system(&bases[0])].into_iter().chain(others).collect()
+}
+
+fn time(at: Time) -> String {
+    duration(Span(at.0))
+}
+
+impl Table {
+    /// A server's name, with its office if it leads.
+    #[must_use]
+    pub fn name(&self, node: NodeId) -> String {
+        let (name, office) = (self.base.cast.name(node), self.base.spec.words.leads);
+        match office.filter(|_| self.leader == Some(node)).map(t) {
+            Some(office) if !name.to_lowercase().contains(&office.to_lowercase()) => {
+                format!("{name} ({office})")
+            }
+            _ => name,
+        }
+    }
+
+    /// The heading of the rows.
+    #[must_use]
+    pub fn subject(&self) -> String {
+        let node = capital(&self.name(self.node));
+        t!("{node} fails at {time}", node, time = time(self.at))
+    }
+
+    /// The heading of the pictures.
+    #[must_use]
+    pub fn hearing(&self) -> String {
+        match self.witness {
+            Some(it) => t!("What {node} hears from it", node = self.base.cast.name(it)),
+            None => t!("No node hears from it").into(),
+        }
+    }
+
+    /// The instants at both ends of the pictures.
+    #[must_use]
+    pub fn axis(&self) -> [String; 2] {
+        [self.window.start, self.window.end].map(time)
+    }
+
+    /// A row's picture in words.
+    #[must_use]
+    pub fn heard_in(&self, row: &Row) -> String {
+        if row.scenario.is_none() {
+            return String::new();
+        }
+        let count = row.heard.iter().filter(|it| it.at >= self.at).count();
+        let words = t!(
+            "{count:# message|# messages} after {time}",
+            count,
+            time = time(self.at)
+        );
+        match self.same.as_ref().filter(|_| row.is_like_crash) {
+            Some(same) => t!(
+                "{words}; like a crash until {time}",
+                words,
+                time = time(same.end)
+            ),
+            None => words,
+        }
+    }
+
+    /// What the marked stretch means, if there is one.
+    #[must_use]
+    pub fn sameness(&self) -> Option<String> {
+        let (same, witness) = (self.same.as_ref()?, self.witness?);
+        Some(t!(
+            "Until {time}, {node} hears the same from it in {count} runs. It cannot tell them apart, so a timeout is a guess.",
+            time = time(same.end),
+            node = self.base.cast.name(witness),
+            count = self.rows.iter().filter(|it| it.is_like_crash).count()
+        ))
+    }
+
+    /// What the tall marks mean, if there are any.
+    #[must_use]
+    pub fn treason(&self) -> Option<&'static str> {
+        let mut heard = self.rows.iter().flat_map(|it| &it.heard);
+        (heard.any(|it| it.is_from_traitor))
+            .then(|| t!("Tall marks come from the traitor. No timeout detects a lie."))
+    }
+
+    /// That a cell is no guarantee.
+    #[must_use]
+    pub fn caveat(&self) -> String {
+        t!(
+            "Each result is one run, with seed {seed}: an example, not a guarantee.",
+            seed = self.base.seed
+        )
+    }
+
+    /// For each class without a run, its title and the reason.
+    #[must_use]
+    pub fn reasons(&self) -> Vec<String> {
+        let mut all = Vec::new();
+        for row in &self.rows {
+            let cells = row.cells.iter().zip(&self.columns);
+            for (cell, column) in cells.filter(|it| it.0.kind.is_none() && !it.0.story.is_empty()) {
+                let title = row.class.title();
+                all.push(match self.columns.len() {
+                    1 => format!("{title}: {}", cell.story),
+                    _ => format!("{title} ({column}): {}", cell.story),
+                });
+            }
+        }
+        all
+    }
+
+    /// What the table leaves out of a scenario; `None` if it has no faults, or is one of the rows.
+    #[must_use]
+    pub fn left_out(&self, scenario: &Scenario) -> Option<String> {
+        let all = Vec::from_iter(scenario.script.iter().filter(|it| plan::is_left_out(it)));
+        if all.is_empty() || self.row_of(scenario).is_some() {
+            return None;
+        }
+        let named = all.iter().take(MAX_NAMED);
+        let named = named.map(|it| brief(&it.unbound(), scenario, false, None));
+        let more = if all.len() > MAX_NAMED { " …" } else { "" };
+        Some(t!(
+            "Each row has one failure, so the table leaves out the scenario's own {count:fault|# faults}: {faults}",
+            count = all.len(),
+            faults = Vec::from_iter(named).join(" ") + more
+        ))
+    }
+}

@@ -1,0 +1,123 @@
+//! The rows of the table, each with the picture of what the witness hears.
+
+use quorumscope_core::t;
+use quorumscope_model::action::{Action, Change, Navigation, UiAction};
+use quorumscope_model::failure_table::{Cell, Row, Table, Tone};
+use quorumscope_model::ui::PageRegion;
+use std::fmt::Write;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// The width of a picture, in its own units.
+const WIDTH: f32 = 1000.0;
+
+#[derive(Properties)]
+pub(super) struct GridProps {
+    pub(super) table: Rc<Table>,
+    /// The row whose run is on the stage.
+    pub(super) playing: Option<usize>,
+    pub(super) can_play: bool,
+    pub(super) act: Callback<Action>,
+}
+
+// Playback renders the page ten times a second, and the table changes with none of that.
+impl PartialEq for GridProps {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.table, &other.table)
+            && (self.playing, self.can_play) == (other.playing, other.can_play)
+    }
+}
+
+/// The roles are stated, because a narrow panel lays the rows out as grids, which would drop them.
+#[component]
+pub(super) fn Grid(props: &GridProps) -> Html {
+    let table = &props.table;
+    let [from, to] = table.axis();
+    html! {
+        <table role="table" aria-label={t!("Failure models")} style={format!("--columns:{}", table.columns.len())}>
+            <thead role="rowgroup"><tr role="row">
+                <th role="columnheader" scope="col" class="model">{ table.subject() }</th>
+                <th role="columnheader" scope="col" class="heard">{ table.hearing() }{ " " }<small>{ format!("{from} – {to}") }</small></th>
+                { for table.columns.iter().map(|it| html! { <th role="columnheader" scope="col">{ it }</th> }) }
+            </tr></thead>
+            <tbody role="rowgroup">{ for (0..table.rows.len()).map(|it| row(props, it)) }</tbody>
+        </table>
+    }
+}
+
+fn row(props: &GridProps, index: usize) -> Html {
+    let (table, is_playing) = (&props.table, props.playing == Some(index));
+    let row = &table.rows[index];
+    let act = props.act.clone();
+    // The click of the row's button arrives here too.
+    let onclick = row
+        .scenario
+        .clone()
+        .filter(|_| props.can_play)
+        .map(|scenario| {
+            Callback::from(move |_: MouseEvent| {
+                if is_playing {
+                    act.emit(Navigation::Restart.into());
+                }
+                act.emit(Change::Watch(Rc::clone(&scenario)).into());
+                act.emit(UiAction::ScrollTo(PageRegion::Stage).into());
+            })
+        });
+    let is_inert = onclick.is_none();
+    html! {
+        <tr role="row" data-failure={row.class.name()} class={classes!(is_playing.then_some("playing"), (!is_inert).then_some("playable"))} {onclick}>
+            <th role="rowheader" scope="row" class="model">
+                <button type="button" aria-disabled={is_inert.to_string()} aria-current={is_playing.then_some("true")} title={row.class.definition()}>
+                    <b>{ row.class.title() }</b>{ " " }<small>{ &row.fault }</small>
+                </button>
+            </th>
+            <td role="cell" class="heard">{ picture(table, row) }<span class="visually-hidden">{ table.heard_in(row) }</span></td>
+            { for row.cells.iter().map(result) }
+        </tr>
+    }
+}
+
+fn result(cell: &Cell) -> Html {
+    let tone = match cell.tone {
+        Tone::Good => "good",
+        Tone::Doubtful => "doubtful",
+        Tone::Bad => "bad",
+        Tone::Absent => "absent",
+    };
+    html! {
+        <td role="cell" class="result" data-tone={tone} title={cell.story.clone()}>
+            <i role="img" aria-label={cell.tone.title()}>{ cell.tone.sign() }</i>
+            { for cell.words.split_inclusive("; ").map(|it| html! { <>{ " " }<span>{ it.trim_end() }</span></> }) }
+        </td>
+    }
+}
+
+fn picture(table: &Table, row: &Row) -> Html {
+    let x = |at| (table.place(at) * WIDTH) as u32;
+    let ticks = |is_from_traitor: bool, stroke: &str| {
+        let mut path = String::new();
+        for heard in row
+            .heard
+            .iter()
+            .filter(|it| it.is_from_traitor == is_from_traitor)
+        {
+            let _ = write!(path, "M{} {stroke}", x(heard.at));
+        }
+        path
+    };
+    let same = table.same.as_ref().filter(|_| row.is_like_crash);
+    let band = same.map(|it| format!("M{} 0H{}V24H{}z", x(it.start), x(it.end), x(it.start)));
+    let line = row
+        .scenario
+        .as_ref()
+        .map(|_| format!("M0 12H{}", WIDTH as u32));
+    html! {
+        <svg viewBox={format!("0 0 {} 24", WIDTH as u32)} preserveAspectRatio="none" aria-hidden="true">
+            <path class="same" d={band} />
+            <path class="line" d={line} />
+            <path class="onset" d={format!("M{} 0V24", x(table.at))} />
+            <path class="message" d={ticks(false, "7v10")} />
+            <path class="treason" d={ticks(true, "2v20")} />
+        </svg>
+    }
+}

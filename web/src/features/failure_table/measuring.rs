@@ -1,0 +1,71 @@
+//! Makes the runs of the table between frames.
+
+use crate::browser::{tasks, window::deadline};
+use quorumscope_core::analysis::outcome::slices::{Sliced, advance};
+use quorumscope_model::failure_table::{Question, Table};
+use quorumscope_model::view::View;
+use std::cell::Cell;
+use std::rc::Rc;
+use std::task::Poll;
+use yew::prelude::*;
+
+/// The milliseconds of work between two turns of the browser's event loop.
+const SLICE_MS: f64 = 10.0;
+
+/// A table, or the sentence that says why there is none.
+type Answer = Result<Rc<Table>, String>;
+
+/// The latest answer, and whether it is that of the run on the stage. An earlier one of the same
+/// system stays meanwhile, so that nothing jumps while a slider moves.
+#[hook]
+pub(super) fn use_table(view: &View) -> (Option<Answer>, bool) {
+    let ui = &view.ui;
+    let inputs = (
+        Rc::clone(&view.scenario),
+        ui.bottom.failing,
+        ui.shown_comparison().cloned(),
+    );
+    let question = use_memo(inputs, |(scenario, node, beside)| {
+        Question::new(scenario, *node, beside.as_ref())
+    });
+    let latest = use_state(|| None::<(Rc<Question>, Answer)>);
+    let report = latest.setter();
+    use_effect_with(Rc::clone(&question), move |question| {
+        let is_dropped = Rc::new(Cell::new(false));
+        let (question, is_over) = (Rc::clone(question), Rc::clone(&is_dropped));
+        tasks::spawn(async move {
+            if let Some(answer) = answer(&question, &is_over).await {
+                report.set(Some((question, answer)));
+            }
+        });
+        move || is_dropped.set(true)
+    });
+    let is_current = latest.as_ref().is_some_and(|it| it.0 == question);
+    let fits = |it: &Answer| {
+        is_current
+            || it
+                .as_ref()
+                .is_ok_and(|it| it.base.spec == view.scenario.spec)
+    };
+    (
+        latest.as_ref().map(|it| it.1.clone()).filter(fits),
+        is_current,
+    )
+}
+
+/// `None` once another question has been asked.
+async fn answer(question: &Question, is_over: &Cell<bool>) -> Option<Answer> {
+    let mut work: Sliced<'_, _> = Box::pin(question.answer());
+    loop {
+        tasks::pause().await;
+        let stop = deadline(SLICE_MS);
+        while !stop.passed() {
+            if is_over.get() {
+                return None;
+            }
+            if let Poll::Ready(answer) = advance(&mut work) {
+                return Some(answer.map(Rc::new));
+            }
+        }
+    }
+}

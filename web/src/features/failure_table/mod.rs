@@ -1,0 +1,107 @@
+//! The table of failure models, below the stage. A click on a row plays its run, and the table stays.
+
+mod grid;
+mod measuring;
+
+use crate::browser::download::save_or_explain;
+use crate::features::{Feature, Slot};
+use crate::widgets::PageContext;
+use measuring::use_table;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::text::template::capital;
+use quorumscope_core::t;
+use quorumscope_model::action::UiAction;
+use quorumscope_model::failure_table::Table;
+use quorumscope_model::ui::BottomPanel;
+use std::rc::Rc;
+use web_sys::HtmlSelectElement;
+use yew::prelude::*;
+
+pub(super) struct Entry;
+
+impl Feature for Entry {
+    fn view(&self, slot: Slot, context: &PageContext) -> Option<Html> {
+        let ui = &context.view.ui;
+        (slot == Slot::Bottom && ui.bottom.panel == BottomPanel::Failures).then(|| {
+            if ui.allows_failure_table() {
+                html! { <Panel ..context.clone() /> }
+            } else {
+                html! { <div class="failure-table concealed"><p>{ t!("The table is not shown while a part of the run is hidden.") }</p></div> }
+            }
+        })
+    }
+}
+
+#[component]
+fn Panel(context: &PageContext) -> Html {
+    let (answer, is_current) = use_table(&context.view);
+    let contents = match answer {
+        Some(Ok(table)) => html! {
+            <>
+                { tools(context, &table) }
+                <p class="left-out">{ table.left_out(&context.view.scenario).filter(|_| is_current) }</p>
+                <grid::Grid table={Rc::clone(&table)} playing={table.row_of(&context.view.scenario)}
+                    act={context.act.clone()} can_play={is_current && !context.view.ui.mode.locked} />
+                { notes(context, &table) }
+            </>
+        },
+        Some(Err(why)) => html! { <p class="refusal">{ why }</p> },
+        None => html! { <p>{ t!("Running every failure model…") }</p> },
+    };
+    html! { <div class="failure-table" aria-busy={(!is_current).to_string()}>{ contents }</div> }
+}
+
+/// The choice of the node, and the exports.
+fn tools(context: &PageContext, table: &Rc<Table>) -> Html {
+    let chosen = context
+        .view
+        .ui
+        .bottom
+        .failing
+        .filter(|it| it.0 < table.base.servers());
+    let chosen = chosen.unwrap_or(table.node);
+    let option = |node: NodeId| {
+        html! { <option key={format!("{}{}", node.0, node == chosen)} selected={node == chosen}>{ capital(&table.name(node)) }</option> }
+    };
+    let onchange = context.act.reform(|event: Event| {
+        let index = event
+            .target_unchecked_into::<HtmlSelectElement>()
+            .selected_index();
+        UiAction::FailNode(NodeId(index as u16)).into()
+    });
+    let export = |format: &'static str, write: fn(&Table) -> String| {
+        let table = Rc::clone(table);
+        let onclick = move |_| {
+            let name = format!(
+                "{}-failure-models.{}",
+                table.base.spec.name,
+                format.to_lowercase()
+            );
+            save_or_explain(&name, &write(&table));
+        };
+        html! { <button type="button" class="button bare" aria-label={t!("Save the table as {format}", format)} {onclick}>{ format }</button> }
+    };
+    html! {
+        <div class="failure-tools">
+            <label for="failing-node">{ t!("Who fails") }</label>
+            <select id="failing-node" {onchange}>{ for (0..table.base.servers()).map(NodeId).map(option) }</select>
+            { export("SVG", Table::svg) }{ export("CSV", Table::csv) }
+        </div>
+    }
+}
+
+fn notes(context: &PageContext, table: &Table) -> Html {
+    let scenario = &context.view.scenario;
+    let playing = table.row_of(scenario).map(|it| table.rows[it].class);
+    let definition = playing
+        .map(|it| it.definition())
+        .filter(|it| !it.is_empty());
+    html! {
+        <div class="failure-notes">
+            <p class="same">{ table.sameness() }</p>
+            <p class="definition">{ playing.zip(definition).map(|(class, it)| format!("{}: {it}", class.title())) }</p>
+            <p>{ table.reasons().join(" ") }</p>
+            <p>{ table.caveat() }{ " " }{ table.treason() }</p>
+        </div>
+    }
+}
