@@ -2,7 +2,8 @@
 //
 // The page itself is asked for first, so that a new release arrives; its files lie in
 // a folder named after their content, or VERSION tells of it, and come from the cache. A new worker
-// takes over when no page of the old release is open, and clears the old files away.
+// takes over when a page of its release asks for that, or when no page of the old release is open.
+// The old files are cleared away once no other page can need them.
 // What is neither on the list nor in such a folder is none of its business: it passes by,
 // except for the files of an instructor's lesson that was opened here.
 
@@ -29,7 +30,7 @@ const names = LAZY.map(([name]) => name);
 const kept = new Set([...FILES, ...names].map((name) => home + name));
 
 addEventListener('install', (event) => event.waitUntil(keep()));
-addEventListener('activate', (event) => event.waitUntil(clear().then(() => clients.claim())));
+addEventListener('activate', (event) => event.waitUntil(clearIfAlone().then(() => clients.claim())));
 
 addEventListener('message', (event) => event.waitUntil(answer(event.data, event.source)));
 
@@ -126,6 +127,7 @@ async function answer(request, client) {
     const bytes = (files) => files.reduce((sum, [, size]) => sum + size, 0);
     client.postMessage({ state, total: bytes(LAZY), missing: bytes(LAZY.filter(([name]) => !have.has(home + name))) });
   };
+  if (request?.folder && names.some((name) => name.startsWith(request.folder))) await takeOver();
   if (request?.lesson) return keepLesson(cache, request);
   if (request !== 'keep-all') return report('idle');
   try {
@@ -169,14 +171,26 @@ async function lessonFile(request, place) {
   }
 }
 
+/** A page of this release is open. Until the worker is active, the earlier release keeps its files. */
+async function takeOver() {
+  if (registration.installing || registration.waiting) void skipWaiting();
+  else await clearIfAlone();
+}
+
+/** Any further page may be of an earlier release. */
+async function clearIfAlone() {
+  const pages = await clients.matchAll({ includeUncontrolled: true });
+  if (pages.filter(({ url }) => url.startsWith(home)).length <= 1) await clear();
+}
+
 async function clear() {
   const old = await earlierCaches();
   const cache = await caches.open(CACHE);
-  const takeOver = async ([name]) => {
+  const inherit = async ([name]) => {
     const copy = LASTING.test(name) && await caches.match(home + name);
     if (copy) await cache.put(home + name, copy);
   };
-  if (old.length > 0) await Promise.allSettled(LAZY.map(takeOver));
+  if (old.length > 0) await Promise.allSettled(LAZY.map(inherit));
   await Promise.all(old.map((name) => caches.delete(name)));
 }
 
@@ -205,6 +219,9 @@ async function file(event, place) {
   const cache = await caches.open(CACHE);
   const copy = await cache.match(place);
   if (copy) return copy;
+  // A page of an earlier release may still be open.
+  const earlier = !kept.has(place) && await caches.match(place);
+  if (earlier) return earlier;
   const response = await fetch(event.request);
   // A system that was asked for once is there without a network from then on.
   if (isFile(response) && LASTING.test(place.slice(home.length))) {

@@ -4,7 +4,8 @@ import assert from 'node:assert/strict';
 import { readFile, readdir } from 'node:fs/promises';
 import { afterEach, test } from 'node:test';
 import { theSite } from './chromium.mjs';
-import { accessible, becomes, hasStarted, openPage, scenarioOf } from './harness.mjs';
+import { command } from './controls.mjs';
+import { accessible, becomes, hasSavedDownloads, hasStarted, openHost, openPage, scenarioOf } from './harness.mjs';
 import { button, linkTo } from './scenarios.mjs';
 import { DIST } from './site.mjs';
 
@@ -187,4 +188,41 @@ test('a new service worker brings a translated offer, and the reload keeps the r
   await accessible(page);
   await reload(page, 'Neu laden');
   assert.equal(await hash(), before);
+});
+
+test('right after a deployment, the site is saved for offline use', SPLIT_ONLY, async () => {
+  const page = await openControlled('?autoplay=0');
+  await deploy();
+  await page.reload();
+  await command(page, 'Files: save, open');
+  await button(page, 'Save for offline use').click();
+  await page.getByText('The whole site is saved').waitFor();
+});
+
+test('what is opened right after a deployment opens offline, in the new build', SPLIT_ONLY, async () => {
+  const page = await openControlled('?autoplay=0');
+  await deploy();
+  await page.goto(`${origin}${below}?preset=raft-failover&autoplay=0`);
+  await hasStarted(page);
+  await becomes(() => page.evaluate(async () => (await caches.keys()).map((it) => it.split(' ').pop()).join()), 'new');
+  await hasSavedDownloads(page);
+  await page.context().setOffline(true);
+  await page.reload();
+  await hasStarted(page);
+  assert.equal(await page.evaluate(() => globalThis.quorumscope.parts), `./${NEW_FOLDER}/`);
+  assert.equal((await scenarioOf(page)).protocol, 'raft');
+  page.problems.length = 0;
+});
+
+test('an untouched frame of an old build renews itself', SPLIT_ONLY, async () => {
+  const host = await openHost('<div style="height: 9000px"></div><iframe src="{page}?embed=1&protocol=hotstuff" title="A run" width="640" height="400"></iframe>');
+  const frame = host.frames()[1];
+  await frame.waitForFunction(() => globalThis.quorumscope);
+  await deploy();
+  await host.locator('iframe').scrollIntoViewIfNeeded();
+  await becomes(() => frame.evaluate(() => globalThis.quorumscope?.parts).catch(() => ''), `./${NEW_FOLDER}/`);
+  await hasStarted(frame);
+  assert.equal(await frame.locator('dialog.fatal').count(), 0);
+  assert.match(await frame.locator('.phase-bar').innerText(), /Pre-commit/i);
+  host.problems.length = 0;
 });

@@ -5,7 +5,7 @@ import { readFile } from 'node:fs/promises';
 import { afterEach, test } from 'node:test';
 import { theSite, written } from './chromium.mjs';
 import { command } from './controls.mjs';
-import { hasSavedDownloads, hasStarted, openHost, openPage } from './harness.mjs';
+import { becomes, hasSavedDownloads, hasStarted, openHost, openPage } from './harness.mjs';
 
 const DIST = new URL('../../dist/', import.meta.url);
 const allowed = { serviceWorkers: 'allow' };
@@ -39,29 +39,28 @@ test('after one visit the page opens without a network, runs and writes files', 
   await plays(page);
 });
 
-test('a new release arrives at once, and the old one’s files go with its last page', async () => {
+test('a new release and its worker arrive at once, and the old one’s files go with its last page', async () => {
   const { origin, below, pages } = await theSite();
-  const page = await openPage({ ...allowed, path: '?autoplay=0' });
-  await kept(page);
-  const [before] = await page.evaluate(() => caches.keys());
+  const old = await openPage({ ...allowed, path: '?autoplay=0' });
+  await kept(old);
+  const [before] = await old.evaluate(() => caches.keys());
   const html = await readFile(new URL('index.html', DIST), 'utf8');
   pages.set(below, html.replace('<title>', '<title>Newer '));
   const worker = await readFile(new URL('sw.js', DIST), 'utf8');
   pages.set(`${below}sw.js`, worker.replace(/VERSION = '\w+'/, "VERSION = 'newer'"));
-  await page.reload();
+  const page = await old.context().newPage();
+  await page.goto(`${origin}${below}?autoplay=0`);
   assert.match(await page.title(), /^Newer/);
-  await page.evaluate(async () => {
-    const registration = await navigator.serviceWorker.ready;
-    await registration.update();
-    const coming = registration.installing;
-    if (coming) await new Promise((done) => coming.addEventListener('statechange', () => coming.state === 'installed' && done()));
-  });
+  await becomes(() => page.evaluate(async () => {
+    const { installing, waiting, active } = await navigator.serviceWorker.ready;
+    return !installing && !waiting && active.state === 'activated' && (await caches.keys()).some((it) => it.endsWith('newer'));
+  }), true);
   assert.ok((await page.evaluate(() => caches.keys())).includes(before), 'while a page of it is open');
-  await page.goto('about:blank');
-  await page.goto(origin + below);
-  await page.waitForFunction(async (old) => !(await caches.keys()).includes(old), before);
-  assert.equal((await page.evaluate(() => caches.keys())).length, 1);
+  await old.goto('about:blank');
+  await page.reload();
+  await becomes(() => page.evaluate(async () => (await caches.keys()).length), 1);
   await plays(page);
+  await page.close();
 });
 
 test('a worker above does not touch a release below it', async () => {

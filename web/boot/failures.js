@@ -14,6 +14,8 @@ export function reportFailedStart(error) {
   if (isOutdated()) return;
   if (location.protocol === 'file:' && build.parts) {
     showFatal('Browsers start no program from a folder on a disk. Open the single file, quorumscope.html, or put this folder on a web server.');
+  } else if (location.protocol === 'data:' && build.parts) {
+    showFatal('The host page has copied this page into its frame. The frame must keep its address; in Quarto, give it data-external="1".');
   } else if (typeof WebAssembly !== 'object') {
     showFatal('Quorumscope needs WebAssembly, which is switched off in this browser.');
   } else if (/unsafe-eval|Content Security|CSP/i.test(String(error))) {

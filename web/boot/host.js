@@ -20,6 +20,7 @@ const heldCalls = [];
 const holding = new AbortController();
 let announced = false;
 let followed = false;
+let called = false;
 
 /**
  * @param {string} event
@@ -66,10 +67,14 @@ export function handOverHost() {
 /** Whether the host page has started playback or subscribed to events, and so may wait for the run. */
 export const isFollowed = () => followed;
 
-/** Keeps `isFollowed` up to date. */
+/** Whether the host page has made any call, whose effect a reload would lose. */
+export const isCalled = () => called;
+
+/** Keeps `isFollowed` and `isCalled` up to date. */
 export function watchCalls() {
   addEventListener('message', (event) => {
     const { method, value } = callOf(event) ?? {};
+    called ||= method !== undefined;
     followed ||= method === 'play' || method === 'subscribe' || (method === 'addEventListener' && value !== 'ready');
   });
 }

@@ -1,17 +1,22 @@
 // The dialog that reports a failure or offers a new version. It works without the program.
 
-import { addressWith } from './address.js';
+import { addressWith, isFramed } from './address.js';
+import { build } from './build.js';
 import { element, root } from './dom.js';
-import { postEvent } from './host.js';
+import { isCalled, postEvent } from './host.js';
 
 /** The parameters that say how the page looks, and not what it runs. */
 const VIEW_PARAMETERS = /^(embed|theme|projector|motion|keyboard|autoresize|origin|instance|hide|view|controls|editable)$/;
 const MAX_DETAILS = 400;
+/** The key in session storage of the build that a frame has last tried to replace. */
+const RENEWED = 'quorumscope-renewed';
 
 /** @type {HTMLDialogElement | undefined} */
 let current;
 let stopped = false;
 let outdated = false;
+let touched = false;
+let renewing = false;
 let offer = { message: 'A new version of Quorumscope is available.', reload: 'Reload', close: 'Close' };
 
 /** Whether the site is known to have another version than this page. */
@@ -49,8 +54,33 @@ export function showFatal(message, details) {
   else dialog.setAttribute('open', '');
 }
 
-/** Offers the site's new version. The address holds the run, so a reload keeps it. */
+/** Notes whether the visitor has used the page, which a reload would interrupt. */
+export function watchTouches() {
+  for (const type of ['pointerdown', 'keydown']) addEventListener(type, () => { touched = true; }, true);
+}
+
+/** Whether a reload may bring the new version: not if one has brought this same build. */
+function mayRenew() {
+  const [visit] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType('navigation'));
+  let hasTried = true;
+  try {
+    hasTried = sessionStorage.getItem(RENEWED) === build.parts;
+    sessionStorage.setItem(RENEWED, build.parts ?? '');
+  } catch {
+    // A sandboxed frame has no storage.
+  }
+  return visit !== undefined && (visit.type !== 'reload' || !hasTried);
+}
+
+/** Offers the site's new version, or takes it in a frame that nobody has used. The address holds the run. */
 export function offerUpdate() {
+  if (renewing) return;
+  if (isFramed && !outdated && !touched && !isCalled() && mayRenew()) {
+    renewing = true;
+    outdated = true;
+    location.reload();
+    return;
+  }
   const modal = document.querySelector(':modal');
   // Several files fail at once, and replacing a usable offer could swallow a click.
   if (stopped || document.querySelector(modal ? '.fatal.update:modal' : '.fatal.update[open]')) return;

@@ -7,7 +7,7 @@ import { chapter, previewChapter } from './chapter.js';
 import { domReady } from './dom.js';
 import { reportFailedStart, watchForCrashes } from './failures.js';
 import { announceReady, handOverHost, holdCalls, isFollowed, watchCalls } from './host.js';
-import { isOutdated, showError, showFatal, translateOffer } from './notices.js';
+import { isOutdated, showError, showFatal, translateOffer, watchTouches } from './notices.js';
 import { showTitles, waitForClick } from './poster.js';
 import { runTitles, systemParts } from './run.js';
 import { explainDownload, translateHints, watchBlockedClicks } from './sandbox.js';
@@ -62,6 +62,7 @@ export async function start({ run, ...files }) {
     if (isFramed) {
       watchViewport(() => dispatchEvent(new Event('QuorumscopeSightChanged')));
       watchCalls();
+      watchTouches();
       watchBlockedClicks();
       yieldWheel();
       yieldSliders();

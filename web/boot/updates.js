@@ -24,13 +24,29 @@ export async function installServiceWorker() {
   if (isFramed) return;
   try {
     const registration = await navigator.serviceWorker.register('sw.js');
-    const onUpdate = () => registration.active && checkVersion();
+    const onUpdate = () => {
+      if (!registration.active) return;
+      checkVersion();
+      handOver(registration);
+    };
     registration.onupdatefound = onUpdate;
     if (registration.installing || registration.waiting) onUpdate();
+    else handOver(registration);
     saveDownloads(registration);
+    // A browser may put off its own check until the visitor has left.
+    if (registration.active) await registration.update();
   } catch {
-    // The browser allows none here.
+    // The browser allows none here, or the site is unreachable.
   }
+}
+
+/**
+ * Asks the newest service worker to take over if it is of this page's build, with what the page has downloaded.
+ * @param {ServiceWorkerRegistration} registration
+ */
+function handOver({ installing, waiting, active }) {
+  const parts = performance.getEntriesByType('resource').map(({ name }) => name);
+  if (active) (installing ?? waiting ?? active).postMessage({ lesson: [], parts, folder: build.parts?.replace('./', '') });
 }
 
 /**

@@ -47,7 +47,16 @@ pub fn save_all() {
     if let Some(storage) = navigator().and_then(|navigator| field(&navigator, "storage")) {
         drop(method(&storage, "persist", &[]));
     }
-    send("keep-all".into());
+    spawn_local(async {
+        // A browser may put off its own check, and the worker of an earlier release cannot save this one.
+        let check = registration()
+            .await
+            .and_then(|it| method(&it, "update", &[]).ok());
+        if let Some(check) = check {
+            drop(JsFuture::from(Promise::resolve(&check)).await);
+        }
+        send("keep-all".into());
+    });
 }
 
 /// Waits for the service worker. Without one, it returns false or never resolves.
@@ -83,10 +92,14 @@ fn send(request: JsValue) {
 /// The newest service worker. After a release, the active one lists files that the site no longer
 /// has.
 async fn newest_worker() -> Option<JsValue> {
-    let ready = field(&field(&navigator()?, "serviceWorker")?, "ready")?;
-    let registration = JsFuture::from(Promise::resolve(&ready)).await.ok()?;
+    let registration = registration().await?;
     let states = ["installing", "waiting", "active"];
     states.iter().find_map(|state| field(&registration, state))
+}
+
+async fn registration() -> Option<JsValue> {
+    let ready = field(&field(&navigator()?, "serviceWorker")?, "ready")?;
+    JsFuture::from(Promise::resolve(&ready)).await.ok()
 }
 
 fn status(data: &JsValue) -> Option<CacheStatus> {
