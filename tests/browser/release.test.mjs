@@ -48,7 +48,7 @@ test('the one file opens from a disk, asks for nothing else, runs what its link 
   // A release that was built with --url hands out links to that site.
   const home = await page.evaluate(() => globalThis.quorumscope.home);
   if (home) {
-    assert.equal(await online.locator('meta[property="og:image"]').getAttribute('content'), `${home}manual/pictures/page.webp`);
+    assert.equal(await online.locator('meta[property="og:image"]').getAttribute('content'), `${home}preview.png`);
     assert.ok((await page.getByRole('dialog').getByRole('textbox').first().inputValue()).startsWith(home));
     await page.keyboard.press('Escape');
     await command(page, 'Files: save, open');
@@ -96,18 +96,18 @@ test('the one file waits for a click where its address says so', async () => {
   await hasStarted(page);
 });
 
-test('every preset has a page for previews of links, with the picture of its system', async () => {
+test('every preset has a page for previews of links, with a PNG', async () => {
   const page = await openPage({ path: 'presets/', started: false });
   const links = await page.locator('main li a').evaluateAll((all) => all.map((link) => link.href));
   const systems = JSON.parse(await readFile(new URL('../../web/boot/generated/titles.json', import.meta.url), 'utf8'));
-  const pictures = systems.flatMap(({ name, presets }) => Object.keys(presets).map((preset) => [preset, `system-${name}`]));
-  assert.equal(links.length, pictures.length);
+  const names = systems.flatMap(({ presets }) => Object.keys(presets));
+  assert.equal(links.length, names.length);
   assert.match(await page.locator('meta[name=description]').getAttribute('content'), new RegExp(`^${links.length} `));
-  for (const [preset, picture] of [['', 'page'], ...pictures]) {
-    const path = `manual/pictures/${picture}.webp`;
-    assert.match(await readFile(join(DIST, 'presets', preset, 'index.html'), 'utf8'), new RegExp(`"og:image" content="[^"]*/${path}"`));
-    await access(join(DIST, path));
+  for (const preset of ['', ...names]) {
+    assert.match(await readFile(join(DIST, 'presets', preset, 'index.html'), 'utf8'), /"og:image" content="[^"]*\/preview\.png"/);
   }
+  assert.equal((await readFile(join(DIST, 'preview.png'))).toString('latin1', 1, 4), 'PNG');
+  for (const { name } of systems) await access(join(DIST, `manual/pictures/system-${name}.webp`));
   await page.locator('img').first().evaluate((image) => image.decode());
   await accessible(page);
   await fitsSideways(page);

@@ -2,15 +2,16 @@
 //! the picture of the page itself.
 //!
 //! Crawlers ignore URL fragments and scripts, so the title, description and image are plain HTML;
-//! the simulation is in an iframe below them. All pictures are the manual's.
+//! the simulation is in an iframe below them. The list shows the manual's pictures.
 
 use anyhow::Result;
 use serde_json::Value;
 use std::path::Path;
 use xtask::{boot, project};
 
-/// The picture of the whole page, by its path from the site's root.
-const PAGE_PICTURE: &str = "manual/pictures/page.webp";
+/// The picture of every preview, by its path from the site's root. It is a PNG, because several
+/// services show no WebP.
+const PICTURE: &str = "preview.png";
 const STYLE: &str = "body{margin:0 auto;max-width:60rem;padding:1rem;font:1rem/1.5 system-ui,sans-serif;color:#18222e;background:#f4f2ec}\
 a{color:#0b5c9e}h1{margin:.5rem 0}h2{margin-top:2rem}iframe,img{box-sizing:border-box;width:100%;border:1px solid #dcd7ca;border-radius:10px;background:#fffefb}\
 iframe{height:min(80vh,36rem)}img{height:auto;max-width:34rem}ul{list-style:none;padding:0;display:grid;gap:1.5rem;grid-template-columns:repeat(auto-fill,minmax(min(17rem,100%),1fr))}\
@@ -22,6 +23,7 @@ pub(crate) fn write(site: &Path, url: Option<&str>) -> Result<()> {
     let presets = list.lines().map(serde_json::from_str);
     let presets: Vec<Value> = presets.collect::<Result<_, _>>()?;
     let (shell, folder) = (project::shell()?, site.join("presets"));
+    shell.write_file(site.join(PICTURE), include_bytes!("../preview.png"))?;
     let mut sections = String::new();
     for system in boot::systems()? {
         let is_own = |preset: &&Value| system["presets"].get(text(preset, "name")).is_some();
@@ -29,7 +31,7 @@ pub(crate) fn write(site: &Path, url: Option<&str>) -> Result<()> {
         let picture = format!("manual/pictures/system-{}.webp", text(&system, "name"));
         for preset in &own {
             let file = folder.join(text(preset, "name")).join("index.html");
-            shell.write_file(file, page(preset, &picture, url))?;
+            shell.write_file(file, page(preset, url))?;
         }
         sections += &section(text(&system, "title"), &picture, &own);
     }
@@ -40,13 +42,13 @@ pub(crate) fn write(site: &Path, url: Option<&str>) -> Result<()> {
 /// Adds a picture to the site's `index.html`, which every shared link opens.
 pub(crate) fn with_picture(html: &str, url: &str) -> String {
     // Some crawlers read only the start of a page, so the tags precede the loader and the style.
-    let tags = picture_tags(url, PAGE_PICTURE);
+    let tags = picture_tags(url);
     html.replacen("<title>", &format!("{tags}<title>"), 1)
 }
 
-fn picture_tags(root: &str, picture: &str) -> String {
+fn picture_tags(root: &str) -> String {
     format!(
-        "<meta property=\"og:image\" content=\"{root}{picture}\"><meta name=\"twitter:card\" content=\"summary_large_image\">\n"
+        "<meta property=\"og:image\" content=\"{root}{PICTURE}\"><meta name=\"twitter:card\" content=\"summary_large_image\">\n"
     )
 }
 
@@ -60,14 +62,14 @@ fn escaped(text: &str) -> String {
         .replace('"', "&quot;")
 }
 
-/// The HTML head of a preview page; `here` and `picture` are paths from the site's root.
-fn head(title: &str, story: &str, here: &str, picture: &str, url: Option<&str>) -> String {
+/// The HTML head of a preview page; `here` is its path from the site's root.
+fn head(title: &str, story: &str, here: &str, url: Option<&str>) -> String {
     let (title, story) = (escaped(title), escaped(story));
     let own = url.map_or(String::new(), |url| {
         format!("<meta property=\"og:url\" content=\"{url}{here}\"><link rel=\"canonical\" href=\"{url}{here}\">\n")
     });
     let root = "../".repeat(here.matches('/').count());
-    let picture = picture_tags(url.unwrap_or(&root), picture);
+    let picture = picture_tags(url.unwrap_or(&root));
     format!(
         "<!doctype html>\n<html lang=\"en\">\n<meta charset=\"utf-8\">\
          <meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; style-src 'unsafe-inline'; img-src 'self'; frame-src 'self'; base-uri 'none'; form-action 'none'\">\n\
@@ -79,10 +81,10 @@ fn head(title: &str, story: &str, here: &str, picture: &str, url: Option<&str>) 
     )
 }
 
-fn page(preset: &Value, picture: &str, url: Option<&str>) -> String {
+fn page(preset: &Value, url: Option<&str>) -> String {
     let [name, title, story, watch] =
         ["name", "title", "story", "watch"].map(|field| text(preset, field));
-    let head = head(title, story, &format!("presets/{name}/"), picture, url);
+    let head = head(title, story, &format!("presets/{name}/"), url);
     format!(
         "{head}<main>\n<p><a href=\"../\">All scenarios</a></p>\n<h1>{}</h1>\n<p>{}</p>\n<p><b>Watch for:</b> {}</p>\n\
          <p><a href=\"../../?preset={name}\">Open it, step through it, break it</a></p>\n\
@@ -111,7 +113,7 @@ fn index(count: usize, sections: &str, url: Option<&str>) -> String {
     let story = format!(
         "{count} scenarios of distributed systems, each a simulation to watch, step through and change."
     );
-    let head = head("Scenarios", &story, "presets/", PAGE_PICTURE, url);
+    let head = head("Scenarios", &story, "presets/", url);
     format!(
         "{head}<main>\n<p><a href=\"../\">Quorumscope</a></p>\n<h1>Scenarios</h1>\n{sections}</main>\n</html>\n"
     )
@@ -125,17 +127,17 @@ mod tests {
     #[test]
     fn a_preview_has_title_story_picture_and_run() {
         let preset = json!({ "name": "a-b", "title": "A < B", "story": "\"Why?\"", "watch": "C" });
-        let html = page(&preset, "d.webp", Some("https://q.example/"));
+        let html = page(&preset, Some("https://q.example/"));
         for part in [
             "og:title\" content=\"A &lt; B\"",
             "og:description\" content=\"&quot;Why?&quot;\"",
-            "og:image\" content=\"https://q.example/d.webp\"",
+            "og:image\" content=\"https://q.example/preview.png\"",
             "?embed=1&amp;preset=a-b",
             "<h1>A &lt; B</h1>",
         ] {
             assert!(html.contains(part), "{part} in {html}");
         }
-        assert!(page(&preset, "d.webp", None).contains("og:image\" content=\"../../d.webp\""));
+        assert!(page(&preset, None).contains("og:image\" content=\"../../preview.png\""));
         let list = section("D", "d.webp", &[&preset]);
         assert!(list.contains("<h2>D</h2>") && list.contains("href=\"a-b/\""));
     }
@@ -144,6 +146,6 @@ mod tests {
     fn the_page_names_its_picture_before_its_loader() {
         let html = with_picture(&xtask::site::source().unwrap(), "https://q.example/a/");
         let (start, _) = html.split_once("web/boot").unwrap();
-        assert!(start.contains("og:image\" content=\"https://q.example/a/manual/"));
+        assert!(start.contains("og:image\" content=\"https://q.example/a/preview.png"));
     }
 }
