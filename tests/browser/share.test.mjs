@@ -1,6 +1,7 @@
 // The run leaves the page as a link: what it brings back, in which forms, and how it is copied.
 
 import assert from 'node:assert/strict';
+import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { command, openMenu, openPanel, showBelow } from './controls.mjs';
 import { accessible, becomes, fitsSideways, openPage } from './harness.mjs';
@@ -225,10 +226,43 @@ test('a picture and an animation come with Markdown that links them to the run',
   await dialog.getByRole('button', { name: 'Picture', exact: true }).click();
   await dialog.getByLabel('As an exercise').waitFor({ state: 'hidden' });
   const markdown = async () => /^\[!\[.+\]\((.+)\)\]\((.+)\)$/.exec(await dialog.getByRole('textbox', { name: 'Markdown' }).inputValue());
-  for (const name of ['Stage (PNG)', 'GIF']) {
+  for (const name of ['Stage (PNG)', 'Story (PNG)', 'GIF']) {
     const [file] = await Promise.all([page.waitForEvent('download', { timeout: 60_000 }), dialog.getByRole('button', { name }).click()]);
     await becomes(async () => (await markdown())?.[1], file.suggestedFilename());
   }
   await accessible(page, 'dialog[open]');
   assert.equal(await attribute(await openPage({ url: (await markdown())[2] }), 'data-trace-hash'), there);
+});
+
+test('the shared animation gives each phase its time, repeats no frame and ends on the reason', async () => {
+  const page = await openPage({ path: '?n=4&f=2&attack=two-faced&latency=40&autoplay=0', width: 640, height: 800 });
+  const dialog = await share(page);
+  await dialog.getByRole('button', { name: 'Picture', exact: true }).click();
+  await page.evaluate(() => {
+    const { fillText } = CanvasRenderingContext2D.prototype;
+    globalThis.filmed = [];
+    CanvasRenderingContext2D.prototype.fillText = function (...given) {
+      if (!this.canvas.isConnected) globalThis.filmed.push(given[0]);
+      fillText.apply(this, given);
+    };
+  });
+  const [file] = await Promise.all([page.waitForEvent('download', { timeout: 120_000 }), dialog.getByRole('button', { name: 'GIF' }).click()]);
+  assert.match(await page.evaluate(() => globalThis.filmed.join('\n')), /^Pre-prepare: [^]*^Commit: [^]*^Safety violated: /m);
+  const { seconds, count, repeats } = await page.evaluate(async (data) => {
+    const decoder = new ImageDecoder({ data: Uint8Array.from(atob(data), (it) => it.charCodeAt(0)), type: 'image/gif' });
+    await decoder.tracks.ready;
+    const found = { seconds: 0, count: decoder.tracks.selectedTrack.frameCount, repeats: 0 };
+    let before;
+    for (let frameIndex = 0; frameIndex < found.count; frameIndex += 1) {
+      const { image } = await decoder.decode({ frameIndex });
+      const pixels = new Uint32Array(image.allocationSize() / 4);
+      await image.copyTo(pixels);
+      found.seconds += image.duration / 1e6;
+      found.repeats += Number(before?.every((it, at) => it === pixels[at]) ?? false);
+      before = pixels;
+      image.close();
+    }
+    return found;
+  }, await readFile(await file.path(), 'base64'));
+  assert.ok(seconds > 10 && seconds < 30 && repeats < count / 10, JSON.stringify({ seconds, count, repeats }));
 });

@@ -62,6 +62,7 @@ impl Target {
             Self::Range(_) => return,
         };
         let is_stage = matches!(self, Self::Still(Still::Stage));
+        let is_story = matches!(self, Self::Still(Still::Story(_)));
         let (tabs, is_reason) = (view.tabs, matches!(self, Self::Still(Still::Reason)));
         let is_other =
             |it| it != BottomPanel::Hidden && !(is_diagram && it == BottomPanel::SpaceTime);
@@ -69,8 +70,11 @@ impl Target {
         let parts = [
             ("moment", view.moment.is_some() && !is_stage),
             ("selection", view.selected.is_some() && !is_stage),
-            ("node's view", tabs.viewpoint.is_some() && !is_stage),
-            ("reason", has_reason && !is_reason),
+            (
+                "node's view",
+                tabs.viewpoint.is_some() && !is_stage && !is_story,
+            ),
+            ("reason", has_reason && !is_reason && !is_story),
             ("comparison", view.comparison.is_some()),
             (
                 "open panels",
@@ -95,6 +99,7 @@ impl Target {
     fn for_exercise(self) -> Self {
         let (name, variant) = match self {
             Self::Still(Still::Stage) => return Self::Still(Still::Exercise),
+            Self::Still(Still::Story(_)) => return Self::Still(Still::Story(true)),
             Self::Still(still) => (still.name(), None),
             Self::Range(format) => (format.name, exercise::variant_of(format.name)),
         };
@@ -170,7 +175,9 @@ impl Args {
         let requested = link.and_then(|it| address::read(&it).ok());
         let mut view = requested.map(|it| it.view).unwrap_or_default();
         self.format.warn_of_unshown(&view);
-        view.moment = self.at.or(view.moment);
+        if self.at.is_some() {
+            (view.moment, view.event) = (self.at, None);
+        }
         match target {
             Target::Still(still) => still.write(&scenario, (view, self.size), runner),
             Target::Range(format) => match format.write {

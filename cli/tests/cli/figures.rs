@@ -199,3 +199,32 @@ fn the_texts_of_a_program_stay_text_in_every_format() {
         assert!(format != "events-csv" || out.contains(",\"'=2+2"));
     }
 }
+
+#[test]
+fn a_story_is_a_strip_of_captioned_stills_that_fits_its_size() {
+    let link = "?preset=crashed-primary";
+    for (size, width, height) in [
+        (None, 720, 1_300),
+        (Some("--size=slide"), 1_280, 720),
+        (Some("--size=column"), 435, 718),
+    ] {
+        let (status, svg, error) =
+            export(&Vec::from_iter(["story-svg", link].into_iter().chain(size)));
+        assert_eq!((status, &*error), (Some(0), ""));
+        let sides = Vec::from_iter(
+            svg.split('"')
+                .take(7)
+                .filter_map(|it| it.parse::<u32>().ok()),
+        );
+        assert!(sides[0] == width && sides[1] <= height, "{sides:?}");
+        assert!(
+            svg.contains(">1. Fault: ") && svg.contains(". Recovery: "),
+            "{svg}"
+        );
+    }
+    let (_, exercise, error) = export(&["story-svg", &format!("{link}&reveal=0")]);
+    assert!(
+        exercise.contains(">3. ") && !exercise.contains("crash"),
+        "{error}{exercise}"
+    );
+}

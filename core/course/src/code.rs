@@ -219,8 +219,8 @@ impl Marker {
             return Some(ruling.accepts(typed));
         }
         // A selected message stands for two events.
-        let mut events = typed.splitn(2, ' ').filter_map(|it| it.parse().ok());
-        Some(events.any(|event| key.accepted.contains(&event)))
+        let mut events = typed.splitn(2, ' ').filter_map(|it| it.parse::<u64>().ok());
+        Some(events.any(|event| key.right_selections().any(|it| it == event)))
     }
 
     /// Whether a run reaches a step's goal; `None` if that cannot be judged.

@@ -33,6 +33,7 @@ claims: all_answered
 /** @type {Record<string, import('./run.mjs').Picture>} */
 export const PICTURES = {
   page: { path: '?t=0.124' },
+  preview: { path: '?t=0.124', width: 1200, height: 630, isPreview: true },
   'critical-path': { path: '?preset=round-the-world&view=path&autoplay=0', see: (page) => page.locator('.path-regions[aria-busy=false]').waitFor() },
   'frame-overview': { path: '?embed=1&view=stage,overview&n=7&f=2&attack=two-faced&latency=40&t=0.1', width: 640, height: 400 },
   'find-the-traitor': { path: '?case=1&autoplay=0', width: 1100, height: 700, see: awaitLogs },

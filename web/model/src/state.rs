@@ -41,6 +41,7 @@ mod need;
 mod panels;
 pub mod pictures;
 mod pointer;
+pub mod screenplay;
 mod settings;
 mod speed;
 pub mod startup;

@@ -70,6 +70,9 @@ pub struct Clock {
     pub is_chosen: bool,
     /// The deciding event, while playback rests on it.
     pub rest: Option<crate::ui::RestPoint>,
+    /// The number of events so far, while the run is paused between two events of one instant,
+    /// or after a step within the first.
+    pub within: Option<u64>,
     /// Events per real second.
     pub rate: f64,
     /// The latest time simulated so far.
@@ -223,10 +226,16 @@ impl View {
             return Some((Rc::clone(&self.scenario), format));
         }
         let format = exercise::variant_of(format)?;
-        Some((
-            Rc::new(self.reader.with_world(|it| it.scenario().clone())),
-            format,
-        ))
+        Some((self.whole_scenario(), format))
+    }
+
+    /// The scenario with its hidden faults, for an export that hides them itself.
+    #[must_use]
+    pub fn whole_scenario(&self) -> Rc<Scenario> {
+        match self.ui.allows(Fact::Script) {
+            true => Rc::clone(&self.scenario),
+            false => Rc::new(self.reader.with_world(|it| it.scenario().clone())),
+        }
     }
 
     /// The runs beside the main one.

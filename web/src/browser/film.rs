@@ -1,4 +1,4 @@
-//! Records a time range of a run as a video or GIF, by having the page render each frame.
+//! Records a run as a video or GIF, by having the page render each frame.
 
 mod captions;
 mod gif_encoder;
@@ -10,6 +10,7 @@ use captions::Captions;
 use gif_encoder::GifEncoder;
 use gloo_events::EventListener;
 use js_sys::{Array, Function, Promise, Reflect};
+use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::scenario::OwnedNote;
 use quorumscope_core::t;
 use quorumscope_model::geometry;
@@ -31,11 +32,10 @@ use web_sys::{
 const MAX_STAGE_WIDTH: f64 = 720.0;
 const CAPTION_HEIGHT: f64 = 44.0;
 const TITLE_HEIGHT: f64 = 26.0;
-/// Divides 100, because GIF delays are in hundredths of a second.
-const GIF_FPS: f64 = 10.0;
+/// The least time of a GIF's frame, in milliseconds.
+const GIF_FRAME_MS: u32 = 100;
 const VIDEO_FPS: f64 = 30.0;
-/// How long the last frame stays, so that its verdict can be read.
-const HOLD_MS: u16 = 1_500;
+const CAPTION_FONT: &str = "15px";
 
 /// Whether the browser can record video. GIFs are encoded in this module, so they always work.
 pub(crate) fn can_record_video() -> bool {
@@ -46,34 +46,43 @@ pub(crate) fn can_record_video() -> bool {
         && canvas.is_ok_and(|canvas| has(&canvas, "captureStream"))
 }
 
+/// One picture of a film.
+#[derive(Clone)]
+pub(crate) struct Frame {
+    pub(crate) at: Time,
+    /// For how long it stays, in milliseconds.
+    pub(crate) ms: u32,
+    /// Its caption; `None` for that of the paused page.
+    pub(crate) caption: Option<Rc<str>>,
+}
+
 /// What to record.
 pub(crate) struct Clip<'a> {
     /// Canvases of one size, shown side by side, each with a title that may be empty.
     pub(crate) stages: Vec<(HtmlCanvasElement, String)>,
     /// The scenario's notes, shown as captions.
     pub(crate) notes: Vec<OwnedNote>,
-    /// The start and end, in simulated microseconds.
-    pub(crate) range: (f64, f64),
-    /// The duration of the film.
-    pub(crate) seconds: f64,
+    /// In order, and at least one.
+    pub(crate) frames: Vec<Frame>,
     /// Makes the page render an instant.
-    pub(crate) seek: &'a dyn Fn(f64),
+    pub(crate) seek: &'a dyn Fn(Time),
     /// Receives the progress; returns false to cancel.
     pub(crate) report: &'a dyn Fn(f64) -> bool,
 }
 
 impl Clip<'_> {
-    /// The simulated time at a progress from 0 to 1.
-    fn at(&self, progress: f64) -> f64 {
-        let (from, to) = self.range;
-        from + (to - from) * progress
+    /// The first and the last instant, in microseconds.
+    fn range(&self) -> (f64, f64) {
+        let [from, to] =
+            [self.frames.first(), self.frames.last()].map(|it| it.map_or(0, |it| it.at.0));
+        (from as f64, to as f64)
     }
 
-    /// Makes the page render the frame at this progress, and waits until it is painted. An exact
+    /// Makes the page render an instant at this progress, and waits until it is painted. An exact
     /// frame also waits for a long seek and for the verdict.
-    async fn show(&self, progress: f64, is_exact: bool) -> Result<(), JsValue> {
+    async fn show(&self, at: Time, progress: f64, is_exact: bool) -> Result<(), JsValue> {
         PAINTED.take();
-        (self.seek)(self.at(progress));
+        (self.seek)(at);
         // A slow device takes more than one round to paint.
         while (self.report)(progress) {
             next_frame().await?;
@@ -122,13 +131,15 @@ struct Compositor {
     context: CanvasRenderingContext2d,
     painter: SceneCanvas,
     bar_height: f64,
+    caption_height: f64,
     theme: Theme,
 }
 
 impl Compositor {
     /// Shows the first frame, and measures it.
     async fn start(clip: &Clip<'_>) -> Result<Self, JsValue> {
-        clip.show(0.0, true).await?;
+        clip.show(clip.frames.first().ok_or("no frame")?.at, 0.0, true)
+            .await?;
         let count = clip.stages.len() as u32;
         let (stage, title) = clip.stages.first().ok_or("no stage")?;
         let (width, height) = (
@@ -146,16 +157,16 @@ impl Compositor {
         let (canvas, context) = picture::canvas(even(width * scale) * count, 2)?;
         let theme = Theme::read().ok_or("no theme")?;
         context.set_font(&format!("{} {}", captions::FONT, theme.font));
-        let fits = |line: &str| {
-            let room = f64::from(canvas.width()) - 24.0;
-            context
-                .measure_text(line)
-                .is_ok_and(|size| size.width() <= room)
-        };
-        let notes = Captions::new(&clip.notes, clip.range, &fits);
+        let fits = |line: &str| fits(&context, line);
+        let notes = Captions::new(&clip.notes, clip.range(), &fits);
+        context.set_font(&format!("{CAPTION_FONT} {}", theme.font));
+        let mut texts = Vec::from_iter(clip.frames.iter().filter_map(|it| it.caption.as_deref()));
+        texts.dedup();
+        let lines = texts.iter().map(|it| captions::wrap(it, &fits).len()).max();
+        let caption_height = CAPTION_HEIGHT + captions::LINE * (lines.unwrap_or(1) - 1) as f64;
         let each = (canvas.width() / count) as f32;
         let bar_height = f64::from(PhaseBar::height(painted_bars().first(), each));
-        let below = bar_height + CAPTION_HEIGHT + notes.height();
+        let below = bar_height + caption_height + notes.height();
         canvas.set_height(even(top + height * scale + below));
         Ok(Self {
             stages: clip.stages.clone(),
@@ -165,6 +176,7 @@ impl Compositor {
             canvas,
             context,
             bar_height,
+            caption_height,
             theme,
         })
     }
@@ -173,8 +185,8 @@ impl Compositor {
         (self.canvas.width().into(), self.canvas.height().into())
     }
 
-    /// Draws the frame of an instant in microseconds.
-    fn draw(&self, at: f64) -> Result<(), JsValue> {
+    /// Draws the frame that the page has just painted.
+    fn draw(&self, frame: &Frame) -> Result<(), JsValue> {
         let ((width, height), context) = (self.size(), &self.context);
         let above_notes = height - self.notes.height();
         context.set_fill_style_str(self.theme.colour(Ink::Paper));
@@ -184,7 +196,7 @@ impl Compositor {
         context.set_font(&format!("bold 12px {}", self.theme.font));
         let (w, h) = (
             width / self.stages.len() as f64,
-            above_notes - self.top - self.bar_height - CAPTION_HEIGHT,
+            above_notes - self.top - self.bar_height - self.caption_height,
         );
         for (index, (stage, title)) in self.stages.iter().enumerate() {
             let x = w * index as f64;
@@ -198,18 +210,22 @@ impl Compositor {
         }
         self.painter.paint_over(&bars.marks, &self.theme);
         context.set_font(&format!("{} {}", captions::FONT, self.theme.font));
-        for (row, line) in (0..).zip(self.notes.at(at)) {
+        for (row, line) in (0..).zip(self.notes.at(frame.at.0 as f64)) {
             let y = above_notes + captions::LINE * (f64::from(row) + 0.4);
             context.fill_text_with_max_width(line, width / 2.0, y, width - 24.0)?;
         }
-        context.set_font(&format!("15px {}", self.theme.font));
-        let document = window()?.document().ok_or("no document")?;
-        let text = |part| document.query_selector(part).ok()??.text_content();
-        let caption = [".caption .when", ".caption .says"]
-            .map(|part| text(part).unwrap_or_default())
-            .join("  ");
-        let middle = above_notes - CAPTION_HEIGHT / 2.0;
-        context.fill_text_with_max_width(caption.trim(), width / 2.0, middle, width - 24.0)
+        context.set_font(&format!("{CAPTION_FONT} {}", self.theme.font));
+        let lines = match &frame.caption {
+            Some(text) => captions::wrap(text, &|line| fits(context, line)),
+            None => vec![page_caption()?],
+        };
+        let top =
+            above_notes - (self.caption_height + captions::LINE * (lines.len() - 1) as f64) / 2.0;
+        for (row, line) in (0..).zip(lines) {
+            let y = top + captions::LINE * f64::from(row);
+            context.fill_text_with_max_width(&line, width / 2.0, y, width - 24.0)?;
+        }
+        Ok(())
     }
 
     fn pixels(&self) -> Result<Vec<u8>, JsValue> {
@@ -222,6 +238,38 @@ impl Compositor {
     }
 }
 
+/// Whether a line in the context's font leaves a margin on its canvas.
+fn fits(context: &CanvasRenderingContext2d, line: &str) -> bool {
+    let room = context
+        .canvas()
+        .map_or(0.0, |it| f64::from(it.width()) - 24.0);
+    context
+        .measure_text(line)
+        .is_ok_and(|size| size.width() <= room)
+}
+
+/// The time and the caption below the page's stage.
+fn page_caption() -> Result<String, JsValue> {
+    let document = window()?.document().ok_or("no document")?;
+    let text = |part| document.query_selector(part).ok()??.text_content();
+    let parts = [".caption .when", ".caption .says"].map(|part| text(part).unwrap_or_default());
+    Ok(parts.join("  ").trim().into())
+}
+
+/// The frames of a GIF: one that is too short takes the time of the next, if that has its caption.
+fn thinned(frames: &[Frame]) -> Vec<Frame> {
+    let mut all: Vec<Frame> = Vec::new();
+    for frame in frames {
+        match all.last_mut() {
+            Some(last) if last.ms.max(frame.ms) < GIF_FRAME_MS && last.caption == frame.caption => {
+                last.ms += frame.ms;
+            }
+            _ => all.push(frame.clone()),
+        }
+    }
+    all
+}
+
 /// Records a GIF.
 pub(crate) async fn gif(clip: &Clip<'_>) -> Result<Blob, JsValue> {
     let compositor = Compositor::start(clip).await?;
@@ -231,21 +279,39 @@ pub(crate) async fn gif(clip: &Clip<'_>) -> Result<Blob, JsValue> {
         compositor.canvas.height() as u16,
     )
     .map_err(to_js)?;
-    let count = (clip.seconds * GIF_FPS).max(1.0) as u32;
-    for frame in 0..=count {
-        let part = f64::from(frame) / f64::from(count);
-        clip.show(part, true).await?;
-        compositor.draw(clip.at(part))?;
-        let hundredths = if frame == count {
-            HOLD_MS / 10
-        } else {
-            (100.0 / GIF_FPS) as u16
-        };
+    let frames = thinned(&clip.frames);
+    for (index, frame) in frames.iter().enumerate() {
+        clip.show(frame.at, index as f64 / frames.len() as f64, true)
+            .await?;
+        compositor.draw(frame)?;
+        let hundredths = (frame.ms / 10) as u16;
         encoder
             .add(compositor.pixels()?, hundredths)
             .map_err(to_js)?;
     }
     download::blob(&encoder.finish().map_err(to_js)?, "image/gif")
+}
+
+/// Draws the frames as their time comes. A slow device skips some, but the last has all its time.
+async fn perform(clip: &Clip<'_>, compositor: &Compositor) -> Result<(), JsValue> {
+    let (last, earlier) = clip.frames.split_last().ok_or("no frame")?;
+    let clock = window()?.performance().ok_or("no clock")?;
+    let length = f64::from(earlier.iter().map(|it| it.ms).sum::<u32>());
+    let (began, mut end) = (clock.now(), 0.0);
+    for frame in earlier {
+        end += f64::from(frame.ms);
+        while clock.now() - began < end {
+            clip.show(frame.at, end / length, false).await?;
+            compositor.draw(frame)?;
+        }
+    }
+    let mut end = f64::INFINITY;
+    while clock.now() < end {
+        clip.show(last.at, 1.0, true).await?;
+        compositor.draw(last)?;
+        end = end.min(clock.now() + f64::from(last.ms));
+    }
+    Ok(())
 }
 
 /// Records a video in real time, as `MediaRecorder` requires. Returns the file and its extension.
@@ -264,20 +330,11 @@ pub(crate) async fn video(clip: &Clip<'_>) -> Result<(Blob, &'static str), JsVal
             }
         }
     });
-    compositor.draw(clip.at(0.0))?;
+    compositor.draw(&clip.frames[0])?;
     recorder.start()?;
-    let clock = window()?.performance().ok_or("no clock")?;
-    let (began, mut end) = (clock.now(), f64::INFINITY);
-    while clock.now() < end {
-        let part = ((clock.now() - began) / 1000.0 / clip.seconds).min(1.0);
-        let shown = clip.show(part, part >= 1.0).await;
-        if let Err(error) = shown.and_then(|()| compositor.draw(clip.at(part))) {
-            recorder.stop()?;
-            return Err(error);
-        }
-        if part >= 1.0 {
-            end = end.min(clock.now() + f64::from(HOLD_MS));
-        }
+    if let Err(error) = perform(clip, &compositor).await {
+        recorder.stop()?;
+        return Err(error);
     }
     let stopped = Promise::new(&mut |done: Function, _| recorder.set_onstop(Some(&done)));
     recorder.stop()?;

@@ -1,7 +1,9 @@
 //! Counts the downloads and short asynchronous tasks that keep the page from being idle.
 
 use js_sys::Promise;
+use quorumscope_core::analysis::outcome::slices::{Sliced, advance};
 use std::cell::Cell;
+use std::task::Poll;
 use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::JsFuture;
 
@@ -55,4 +57,23 @@ pub(crate) async fn pause() {
         }
     });
     drop(JsFuture::from(timeout).await);
+}
+
+/// Does a sliced computation between the browser's frames; `None` once it is no longer wanted.
+pub(crate) async fn in_slices<T>(
+    mut work: Sliced<'_, T>,
+    is_wanted: &dyn Fn() -> bool,
+) -> Option<T> {
+    /// The milliseconds of work between two turns of the event loop.
+    const SLICE_MS: f64 = 10.0;
+    loop {
+        pause().await;
+        is_wanted().then_some(())?;
+        let stop = super::window::deadline(SLICE_MS);
+        while !stop.passed() {
+            if let Poll::Ready(result) = advance(&mut work) {
+                return Some(result);
+            }
+        }
+    }
 }

@@ -1,9 +1,9 @@
-//! The figures that the page's own code draws: the stage, and the reason for a run's outcome.
+//! The figures that the page's own code draws: the stage, its story, and the reason for an outcome.
 
 use super::super::run::warnings;
 use super::super::runner::Runner;
 use super::super::{Outcome, print, style};
-use quorumscope_core::analysis::outcome;
+use quorumscope_core::analysis::outcome::{self, slices::finish};
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::export::Size;
@@ -11,6 +11,7 @@ use quorumscope_model::address::link_view::LinkView;
 use quorumscope_model::narration::reason_figure;
 use quorumscope_model::scene::figure::{self, Stage};
 use quorumscope_model::scene::stage_view::StageView;
+use quorumscope_model::state::screenplay::Screenplay;
 use quorumscope_model::state::still::view_at;
 use std::process::ExitCode;
 
@@ -21,20 +22,23 @@ pub(super) enum Still {
     /// The stage without faults, violations and the title.
     Exercise,
     Reason,
+    /// A strip of stills, and whether it is that of an exercise.
+    Story(bool),
 }
 
 impl Still {
-    pub(super) const ALL: [Self; 2] = [Self::Stage, Self::Reason];
+    pub(super) const ALL: [Self; 3] = [Self::Stage, Self::Reason, Self::Story(false)];
 
     /// The name of its format.
     pub(super) const fn name(self) -> &'static str {
         match self {
             Self::Stage | Self::Exercise => "stage-svg",
             Self::Reason => "reason-svg",
+            Self::Story(_) => "story-svg",
         }
     }
 
-    /// Prints it; by default, at the end of the run and for a slide.
+    /// Prints it. By default the stage is that at the end of the run, and all but a story fit a slide.
     pub(super) fn write(
         self,
         scenario: &Scenario,
@@ -45,7 +49,7 @@ impl Still {
             Ok(world) => world,
             Err(exceeded) => return Ok(exceeded.exit()),
         };
-        let (end, size) = (world.now(), size.unwrap_or(Size::Slide));
+        let (end, chosen, size) = (world.now(), size, size.unwrap_or(Size::Slide));
         let svg = match self {
             Self::Stage | Self::Exercise => {
                 let at = shown.moment;
@@ -55,6 +59,11 @@ impl Still {
                     style::warn(&format!("the instant is {at}, but the run ends at {end}"));
                 }
                 stage(scenario, &shown, size, matches!(self, Self::Exercise))
+            }
+            Self::Story(is_exercise) => {
+                warnings::warn(world.as_ref(), Time::NEVER);
+                let play = finish(Screenplay::of(scenario, &shown, None, is_exercise));
+                finish(play.strip(&title(scenario, is_exercise), chosen))
             }
             Self::Reason => {
                 warnings::warn(world.as_ref(), Time::NEVER);
@@ -67,9 +76,13 @@ impl Still {
     }
 }
 
+fn title(scenario: &Scenario, is_exercise: bool) -> String {
+    let own = Some(scenario.title()).filter(|it| !it.is_empty() && !is_exercise);
+    own.unwrap_or_else(|| scenario.spec.title.into())
+}
+
 fn stage(scenario: &Scenario, shown: &LinkView, size: Size, is_exercise: bool) -> String {
     let view = view_at(scenario, shown, is_exercise);
-    let title = Some(scenario.title()).filter(|it| !it.is_empty() && !is_exercise);
     let stage = Stage {
         present: &view.present,
         view: StageView {
@@ -81,7 +94,7 @@ fn stage(scenario: &Scenario, shown: &LinkView, size: Size, is_exercise: bool) -
                 .zip(view.last_received.as_deref()),
             ..StageView::still(view.present.now)
         },
-        title: title.unwrap_or_else(|| scenario.spec.title.into()),
+        title: title(scenario, is_exercise),
     };
     figure::stages_with_bars(&[stage], &view.phase_bars(), size)
 }

@@ -1,6 +1,7 @@
 //! Executes the runs of a step incrementally, and computes its figures, answer and verdict.
 
 pub(super) mod lab;
+mod rows;
 
 use super::prose::Figure;
 use super::query::{Scope, Value};
@@ -11,6 +12,7 @@ use quorumscope_engine::t;
 use quorumscope_engine::trace::EventId;
 use quorumscope_engine::world::{World, open};
 use quorumscope_export::source::SourceError;
+use rows::equivalents;
 use std::rc::Rc;
 
 /// The most events of all runs of a step together; they are all kept in memory.
@@ -82,6 +84,8 @@ pub struct Outcome {
     pub accepted: Vec<EventId>,
     /// The times of those events.
     pub(super) accepted_at: Vec<Time>,
+    /// The events that tell the same in another row of the log.
+    pub(super) equivalent: Vec<EventId>,
     /// What the logs prove, in an accusation.
     pub ruling: Option<Ruling>,
     /// The verdict on an attempt at a goal.
@@ -400,6 +404,12 @@ pub(crate) fn outcome(
                 _ => Err(t!("the learner selects an event of the step's first run").into()),
             })?;
             (outcome.accepted, outcome.accepted_at) = events.into_iter().unzip();
+            if let Some(world) = worlds.first() {
+                let all = outcome.accepted.iter();
+                outcome.equivalent = all
+                    .flat_map(|it| equivalents(world.event_log(), *it))
+                    .collect();
+            }
         }
         Task::Goal(goal) if attempted => outcome.verdict = Some(goal.verdict(&scope)?),
         _ => {}
@@ -420,6 +430,13 @@ pub(crate) fn score(step: &Step, worlds: &[&dyn World]) -> Option<f64> {
 }
 
 impl Outcome {
+    /// The events whose selection earns the point: those of [`Self::accepted`], the rule that
+    /// produces one, and what an accepted rule produces.
+    #[doc(hidden)]
+    pub fn right_selections(&self) -> impl Iterator<Item = EventId> {
+        self.accepted.iter().chain(&self.equivalent).copied()
+    }
+
     /// The time that a query gives, in milliseconds or as an event; and that event.
     fn moment(
         &mut self,

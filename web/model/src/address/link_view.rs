@@ -26,6 +26,8 @@ use serde_json::Value;
 pub struct LinkView {
     /// The playback position.
     pub moment: Option<Time>,
+    /// The number of events up to that position, if the instant has more.
+    pub event: Option<u64>,
     /// Set if playback rests there, on the deciding event.
     pub rest: Option<RestPoint>,
     /// The code of the chosen language.
@@ -91,7 +93,8 @@ impl LinkView {
         let by_events = clock.pace == Pace::Events;
         let has_rate = by_events && (clock.rate - Playback::default().rate()).abs() > 1e-6;
         Self {
-            moment: Some(now).filter(|it| *it > Time::ZERO),
+            moment: Some(now).filter(|it| *it > Time::ZERO || clock.within.is_some()),
+            event: clock.within,
             rest: clock.rest.filter(|_| now > Time::ZERO),
             language: ui.preferences.language,
             speed: clock.is_chosen.then_some(clock.speed),
@@ -110,6 +113,7 @@ impl LinkView {
     pub fn keeping(mut self, [moment, tabs, selection]: [bool; 3]) -> Self {
         if !moment {
             (self.moment, self.rest, self.tabs.reason) = (None, None, ReasonMode::Automatic);
+            self.event = None;
         }
         if !tabs {
             self.tabs = Tabs::default();
@@ -145,10 +149,14 @@ impl LinkView {
     pub(crate) fn typed(&self) -> Option<String> {
         let unsaid = Self {
             rest: self.rest.filter(|it| it.action.is_some()),
+            event: None,
             ..self.clone()
         };
         let rest = if self.rest.is_some() { "&rest=1" } else { "" };
-        let moment = (self.moment).map(|at| format!("&t={}{rest}", millionths(at.0)));
+        let event = self
+            .event
+            .map_or(String::new(), |it| format!("&event={it}"));
+        let moment = (self.moment).map(|at| format!("&t={}{event}{rest}", millionths(at.0)));
         unsaid.pack().is_empty().then(|| moment.unwrap_or_default())
     }
 

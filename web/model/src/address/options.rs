@@ -14,6 +14,8 @@ use quorumscope_core::t;
 
 /// The maximum duration of a run.
 const MAX_SECONDS: f64 = 1e6;
+/// The highest number of an event.
+const MAX_EVENT: f64 = 1e12;
 
 /// The tabs of the bottom panel and of the side panel.
 const TAB_GROUPS: [&[Part]; 2] = [
@@ -218,6 +220,7 @@ fn read(options: &mut Options, name: &str, value: &str) -> Result<(), String> {
         "embed" => options.embed = parse_bool(value)?,
         "autoplay" => options.autoplay = Some(parse_bool(value)?),
         "t" => options.view.moment = Some(from_seconds(number((0.0, MAX_SECONDS), value)?)),
+        "event" => options.view.event = Some(number((1.0, MAX_EVENT), value)? as u64),
         "rest" => options.view.rest = parse_bool(value)?.then(RestPoint::default),
         "speed" => options.view.speed = Some(number(SPEEDS, value)?),
         "loop" => match value.split_once("..") {

@@ -2,7 +2,7 @@
 
 use super::{Row, Table, Tone};
 use crate::geometry::{Rect, at};
-use crate::scene::measure::width;
+use crate::scene::measure::{width, wrap};
 use crate::scene::{Align, Ink, Mark, Scene, figure};
 use quorumscope_core::export::{Size, text_cell};
 use quorumscope_core::t;
@@ -85,7 +85,7 @@ impl Table {
             .chain(self.treason().map(String::from))
             .chain(self.reasons());
         for note in notes.chain([self.caveat()]) {
-            for line in wrap(&note, right - 2.0 * GAP) {
+            for line in wrap(&note, (TYPE, false), right - 2.0 * GAP) {
                 y += LINE;
                 write(&mut scene, (GAP, y), &line, Ink::Muted, false);
             }
@@ -170,17 +170,4 @@ fn column(
         write(scene, (x, y), &text, ink, false);
     }
     x + widest + GAP
-}
-
-fn wrap(text: &str, room: f32) -> Vec<String> {
-    let mut lines: Vec<String> = Vec::new();
-    for word in text.split(' ') {
-        match lines.last_mut() {
-            Some(line) if width(&format!("{line} {word}"), TYPE, false) <= room => {
-                *line += &format!(" {word}");
-            }
-            _ => lines.push(word.into()),
-        }
-    }
-    lines
 }

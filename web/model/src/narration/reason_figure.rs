@@ -4,7 +4,7 @@ mod pictures;
 
 use crate::geometry::{Point, at};
 use crate::narration::verdict::Tone;
-use crate::scene::measure::width;
+use crate::scene::measure;
 use crate::scene::{Align, Ink, Mark, Scene, figure};
 use quorumscope_core::analysis::outcome::Outcome;
 use quorumscope_core::analysis::outcome::figure::Figure;
@@ -112,14 +112,5 @@ impl Sheet {
 
 /// Breaks a text between words into lines of at most this width.
 fn wrap(text: &str, room: f32) -> Vec<String> {
-    let mut lines: Vec<String> = Vec::new();
-    for word in text.split(' ').filter(|word| !word.is_empty()) {
-        match lines.last_mut() {
-            Some(line) if width(&format!("{line} {word}"), TEXT, false) <= room => {
-                line.extend([" ", word]);
-            }
-            _ => lines.push(word.into()),
-        }
-    }
-    lines
+    measure::wrap(text, (TEXT, false), room)
 }

@@ -215,7 +215,7 @@ impl Session {
     /// The instant that a seek is on its way to, or else the present one.
     pub(crate) fn destination(&self) -> Time {
         match self.pending_move {
-            Some(PendingMove::Seek(SeekTarget::Time(at))) => at,
+            Some(PendingMove::Seek(SeekTarget::Time(at) | SeekTarget::Within(at, _))) => at,
             _ => self.now(),
         }
     }
@@ -355,6 +355,24 @@ impl Session {
     pub fn seek(&mut self, at: Time) {
         self.branch.restore_near_time(at);
         self.start_move(PendingMove::Seek(SeekTarget::Time(at)));
+    }
+
+    /// The number of events so far, if the present instant has more.
+    pub(crate) fn position_within(&self) -> Option<u64> {
+        if let Some(PendingMove::Seek(SeekTarget::Within(_, events))) = self.pending_move {
+            return Some(events);
+        }
+        let events = self.branch.events();
+        (!self.busy() && events > 0 && self.due() == Some(self.now())).then_some(events)
+    }
+
+    /// Goes to such a position. The instant decides, since another version may count other events.
+    pub(crate) fn seek_within(&mut self, at: Time, events: u64) {
+        match at.0.checked_sub(1) {
+            Some(before) => self.branch.restore_near_time(Time(before)),
+            None => self.branch.restore_near_event(0),
+        }
+        self.start_move(PendingMove::Seek(SeekTarget::Within(at, events)));
     }
 
     /// Goes to just after an event.

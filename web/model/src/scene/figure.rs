@@ -73,7 +73,16 @@ pub fn image(
     size: Size,
     title: &str,
 ) -> String {
-    let ((w, h), width) = (extent, size.pixels().0 as f32);
+    image_of_width(scenes, extent, size.pixels().0 as f32, title)
+}
+
+/// The same, for a width in pixels.
+pub(crate) fn image_of_width(
+    scenes: &[(Scene, (f32, f32))],
+    (w, h): (f32, f32),
+    width: f32,
+    title: &str,
+) -> String {
     let mut out = format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{width}\" height=\"{}\" viewBox=\"0 0 {w} {h}\" role=\"img\" \
          font-family=\"Helvetica, Arial, sans-serif\" stroke-linecap=\"round\" stroke-linejoin=\"round\">\n<title>{}</title>\n\
@@ -84,12 +93,11 @@ pub fn image(
     for (scene, (x, y)) in scenes {
         let _ = writeln!(out, "<g transform=\"translate({x} {y})\">");
         for mark in &scene.marks {
-            svg::draw(&mut out, mark, &|ink| colour(ink).into());
+            svg::draw_portably(&mut out, mark, &|ink| colour(ink).into());
         }
         out.push_str("</g>\n");
     }
-    // Many programs other than browsers ignore the baseline attribute.
-    out.replace("dominant-baseline=\"central\"", "dy=\"0.35em\"") + "</svg>\n"
+    out + "</svg>\n"
 }
 
 /// The stage of one run at one instant.

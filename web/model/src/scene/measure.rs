@@ -47,6 +47,21 @@ pub fn abridged(name: &str, (size, bold): (f32, bool), room: f32) -> Option<Stri
     forms.find(|form| width(form, size, bold) <= room)
 }
 
+/// Breaks a text between words into lines that fit `room`.
+#[must_use]
+pub fn wrap(text: &str, (size, bold): (f32, bool), room: f32) -> Vec<String> {
+    let mut lines: Vec<String> = Vec::new();
+    for word in text.split(' ').filter(|word| !word.is_empty()) {
+        match lines.last_mut() {
+            Some(line) if width(&format!("{line} {word}"), size, bold) <= room => {
+                line.extend([" ", word]);
+            }
+            _ => lines.push(word.into()),
+        }
+    }
+    lines
+}
+
 /// Abbreviates a node name for use as a label, so that it does not overlap its neighbours.
 #[must_use]
 pub fn short_name(name: &str) -> String {

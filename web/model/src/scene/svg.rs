@@ -24,6 +24,9 @@ pub struct Style<'a> {
 /// Room for the caption.
 pub const CAPTION_HEIGHT: f32 = 40.0;
 
+/// How far the baseline of a text is below its middle, in font sizes.
+const BASELINE: f32 = 0.35;
+
 /// Renders a scene as an SVG document.
 #[must_use]
 pub fn svg(scene: &Scene, style: &Style) -> String {
@@ -41,7 +44,7 @@ pub fn svg(scene: &Scene, style: &Style) -> String {
         colour(Ink::Paper)
     );
     for mark in &scene.marks {
-        draw(&mut out, mark, colour);
+        draw_portably(&mut out, mark, colour);
     }
     let size = (w / width(style.caption, 1.0, true)).min(15.0).floor();
     let _ = writeln!(
@@ -69,7 +72,46 @@ pub fn side_by_side(documents: &[String], (w, h): (f32, f32)) -> String {
     )
 }
 
-/// Writes one mark.
+/// Writes one mark for a file. Slide programs ignore `dominant-baseline`, `dy`, `paint-order` and
+/// weights by number, so the baseline is computed, and a halo is an element of its own.
+pub fn draw_portably(out: &mut String, mark: &Mark, colour: &dyn Fn(Ink) -> String) {
+    let Mark::Text {
+        at,
+        text,
+        size,
+        ink,
+        bold,
+        align,
+        halo,
+    } = mark
+    else {
+        return draw(out, mark, colour);
+    };
+    let [x, y] = [at.x, at.y + BASELINE * size].map(round_to_hundredths);
+    let (weight, anchor) = (if *bold { "bold" } else { "normal" }, anchor(*align));
+    let start = format!(
+        "<text x=\"{x}\" y=\"{y}\" font-size=\"{size}\" font-weight=\"{weight}\" text-anchor=\"{anchor}\""
+    );
+    let text = escape(text);
+    if *halo {
+        let paper = colour(Ink::Paper);
+        let _ = writeln!(
+            out,
+            "{start} fill=\"{paper}\" stroke=\"{paper}\" stroke-width=\"4\" aria-hidden=\"true\">{text}</text>"
+        );
+    }
+    let _ = writeln!(out, "{start} fill=\"{}\">{text}</text>", colour(*ink));
+}
+
+const fn anchor(align: Align) -> &'static str {
+    match align {
+        Align::Start => "start",
+        Align::Middle => "middle",
+        Align::End => "end",
+    }
+}
+
+/// Writes one mark for a browser, in fewer bytes.
 pub fn draw(out: &mut String, mark: &Mark, colour: &dyn Fn(Ink) -> String) {
     match mark {
         Mark::Path {
@@ -103,11 +145,7 @@ pub fn draw(out: &mut String, mark: &Mark, colour: &dyn Fn(Ink) -> String) {
             align,
             halo,
         } => {
-            let anchor = match align {
-                Align::Start => "start",
-                Align::Middle => "middle",
-                Align::End => "end",
-            };
+            let anchor = anchor(*align);
             let _ = write!(
                 out,
                 "<text x=\"{}\" y=\"{}\" font-size=\"{size}\" font-weight=\"{}\" text-anchor=\"{anchor}\" dominant-baseline=\"central\" fill=\"{}\"",
@@ -221,5 +259,25 @@ mod tests {
         assert!(text.contains(">&lt;0&gt; &amp; &quot;1&quot;</text>"));
         assert!(text.contains("font-family=\"A, &quot;B C&quot;\"") && text.contains("c &lt; d"));
         assert!(text.ends_with("</svg>\n"));
+    }
+
+    #[test]
+    fn a_file_draws_text_over_its_halo_without_the_attributes_that_slide_programs_ignore() {
+        let (mut scene, mut out) = (Scene::default(), String::new());
+        scene.text(at(5.0, 10.0), "a", 20.0, Ink::Bad, Align::Start);
+        draw_portably(&mut out, &scene.marks[0], &|ink| format!("{ink:?}"));
+        let [halo, text] = Vec::from_iter(out.lines())[..] else {
+            panic!("{out}")
+        };
+        assert!(
+            halo.contains("stroke=\"Paper\"")
+                && !text.contains("stroke")
+                && text.contains("y=\"17\"")
+        );
+        assert!(
+            ["paint-order", "baseline", "dy="]
+                .iter()
+                .all(|it| !out.contains(it))
+        );
     }
 }

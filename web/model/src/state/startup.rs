@@ -88,8 +88,10 @@ impl Startup {
         let budget = memory::budget().on_device(environment.device_memory());
         let mut session = Session::with_budget(budget, &requested.scenario);
         session.conceal(Concealment::secret_if(options.hides_faults));
-        if let Some(moment) = moment {
-            session.seek(moment);
+        match (moment, requested.view.event) {
+            (Some(moment), Some(events)) => session.seek_within(moment, events),
+            (Some(moment), None) => session.seek(moment),
+            (None, _) => {}
         }
         Self {
             session,

@@ -11,14 +11,20 @@ use crate::ui::Theme;
 use crate::view::View;
 use quorumscope_core::engine::base::time::Span;
 use quorumscope_core::engine::scenario::Scenario;
+use std::cell::Cell;
 use std::rc::Rc;
 
-/// No browser. Its clock stands still, so no work is left for a later frame.
-struct Headless;
+/// No browser. Its clock moves only when it is read, so the work of a frame is the same everywhere.
+#[derive(Default)]
+pub(super) struct Headless {
+    /// By how many milliseconds. At 0 it stands still, and no work is left for a later frame.
+    pub(super) tick: f64,
+    pub(super) now: Cell<f64>,
+}
 
 impl Environment for Headless {
     fn now_ms(&self) -> f64 {
-        0.0
+        self.now.replace(self.now.get() + self.tick)
     }
     fn address(&self) -> String {
         String::new()
@@ -55,10 +61,10 @@ pub fn view_at(scenario: &Scenario, shown: &LinkView, hides_faults: bool) -> Rc<
         view: shown.clone(),
         ..RequestedRun::default()
     };
-    let mut startup = Startup::of(options, Ok(run), &Headless);
+    let mut startup = Startup::of(options, Ok(run), &Headless::default());
     startup.session.continue_move(&mut || true);
     startup.session.precompute(&mut || true);
-    let mut state = State::new(startup, Rc::new(Headless));
+    let mut state = State::new(startup, Rc::new(Headless::default()));
     let nodes = state.track.scenario.cast.services().end;
     state.ui.selection.focus_on(shown.focus(nodes));
     state.install(0, &Explaining);

@@ -23,6 +23,7 @@ mod painting;
 mod places;
 mod playback;
 mod released;
+mod screenplay;
 mod services;
 mod signs;
 mod sliders;

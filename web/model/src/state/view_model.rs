@@ -130,6 +130,10 @@ impl State {
 fn clock(track: &Track, playback: &Playback) -> Clock {
     let (session, steady) = (&track.session, track.steady_since());
     let (horizon, complete) = session.horizon();
+    // Without its event, a link to the first instant would play from there.
+    let is_at_start = playback.has_stepped() && session.now() == Time::ZERO;
+    let first = is_at_start.then(|| session.reader().with_world(|it| it.events()));
+    let within = session.position_within().or(first.filter(|it| *it > 0));
     Clock {
         playing: playback.is_playing(),
         pace: playback.pace(),
@@ -138,6 +142,7 @@ fn clock(track: &Track, playback: &Playback) -> Clock {
         is_adjusted: false,
         is_chosen: false,
         rest: None,
+        within: within.filter(|_| !playback.is_playing()),
         rate: playback.rate(),
         horizon: steady.map_or(horizon, |steady| steady.max(session.now())),
         complete,

@@ -48,7 +48,7 @@ impl Captions {
 }
 
 /// Breaks a paragraph at the last space that fits, or else within a word.
-fn wrap(text: &str, fits: &dyn Fn(&str) -> bool) -> Vec<String> {
+pub(super) fn wrap(text: &str, fits: &dyn Fn(&str) -> bool) -> Vec<String> {
     let (mut lines, mut line) = (Vec::new(), String::new());
     for letter in text.chars() {
         let end = line.len();

@@ -15,7 +15,15 @@ impl ExportFormat {
     pub(super) fn is_on_screen(&self) -> bool {
         matches!(
             self.name,
-            "stage-png" | "stage-svg" | "reason-svg" | "chart-png" | "chart-svg" | "film" | "gif"
+            "stage-png"
+                | "stage-svg"
+                | "story-png"
+                | "story-svg"
+                | "reason-svg"
+                | "chart-png"
+                | "chart-svg"
+                | "film"
+                | "gif"
         )
     }
 }
@@ -46,6 +54,18 @@ pub(super) const EXPORT_FORMATS: [(&str, &[ExportFormat]); 5] = [
                 "stage-svg",
                 text!("Stage (SVG)"),
                 text!("As it is now, sharp at any size."),
+            ),
+            export_format(
+                "story-png",
+                text!("Story (PNG)"),
+                text!(
+                    "Three to six captioned stills: the phases of the run, or the beats of its failure."
+                ),
+            ),
+            export_format(
+                "story-svg",
+                text!("Story (SVG)"),
+                text!("The same, sharp at any size."),
             ),
             export_format(
                 "reason-svg",

@@ -1,5 +1,6 @@
 //! The files dialog: export and import of runs.
 
+mod animation;
 mod formats;
 mod lesson_import;
 mod load;
@@ -137,6 +138,7 @@ fn options((from, to): (f64, f64), size: Option<Size>, compress: bool) -> Option
         range: Stretch { from, to },
         size,
         compress,
+        is_paced: false,
     }
 }
 
@@ -145,7 +147,7 @@ fn is_offered(format: &ExportFormat, context: &PageContext, saved: &PageContext)
     // The open chart belongs to the main run, so the comparison run cannot export it.
     let is_main = Rc::ptr_eq(&saved.view, &context.view);
     match format.name {
-        "stage-svg" | "stage-png" | "diagram-png" => true,
+        "stage-svg" | "stage-png" | "story-svg" | "story-png" | "diagram-png" => true,
         name if !context.view.ui.allows(Fact::Script) => exercise::variant_of(name).is_some(),
         "reason-svg" => context.view.explanation.is_some(),
         name if name.starts_with("chart") => {

@@ -59,7 +59,7 @@ fn when(view: &View, what: &str, range: Stretch) -> String {
         false => view.scenario.until,
     };
     match what {
-        "scenario" | "reason" => String::new(),
+        "scenario" | "reason" | "story" => String::new(),
         "stage" | "chart" => format!("-at-{}", ms(view.present.now)),
         _ if range.from == Time::ZERO && range.to >= end => String::new(),
         _ => format!("-{}-to-{}", ms(range.from), ms(range.to)),

@@ -1,13 +1,14 @@
 //! The picture and the animations that the share dialog offers.
 
 use super::formats::{EXPORT_FORMATS, ExportFormat};
+use super::save::Options;
 use super::{CancelToken, Job, full_range, options, outcome, start_export};
 use crate::widgets::PageContext;
 use quorumscope_core::t;
 use std::rc::Rc;
 use yew::prelude::*;
 
-const OFFERED: [&str; 3] = ["stage-png", "gif", "film"];
+const OFFERED: [&str; 4] = ["stage-png", "story-png", "gif", "film"];
 
 #[derive(PartialEq, Properties)]
 pub(super) struct Props {
@@ -28,7 +29,11 @@ pub(super) fn Pictures(Props { context, on_image }: &Props) -> Html {
     };
     let on_image = on_image.clone();
     use_effect_with(image, move |image| on_image.emit(image.clone()));
-    let options = options(full_range(context), None, false);
+    let options = Options {
+        // Runs side by side have no one deciding event.
+        is_paced: context.view.comparison.is_none(),
+        ..options(full_range(context), None, false)
+    };
     let busy = matches!(*job, Job::Running(..));
     let button = |format: &'static ExportFormat| {
         let onclick = (!busy).then(|| start_export(context, format, options, &job, &stop));

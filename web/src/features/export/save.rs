@@ -1,15 +1,13 @@
 //! Exports the run in each file format.
 
 use super::formats::ExportFormat;
-use super::names;
-use crate::browser::film::{self, Clip};
+use super::{animation, names};
 use crate::browser::theme::Theme;
 use crate::browser::{download, gzip, js, picture, print, window, worker};
 use crate::widgets::PageContext;
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::export::{Size, Stretch};
 use quorumscope_core::t;
-use quorumscope_model::action::{Action, Navigation};
 use quorumscope_model::geometry::at;
 use quorumscope_model::narration::reason_figure;
 use quorumscope_model::run::focus::Focus;
@@ -21,19 +19,16 @@ use quorumscope_model::scene::stage_view::StageView;
 use quorumscope_model::scene::svg::{self, svg};
 use quorumscope_model::view::View;
 use std::rc::Rc;
-use wasm_bindgen::{JsCast, JsValue};
+use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::JsFuture;
-use web_sys::{Blob, HtmlCanvasElement, Url};
+use web_sys::{Blob, Url};
 
-/// Longer videos are sped up to fit.
-const MAX_VIDEO_SECONDS: f64 = 30.0;
-const MIN_VIDEO_SECONDS: f64 = 1.0;
 /// Pixels of a picture for each CSS pixel of the page.
 const PIXEL_RATIO: f64 = 2.0;
 
-/// Browsers' limits on canvas width and area.
+/// Browsers' limits on canvas width and area. The area is that of WebKit on older iOS.
 const MAX_IMAGE_WIDTH: f64 = 16_000.0;
-const MAX_PIXELS: f64 = 6.0e7;
+const MAX_PIXELS: f64 = 4096.0 * 4096.0;
 
 /// The size of a chart in a file.
 const CHART: (f32, f32) = (960.0, 360.0);
@@ -127,7 +122,7 @@ impl Drop for ExportedFile {
 }
 
 /// Receives the completed fraction; returns false to cancel.
-type ProgressFn = dyn Fn(f64) -> bool;
+pub(super) type ProgressFn = dyn Fn(f64) -> bool;
 pub(super) type Progress = Rc<ProgressFn>;
 
 /// What the user has chosen for all files.
@@ -138,6 +133,8 @@ pub(super) struct Options {
     pub(super) size: Option<Size>,
     /// Whether text files are gzipped.
     pub(super) compress: bool,
+    /// Whether an animation is what the page plays, and not the time range at an even speed.
+    pub(super) is_paced: bool,
 }
 
 /// Exports a time range of the run, without its faults if those are hidden.
@@ -176,8 +173,15 @@ pub(super) async fn export_file(
         }
         "chart-svg" => ExportBlob::svg(&open_chart(view)?)?,
         "chart-png" => ExportBlob::png(&open_chart(view)?, 1.0).await?,
-        "film" | "gif" => {
-            record_video(context, export_format.name == "gif", range, progress).await?
+        "story-svg" => ExportBlob::svg(&animation::strip(view, size, &*progress).await?)?,
+        "story-png" => {
+            let text = animation::strip(view, size, &*progress).await?;
+            ExportBlob::png(&text, size.map_or(1.0, png_zoom)).await?
+        }
+        name @ ("film" | "gif") => {
+            let (blob, extension) =
+                animation::record(context, name == "gif", options, &*progress).await?;
+            ExportBlob(blob, extension.into(), true)
         }
         format => {
             let file = export_run(view, format, (range, size), &*progress).await?;
@@ -242,8 +246,17 @@ fn reason(view: &View, size: Option<Size>) -> Result<String, String> {
     reason_figure::svg(&explanation.outcome, &view.scenario.cast, size)
 }
 
-/// The title of the main run. Beside other systems, it names its own, as their titles do.
-fn main_title(view: &View) -> String {
+/// The title of the main run. Beside others, it has its label in the lesson, or names its system.
+pub(super) fn main_title(view: &View) -> String {
+    if let Some(study) = view
+        .ui
+        .place
+        .study
+        .as_ref()
+        .filter(|_| view.comparison.is_some())
+    {
+        return study.runs.labels[0].to_string();
+    }
     let title = view.title();
     match view.compared_system().filter(|it| !title.contains(it)) {
         Some(system) => format!("{system}: {title}"),
@@ -392,71 +405,6 @@ async fn rows(view: &View, range: Stretch, progress: &ProgressFn) -> Result<Stri
         all.push_str(&diagram(view, (part, None), progress).await?);
     }
     Ok(all)
-}
-
-/// Records the stage, then restores the playback position.
-async fn record_video(
-    context: &PageContext,
-    gif: bool,
-    range: Stretch,
-    progress: Progress,
-) -> Result<ExportBlob, String> {
-    let stages = stages(&context.view).ok_or_else(|| t!("there is no stage to record"))?;
-    if !gif && !film::can_record_video() {
-        return Err(t!("this browser cannot record video; use the GIF").into());
-    }
-    let clock = &context.view.clock;
-    let (from, to) = (range.from.0 as f64, range.to.0 as f64);
-    if from >= to {
-        return Err(t!("the time range must end after it begins").into());
-    }
-    let seconds = ((to - from) / 1000.0 / clock.speed).clamp(MIN_VIDEO_SECONDS, MAX_VIDEO_SECONDS);
-    if clock.playing {
-        context.act.emit(Action::Navigation(Navigation::Toggle));
-    }
-    let seek = |at: f64| context.act.emit(Navigation::Seek(Time(at as u64)).into());
-    let clip = Clip {
-        stages,
-        notes: context.view.scenario.notes(),
-        range: (from, to),
-        seconds,
-        seek: &seek,
-        report: &*progress,
-    };
-    let filmed = match gif {
-        true => film::gif(&clip).await.map(|blob| (blob, "gif")),
-        false => film::video(&clip).await,
-    };
-    context.act.emit(restore_position(&context.view));
-    let (blob, extension) = filmed.map_err(js::message)?;
-    Ok(ExportBlob(blob, extension.into(), true))
-}
-
-/// The canvas and title of each displayed run. A single run has only the title of its scenario.
-fn stages(view: &View) -> Option<Vec<(HtmlCanvasElement, String)>> {
-    let stage = |selector: &str, title: &str| {
-        let canvas = window::document()?.query_selector(selector).ok()??;
-        Some((canvas.dyn_into().ok()?, title.to_owned()))
-    };
-    let title = match view.comparison {
-        None => view.scenario.title(),
-        Some(_) => main_title(view),
-    };
-    let selectors = [".stage.beside canvas", ".stage.third canvas"];
-    let others = view.compared_runs().zip(selectors);
-    let others = others.map(|(other, selector)| stage(selector, &other.title));
-    std::iter::once(stage(".stage canvas", &title))
-        .chain(others)
-        .collect()
-}
-
-/// The action that returns to the current position: to the last event if it is at this instant.
-fn restore_position(view: &View) -> Action {
-    let now = view.present.now;
-    let last = view.position_in_instant();
-    last.map_or(Action::Navigation(Navigation::Seek(now)), |event| {
-        Action::Navigation(Navigation::GoTo(event))
-    })
 }
 
 #[cfg(test)]

@@ -1,16 +1,11 @@
 //! Makes the runs of the table between frames.
 
-use crate::browser::{tasks, window::deadline};
-use quorumscope_core::analysis::outcome::slices::{Sliced, advance};
+use crate::browser::tasks;
 use quorumscope_model::failure_table::{Question, Table};
 use quorumscope_model::view::View;
 use std::cell::Cell;
 use std::rc::Rc;
-use std::task::Poll;
 use yew::prelude::*;
-
-/// The milliseconds of work between two turns of the browser's event loop.
-const SLICE_MS: f64 = 10.0;
 
 /// A table, or the sentence that says why there is none.
 type Answer = Result<Rc<Table>, String>;
@@ -34,8 +29,9 @@ pub(super) fn use_table(view: &View) -> (Option<Answer>, bool) {
         let is_dropped = Rc::new(Cell::new(false));
         let (question, is_over) = (Rc::clone(question), Rc::clone(&is_dropped));
         tasks::spawn(async move {
-            if let Some(answer) = answer(&question, &is_over).await {
-                report.set(Some((question, answer)));
+            let answer = tasks::in_slices(Box::pin(question.answer()), &|| !is_over.get()).await;
+            if let Some(answer) = answer {
+                report.set(Some((question, answer.map(Rc::new))));
             }
         });
         move || is_dropped.set(true)
@@ -51,21 +47,4 @@ pub(super) fn use_table(view: &View) -> (Option<Answer>, bool) {
         latest.as_ref().map(|it| it.1.clone()).filter(fits),
         is_current,
     )
-}
-
-/// `None` once another question has been asked.
-async fn answer(question: &Question, is_over: &Cell<bool>) -> Option<Answer> {
-    let mut work: Sliced<'_, _> = Box::pin(question.answer());
-    loop {
-        tasks::pause().await;
-        let stop = deadline(SLICE_MS);
-        while !stop.passed() {
-            if is_over.get() {
-                return None;
-            }
-            if let Poll::Ready(answer) = advance(&mut work) {
-                return Some(answer.map(Rc::new));
-            }
-        }
-    }
 }

@@ -90,6 +90,7 @@ impl LinkView {
         put("reason", name(&REASONS, Some(tabs.reason)));
         put("zoom", tabs.zoom.map(range));
         put("timestamps", tabs.timestamps.map(Value::from));
+        put("event", self.event.map(Value::from));
         put("rest", self.rest.map(rest));
         put("rate", self.rate.map(Value::from));
         put("sweep", self.sweep.clone());
@@ -100,7 +101,7 @@ impl LinkView {
     /// Adds what a link to `scenario` has packed, which takes precedence over its query.
     pub(in crate::address) fn unpack(&mut self, extras: &LinkExtras, scenario: &Scenario) {
         if extras.moment.is_some() {
-            (self.moment, self.rest) = (extras.moment, None);
+            (self.moment, self.event, self.rest) = (extras.moment, None, None);
         }
         let Some(view) = &extras.view else {
             return;
@@ -134,6 +135,7 @@ impl LinkView {
         if action.is_some() || view["rest"].as_bool() == Some(true) {
             self.rest = Some(RestPoint { action });
         }
+        self.event = view["event"].as_u64().or(self.event);
         self.selected = target(&view["selected"]);
         self.comparison = view["beside"].as_str().and_then(|text| text.parse().ok());
         self.sweep = view.get("sweep").filter(|it| it.is_object()).cloned();

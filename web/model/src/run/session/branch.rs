@@ -52,6 +52,8 @@ pub(super) enum SeekTarget {
     Time(Time),
     /// To this event count.
     Events(u64),
+    /// To this event count within an instant; to the end of the instant if it has no such event.
+    Within(Time, u64),
 }
 
 /// One branch of a run's history.
@@ -202,6 +204,7 @@ impl Branch {
             let reached = match target {
                 SeekTarget::Time(at) => self.run_chunk(at),
                 SeekTarget::Events(events) => self.step_to(events),
+                SeekTarget::Within(at, events) => self.run_within(at, events),
             };
             self.record_progress();
             if reached {
@@ -319,6 +322,18 @@ impl Branch {
             }
         }
         false
+    }
+
+    fn run_within(&mut self, at: Time, events: u64) -> bool {
+        let is_early = self.world.borrow().now() < at;
+        if is_early && !self.run_chunk(Time(at.0 - 1)) {
+            return false;
+        }
+        let mut world = self.world.borrow_mut();
+        while world.due() == Some(at) && world.events() < events && world.step() {}
+        let has_arrived = world.now() >= at;
+        drop(world);
+        has_arrived || self.run_chunk(at)
     }
 
     /// Restores the best snapshot for reaching `at`.

@@ -98,6 +98,13 @@ impl Captioner {
         self.violations.get(announced..).unwrap_or_default()
     }
 
+    /// Whether playback only tells of a lull, or of steps that it skips.
+    pub(crate) fn is_filler(&self) -> bool {
+        self.playing
+            .as_ref()
+            .is_some_and(|it| matches!(it.topic, LULL | SKIP))
+    }
+
     /// The caption of the present instant.
     fn line(&self) -> Option<&Line> {
         (self.playing.as_ref().map(|it| &it.line)).or(self.paused.as_ref())

@@ -3,6 +3,7 @@
 
 use crate::action::{Action, Change, External, Navigation};
 use crate::address::{self, RequestedRun, RunFingerprint, options::options};
+use crate::playback::Command;
 use crate::run::trail::Trail;
 use crate::state::dialog_links;
 use crate::state::editing;
@@ -165,6 +166,15 @@ fn identify_scenario(state: &mut State) {
 pub(crate) fn restore_view(state: &mut State, requested: &RequestedRun) {
     let view = &requested.view;
     view.set_pacing(&mut state.playback);
+    if let Some((at, events)) = view.moment.zip(view.event)
+        && state.track.session.destination() == at
+        && !state.playback.is_playing()
+    {
+        state.track.session.seek_within(at, events);
+        state.continue_seek();
+        // The caption is that of the event, as after the sender's step.
+        state.playback.apply(Command::Moved { is_step: true });
+    }
     if let Some((rest, _)) = view.rest.zip(view.moment) {
         follow::resume_rest(state, rest);
     }

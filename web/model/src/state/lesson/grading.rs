@@ -421,7 +421,7 @@ pub fn submit_event(state: &mut State) {
         });
         return set_phase(state, Phase::Explained(Answer::Ungraded));
     }
-    let right = reader.event_log(|run| outcome.accepted.iter().any(|id| is_selected(run, *id)));
+    let right = reader.event_log(|run| outcome.right_selections().any(|id| is_selected(run, id)));
     edited::record_answer(state, &step, &|progress| {
         progress.record_attempt(&step.name, right, None);
     });

@@ -247,3 +247,31 @@ fn an_inherited_run_is_hidden_until_the_step_that_hides_it_reveals_it() {
         }
     }
 }
+
+#[test]
+fn a_selection_is_right_on_the_row_of_the_event_and_on_that_of_its_rule() {
+    use quorumscope_core::engine::model::protocol::Claim;
+    use quorumscope_core::engine::trace::{Event, EventKind};
+    let text = "# Test\n## Point {#point}\nSelect an execution.\n```run\nworkload: { requests: 1 }\n```\n```task\npoint: executed\n```\n";
+    let is_right = |offset: u64| {
+        let mut page = open_step(text);
+        page.finish(crate::action::Navigation::End);
+        let executes = |it: &&Event| matches!(it.what, EventKind::Claimed(Claim::Applied { .. }));
+        let reader = page.state.track.session.reader();
+        let rule = reader.event_log(|log| {
+            let execution = log.events.iter().find(executes).unwrap().id;
+            let rules = log.events[..execution as usize].iter().rev();
+            let rules = rules.filter(|it| matches!(it.what, EventKind::Because(..)));
+            rules.map(|it| it.id).nth(offset as usize).unwrap()
+        });
+        page.finish(crate::action::UiAction::Select(Some(
+            crate::ui::Target::Event(rule),
+        )));
+        page.finish(Change::Study(CourseAction::SubmitEvent));
+        matches!(
+            page.state.ui.place.study.as_ref().unwrap().phase,
+            Phase::Reached(_)
+        )
+    };
+    assert_eq!([is_right(0), is_right(1)], [true, false]);
+}

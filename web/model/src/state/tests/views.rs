@@ -179,3 +179,43 @@ fn a_language_from_the_menu_is_shared() {
     let page = received(&Page::open_in(&browser, ""), None);
     assert_eq!(page.state.ui.preferences.language, Some("es"));
 }
+
+#[test]
+fn a_link_opens_on_the_event_that_was_stepped_to() {
+    let step = Navigation::Step(
+        crate::ui::StepUnit::Event,
+        crate::ui::StepDirection::Forward,
+        1,
+    );
+    for start in ["&t=0.15", "&autoplay=0"] {
+        let mut page = settled(Page::open(&format!(
+            "?n=4&f=2&attack=two-faced&latency=40{start}"
+        )));
+        let mut within = 0;
+        for count in 1..=8 {
+            page.finish(step.clone());
+            let caption = |page: &Page| page.state.view.caption.as_ref().map(|it| it.text.clone());
+            for other in [
+                received(&page, None),
+                received(&page, Some(&Frame::default())),
+                settled(page.reload()),
+            ] {
+                assert_eq!(stage(&other), stage(&page), "{start}, step {count}");
+                if page.state.view.clock.within.is_some() {
+                    within += 1;
+                    assert_eq!(caption(&other), caption(&page), "{start}, step {count}");
+                }
+            }
+        }
+        assert!(within > 0, "{start}");
+    }
+}
+
+#[test]
+fn an_event_of_another_instant_leaves_the_moment_as_it_is() {
+    let whole = settled(Page::open("?latency=40&t=0.08"));
+    for event in [1, 999_999] {
+        let page = settled(Page::open(&format!("?latency=40&t=0.08&event={event}")));
+        assert_eq!(stage(&page), stage(&whole));
+    }
+}

@@ -1,0 +1,226 @@
+//! What the page plays after a click, written down for an animation and for a strip of stills.
+//!
+//! A page without a browser plays the run up to its deciding event. So the pace, the captions and
+//! what an exercise hides have no second definition here.
+
+mod strip;
+
+use super::features::captions::Captions;
+use super::features::outcome::Explaining;
+use super::features::stories::Telling;
+use super::follow::{self, Cue};
+use super::startup::Startup;
+use super::still::Headless;
+use super::{State, update};
+use crate::action::{External, Navigation};
+use crate::address::RequestedRun;
+use crate::address::link_view::LinkView;
+use crate::address::options::Options;
+use crate::playback::Command;
+use crate::view::ReasonMode;
+use quorumscope_core::analysis::outcome::slices::pause;
+use quorumscope_core::analysis::outcome::story::Part;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::t;
+use std::rc::Rc;
+
+/// The wall time of one frame, in milliseconds.
+const FRAME_MS: u32 = 50;
+/// A run that plays for longer is cut to its end after this many milliseconds.
+const MAX_MS: u32 = 45_000;
+/// The wall time that each word of the ending and of an author's note needs, in milliseconds.
+const WORD_MS: u32 = 240;
+/// The least and the most wall time of such a text, in milliseconds.
+const READING_MS: (u32, u32) = (2_000, 9_000);
+/// How much of a frame's time each look at the clock uses up, in milliseconds.
+const TICK_MS: f64 = 0.1;
+
+/// One instant of the run, for as long as it stays on the stage.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Shot {
+    /// The instant.
+    pub at: Time,
+    /// Its wall time, in milliseconds.
+    pub ms: u32,
+    /// The caption.
+    pub caption: Rc<str>,
+    /// The part of that caption in the story of a failure, if it has one.
+    beat: Option<Part>,
+    /// False while the caption only says that nothing happens, or nothing new.
+    is_news: bool,
+}
+
+/// A run as the page plays it.
+pub struct Screenplay {
+    /// In order. The last has the reason for the outcome, if the page may tell that.
+    pub shots: Vec<Shot>,
+    /// The last caption, where there is room for one or two sentences only.
+    brief_ending: Rc<str>,
+    state: State,
+    wall: f64,
+}
+
+impl Screenplay {
+    /// Plays a run with the speed and the viewpoint of `shown`, in
+    /// [slices](quorumscope_core::analysis::outcome::slices). `normal_speed` is that of the page's 1×.
+    pub async fn of(
+        scenario: &Scenario,
+        shown: &LinkView,
+        normal_speed: Option<f64>,
+        hides_faults: bool,
+    ) -> Self {
+        let environment = Rc::new(Headless {
+            tick: TICK_MS,
+            ..Headless::default()
+        });
+        let options = Options {
+            hides_faults,
+            autoplay: Some(false),
+            ..Options::default()
+        };
+        let run = RequestedRun {
+            scenario: scenario.clone(),
+            speed: normal_speed,
+            view: LinkView {
+                speed: shown.speed,
+                ..LinkView::default()
+            },
+            ..RequestedRun::default()
+        };
+        let mut state = State::new(Startup::of(options, Ok(run), &*environment), environment);
+        let (_, viewpoint) = shown.focus(scenario.cast.services().end);
+        state.ui.selection.focus_on((None, viewpoint));
+        state.install(0, &Telling);
+        state.install(1, &Captions);
+        state.install(2, &Explaining);
+        let mut play = Self {
+            shots: Vec::new(),
+            brief_ending: Rc::default(),
+            state,
+            wall: 0.0,
+        };
+        play.record().await;
+        play.conclude().await;
+        play
+    }
+
+    fn frame(&mut self, ms: u32) {
+        self.wall += f64::from(ms);
+        drop(update(&mut self.state, External::Frame(self.wall).into()));
+        self.state.refresh();
+    }
+
+    /// Lets the replays and any seek finish, while no wall time passes.
+    async fn settle(&mut self) {
+        loop {
+            self.frame(0);
+            pause().await;
+            let (features, session) = (&self.state.track.features, &self.state.track.session);
+            let is_replaying = features.outcomes.is_working() || features.stories.is_working();
+            if !(is_replaying || session.busy() || session.is_precomputing()) {
+                return self.frame(0);
+            }
+        }
+    }
+
+    async fn record(&mut self) {
+        self.settle().await;
+        follow::follow(&mut self.state, Cue::Run);
+        self.settle().await;
+        let mut played = 0;
+        while played < MAX_MS {
+            if self.state.playback.is_playing() {
+                self.add(FRAME_MS);
+                played += FRAME_MS;
+            } else {
+                // The page waits for a press at an author's note, and where a traitor is to choose.
+                let (view, last) = (&self.state.view, self.shots.last());
+                let is_stuck =
+                    last.is_some_and(|it| it.at == view.present.now && it.ms >= READING_MS.0);
+                if follow::is_resting(&self.state)
+                    || self.state.has_reached(Time::NEVER)
+                    || is_stuck
+                {
+                    return;
+                }
+                let notes = view.notes.iter().filter(|it| it.at == view.present.now);
+                let ms = notes
+                    .map(|it| reading_ms(&it.text))
+                    .sum::<u32>()
+                    .max(READING_MS.0);
+                self.add(ms);
+                played += ms;
+                self.state.navigate(&Navigation::Toggle);
+            }
+            self.frame(FRAME_MS);
+            pause().await;
+        }
+        let deciding = self.state.track.features.outcomes.deciding_event();
+        self.state
+            .navigate(&deciding.map_or(Navigation::End, |it| Navigation::PauseAt(it.at)));
+    }
+
+    /// Shows the present instant, with its caption.
+    fn add(&mut self, ms: u32) {
+        let view = &self.state.view;
+        let (at, line) = (view.present.now, view.caption.as_deref());
+        let (text, beat) = line.map_or(("", None), |it| (&*it.text, it.beat));
+        let caption = view.with_operations(text);
+        let is_news = !self.state.track.features.captions.is_filler();
+        match self.shots.last_mut() {
+            Some(last) if last.at == at && *last.caption == *caption => last.ms += ms,
+            _ => self.shots.push(Shot {
+                at,
+                ms,
+                caption: caption.into(),
+                beat,
+                is_news,
+            }),
+        }
+    }
+
+    /// Adds the last beat, and then the reason.
+    async fn conclude(&mut self) {
+        self.state.playback.apply(Command::WaitFor(None));
+        self.state.ui.bottom.reason = ReasonMode::Asked;
+        self.settle().await;
+        let view = Rc::clone(&self.state.view);
+        let caption = view.caption.as_deref();
+        let text = view.with_operations(caption.map_or("", |it| &it.text));
+        let outcome = view.explanation.as_ref().map(|it| &it.outcome);
+        let has_beat = caption.is_some_and(|it| it.beat.is_some());
+        if has_beat || outcome.is_none() {
+            self.add(reading_ms(&text));
+        }
+        self.brief_ending = text.into();
+        let Some(outcome) = outcome else {
+            return;
+        };
+        let titled = |says: &str| {
+            Rc::from(format!(
+                "{}: {}",
+                t(outcome.title()),
+                view.with_operations(says)
+            ))
+        };
+        if !has_beat {
+            self.brief_ending = titled(outcome.sentences()[0]);
+        }
+        let caption: Rc<str> = titled(&outcome.says());
+        self.shots.push(Shot {
+            at: view.present.now,
+            ms: reading_ms(&caption),
+            caption,
+            beat: None,
+            is_news: true,
+        });
+    }
+}
+
+fn reading_ms(text: &str) -> u32 {
+    let words = text.split_whitespace().count() as u32;
+    WORD_MS
+        .saturating_mul(words)
+        .clamp(READING_MS.0, READING_MS.1)
+}

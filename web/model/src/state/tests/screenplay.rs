@@ -1,0 +1,101 @@
+//! The animation and the strip of stills are what the page plays.
+
+use super::*;
+use crate::address::link_view::LinkView;
+use crate::edit::setup::opening_run;
+use crate::state::screenplay::Screenplay;
+use quorumscope_core::analysis::outcome::slices::finish;
+use quorumscope_core::systems;
+
+const ATTACK: &str = "?n=4&f=2&attack=two-faced&latency=40";
+
+fn scenario(query: &str) -> Scenario {
+    address::read(query).unwrap().scenario
+}
+
+fn played(scenario: &Scenario, hides_faults: bool) -> Screenplay {
+    finish(Screenplay::of(
+        scenario,
+        &LinkView::default(),
+        None,
+        hides_faults,
+    ))
+}
+
+fn titles(play: &Screenplay) -> Vec<String> {
+    let title = |caption: &str| caption.split(':').next().unwrap_or_default().into();
+    play.stills().iter().map(|it| title(&it.caption)).collect()
+}
+
+#[test]
+fn the_film_goes_to_the_deciding_event_at_the_pace_of_the_captions_and_ends_on_the_reason() {
+    let mut page = Page::open("?autoplay=0");
+    page.finish(Change::Watch(Rc::new(scenario(ATTACK))));
+    let shots = played(&scenario(ATTACK), false).shots;
+    let (last, reason) = (
+        shots.last().unwrap(),
+        page.state.view.explanation.as_ref().unwrap(),
+    );
+    assert_eq!(last.at, page.now());
+    assert!(
+        last.caption.ends_with(&reason.outcome.says()),
+        "{}",
+        last.caption
+    );
+    for scene in shots.chunk_by(|one, other| one.caption == other.caption) {
+        assert!(
+            scene.iter().map(|it| it.ms).sum::<u32>() >= 750,
+            "{}",
+            scene[0].caption
+        );
+    }
+}
+
+#[test]
+fn the_strip_has_the_phases_of_a_run_or_the_beats_of_its_failure() {
+    let phases = titles(&played(&scenario("?latency=40"), false));
+    assert_eq!(
+        phases[..5],
+        ["Request", "Pre-prepare", "Prepare", "Commit", "Reply"]
+    );
+    let mut beats = titles(&played(&scenario("?preset=crashed-primary"), false));
+    beats.dedup();
+    assert_eq!(
+        (&*beats[0], &beats[beats.len() - 3..]),
+        (
+            "Fault",
+            &["Wait", "Detection", "Recovery"].map(String::from)[..]
+        )
+    );
+}
+
+#[test]
+fn every_system_has_three_to_six_stills_in_order() {
+    for spec in systems::known()
+        .into_iter()
+        .filter(|it| !it.is_programmable())
+    {
+        let stills = played(&opening_run(spec), false).stills();
+        assert!((3..=6).contains(&stills.len()), "{}: {stills:?}", spec.name);
+        assert!(
+            stills.is_sorted_by_key(|it| it.at),
+            "{}: {stills:?}",
+            spec.name
+        );
+        assert!(
+            stills.iter().all(|it| !it.caption.is_empty()),
+            "{}: {stills:?}",
+            spec.name
+        );
+    }
+}
+
+#[test]
+fn the_strip_of_an_exercise_shows_neither_the_traitors_nor_the_violation() {
+    for (is_exercise, shows) in [(false, true), (true, false)] {
+        let svg = finish(played(&scenario(ATTACK), is_exercise).strip("", None));
+        for secret in ["#2b2233", "traitor", "violated"] {
+            assert_eq!(svg.contains(secret), shows, "{secret}");
+        }
+    }
+}

@@ -1,0 +1,142 @@
+//! The run over time: as an animation, or as a strip of stills.
+
+use super::save::{Options, ProgressFn, main_title};
+use crate::browser::film::{self, Clip, Frame};
+use crate::browser::{js, tasks, window};
+use crate::widgets::PageContext;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::export::{Size, Stretch};
+use quorumscope_core::t;
+use quorumscope_model::action::{Action, Navigation};
+use quorumscope_model::address::link_view::LinkView;
+use quorumscope_model::state::screenplay::Screenplay;
+use quorumscope_model::view::View;
+use quorumscope_model::visibility::Fact;
+use wasm_bindgen::JsCast;
+use web_sys::{Blob, HtmlCanvasElement};
+
+/// The least and the greatest length of a time range's film. A longer one is sped up to fit.
+const SECONDS: (f64, f64) = (1.0, 30.0);
+/// The frames per second of such a film: as a GIF, and as a video.
+const RATES: (f64, f64) = (10.0, 30.0);
+/// How long its last frame stays, so that its verdict can be read, in milliseconds.
+const HOLD_MS: u32 = 1_500;
+
+/// Does a computation between frames, unless the export is cancelled.
+async fn compute<T>(work: impl Future<Output = T>, progress: &ProgressFn) -> Result<T, String> {
+    let done = tasks::in_slices(Box::pin(work), &|| progress(0.0)).await;
+    done.ok_or_else(|| t!("export cancelled").into())
+}
+
+/// The run as the page plays it, with what the page hides of it.
+async fn screenplay(view: &View) -> Screenplay {
+    let shown = LinkView::of(&view.ui, &view.scenario, &view.clock, Time::ZERO);
+    let (speed, hides_faults) = (Some(view.clock.normal_speed), !view.ui.allows(Fact::Script));
+    Screenplay::of(&view.whole_scenario(), &shown, speed, hides_faults).await
+}
+
+/// The strip of stills, as SVG.
+pub(super) async fn strip(
+    view: &View,
+    size: Option<Size>,
+    progress: &ProgressFn,
+) -> Result<String, String> {
+    if !view.ui.allows(Fact::Future) {
+        return Err(t!("answer the question first").into());
+    }
+    compute(
+        async { screenplay(view).await.strip(&main_title(view), size).await },
+        progress,
+    )
+    .await
+}
+
+/// A time range at an even speed, with the captions of the page.
+fn even(Stretch { from, to }: Stretch, speed: f64, rate: f64) -> Result<Vec<Frame>, String> {
+    if from >= to {
+        return Err(t!("the time range must end after it begins").into());
+    }
+    let length = to.since(from).0 as f64;
+    let count = ((length / 1000.0 / speed).clamp(SECONDS.0, SECONDS.1) * rate) as u32;
+    let frame = |index: u32| Frame {
+        at: Time(from.0 + (length * f64::from(index) / f64::from(count)) as u64),
+        ms: if index == count {
+            HOLD_MS
+        } else {
+            (1000.0 / rate) as u32
+        },
+        caption: None,
+    };
+    Ok((0..=count).map(frame).collect())
+}
+
+/// Records the stage, then restores the playback position. Returns the file and its extension.
+pub(super) async fn record(
+    context: &PageContext,
+    is_gif: bool,
+    options: Options,
+    progress: &ProgressFn,
+) -> Result<(Blob, &'static str), String> {
+    let view = &context.view;
+    let stages = stages(view).ok_or_else(|| t!("there is no stage to record"))?;
+    if !is_gif && !film::can_record_video() {
+        return Err(t!("this browser cannot record video; use the GIF").into());
+    }
+    let frames = if options.is_paced {
+        let shots = compute(screenplay(view), progress).await?.shots;
+        Vec::from_iter(shots.into_iter().map(|it| Frame {
+            at: it.at,
+            ms: it.ms,
+            caption: Some(it.caption),
+        }))
+    } else {
+        even(
+            options.range,
+            view.clock.speed,
+            if is_gif { RATES.0 } else { RATES.1 },
+        )?
+    };
+    if view.clock.playing {
+        context.act.emit(Navigation::Toggle.into());
+    }
+    let clip = Clip {
+        stages,
+        notes: view.scenario.notes(),
+        frames,
+        seek: &|at| context.act.emit(Navigation::Seek(at).into()),
+        report: progress,
+    };
+    let filmed = match is_gif {
+        true => film::gif(&clip).await.map(|blob| (blob, "gif")),
+        false => film::video(&clip).await,
+    };
+    context.act.emit(restore_position(view));
+    filmed.map_err(js::message)
+}
+
+/// The canvas and title of each displayed run. A single run has only the title of its scenario.
+fn stages(view: &View) -> Option<Vec<(HtmlCanvasElement, String)>> {
+    let stage = |selector: &str, title: &str| {
+        let canvas = window::document()?.query_selector(selector).ok()??;
+        Some((canvas.dyn_into().ok()?, title.to_owned()))
+    };
+    let title = match view.comparison {
+        None => view.scenario.title(),
+        Some(_) => main_title(view),
+    };
+    let selectors = [".stage.beside canvas", ".stage.third canvas"];
+    let others = view.compared_runs().zip(selectors);
+    let others = others.map(|(other, selector)| stage(selector, &other.title));
+    std::iter::once(stage(".stage canvas", &title))
+        .chain(others)
+        .collect()
+}
+
+/// The action that returns to the current position: to the last event if it is at this instant.
+fn restore_position(view: &View) -> Action {
+    let now = view.present.now;
+    let last = view.position_in_instant();
+    last.map_or(Action::Navigation(Navigation::Seek(now)), |event| {
+        Action::Navigation(Navigation::GoTo(event))
+    })
+}
