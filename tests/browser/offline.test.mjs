@@ -41,26 +41,26 @@ test('after one visit the page opens without a network, runs and writes files', 
 
 test('a new release and its worker arrive at once, and the old one’s files go with its last page', async () => {
   const { origin, below, pages } = await theSite();
-  const old = await openPage({ ...allowed, path: '?autoplay=0' });
-  await kept(old);
+  const page = await openPage({ ...allowed, path: '?autoplay=0' });
+  await kept(page);
+  const old = await page.context().newPage();
+  await old.goto(`${origin}${below}?autoplay=0`);
   const [before] = await old.evaluate(() => caches.keys());
   const html = await readFile(new URL('index.html', DIST), 'utf8');
   pages.set(below, html.replace('<title>', '<title>Newer '));
   const worker = await readFile(new URL('sw.js', DIST), 'utf8');
   pages.set(`${below}sw.js`, worker.replace(/VERSION = '\w+'/, "VERSION = 'newer'"));
-  const page = await old.context().newPage();
-  await page.goto(`${origin}${below}?autoplay=0`);
+  await page.reload();
   assert.match(await page.title(), /^Newer/);
   await becomes(() => page.evaluate(async () => {
     const { installing, waiting, active } = await navigator.serviceWorker.ready;
     return !installing && !waiting && active.state === 'activated' && (await caches.keys()).some((it) => it.endsWith('newer'));
   }), true);
   assert.ok((await page.evaluate(() => caches.keys())).includes(before), 'while a page of it is open');
-  await old.goto('about:blank');
+  await old.close();
   await page.reload();
   await becomes(() => page.evaluate(async () => (await caches.keys()).length), 1);
   await plays(page);
-  await page.close();
 });
 
 test('a worker above does not touch a release below it', async () => {

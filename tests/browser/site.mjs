@@ -11,12 +11,14 @@ export const DIST = resolve(process.env.QUORUMSCOPE_PAGE ?? fileURLToPath(new UR
 const BELOW = '/some/where/';
 
 export const TYPES = {
+  '.bin': 'application/octet-stream',
   '.css': 'text/css',
   '.html': 'text/html; charset=utf-8',
   '.js': 'text/javascript',
   '.json': 'application/json',
   '.png': 'image/png',
   '.svg': 'image/svg+xml',
+  '.txt': 'text/plain',
   '.wasm': 'application/wasm',
   '.webp': 'image/webp',
   '.webmanifest': 'application/manifest+json',

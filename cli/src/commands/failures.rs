@@ -4,6 +4,7 @@ use super::input::Input;
 use super::link::Page;
 use super::{Outcome, limits, print, style};
 use console::{Alignment, measure_text_width, pad_str};
+use quorumscope_core::analysis::outcome::OutcomeKind;
 use quorumscope_core::analysis::outcome::slices::finish;
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::scenario::Scenario;
@@ -113,7 +114,7 @@ impl Args {
     fn document(&self, table: &Table, left_out: Option<&str>) -> Result<Value, String> {
         let result = |it: &Cell| {
             json!({ "sign": it.tone.sign(), "says": it.words, "story": it.story,
-                "outcome": it.kind.map(|it| it.name()) })
+                "outcome": it.kind.map(OutcomeKind::name) })
         };
         let mut rows = Vec::new();
         for row in &table.rows {

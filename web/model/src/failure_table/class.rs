@@ -6,7 +6,7 @@ use super::verdict::Cell;
 use quorumscope_core::engine::base::time::Span;
 use quorumscope_core::engine::check::no_effect;
 use quorumscope_core::engine::fault::behaviours::{DELAY, PUPPET, REPLAY, SILENT, WITHHOLD};
-use quorumscope_core::engine::fault::{Behaviour, classes};
+use quorumscope_core::engine::fault::{Behaviour, FaultInjection, classes};
 use quorumscope_core::engine::model::stage::duration;
 use quorumscope_core::engine::scenario::{Scenario, action_from_value};
 use quorumscope_core::engine::text::template::capital;
@@ -195,7 +195,7 @@ impl Class {
                     .scenario()
                     .script
                     .iter()
-                    .position(|it| it.is_failure());
+                    .position(FaultInjection::is_failure);
                 first.is_none_or(|it| no_effect::warning(world, it as u32).is_none())
             }
         }

@@ -2,8 +2,8 @@
 
 use super::plan::Plan;
 use super::{Class, Row};
+use crate::run::session::background;
 use quorumscope_core::analysis::outcome::replay;
-use quorumscope_core::analysis::outcome::trials::Trials;
 use quorumscope_core::engine::base::time::{Span, Time};
 use quorumscope_core::engine::model::protocol::Label;
 use quorumscope_core::engine::scenario::Scenario;
@@ -64,8 +64,7 @@ fn hear(event: &Event, scenario: &Scenario, plan: &Plan) -> Option<Heard> {
 
 /// A run up to an instant, unless it is too long.
 pub(super) async fn until(scenario: &Scenario, end: Time) -> Option<Box<dyn World>> {
-    let trials = Trials::with_budget(MAX_EVENTS);
-    trials.run_until(scenario, end, &|_| false).await
+    background::run(scenario, end, MAX_EVENTS).await
 }
 
 /// Hands each event of a run to `reader`, with the run just after it.

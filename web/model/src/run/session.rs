@@ -4,6 +4,7 @@
 //! with the old one. The old run is kept as a branch: undo restores it, and it can be overlaid on
 //! the current run as the "ghost" run.
 
+pub(crate) mod background;
 mod branch;
 pub(crate) mod hops;
 

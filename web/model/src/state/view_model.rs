@@ -13,6 +13,7 @@ use crate::run::time_scale::TimeScale;
 use crate::run::timeline::Timeline;
 use crate::view::{Clock, Explanation, Ui, View, shown_timeline};
 use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::world::World;
 use std::rc::Rc;
 
 impl State {
@@ -132,7 +133,7 @@ fn clock(track: &Track, playback: &Playback) -> Clock {
     let (horizon, complete) = session.horizon();
     // Without its event, a link to the first instant would play from there.
     let is_at_start = playback.has_stepped() && session.now() == Time::ZERO;
-    let first = is_at_start.then(|| session.reader().with_world(|it| it.events()));
+    let first = is_at_start.then(|| session.reader().with_world(World::events));
     let within = session.position_within().or(first.filter(|it| *it > 0));
     Clock {
         playing: playback.is_playing(),

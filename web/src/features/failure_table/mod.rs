@@ -11,7 +11,7 @@ use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::text::template::capital;
 use quorumscope_core::t;
 use quorumscope_model::action::UiAction;
-use quorumscope_model::failure_table::Table;
+use quorumscope_model::failure_table::{Class, Table};
 use quorumscope_model::ui::BottomPanel;
 use std::rc::Rc;
 use web_sys::HtmlSelectElement;
@@ -93,9 +93,7 @@ fn tools(context: &PageContext, table: &Rc<Table>) -> Html {
 fn notes(context: &PageContext, table: &Table) -> Html {
     let scenario = &context.view.scenario;
     let playing = table.row_of(scenario).map(|it| table.rows[it].class);
-    let definition = playing
-        .map(|it| it.definition())
-        .filter(|it| !it.is_empty());
+    let definition = playing.map(Class::definition).filter(|it| !it.is_empty());
     html! {
         <div class="failure-notes">
             <p class="same">{ table.sameness() }</p>
