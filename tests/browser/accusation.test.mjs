@@ -90,12 +90,11 @@ test('three culprits are accused by keyboard', async () => {
   for (const key of 'Space Tab Tab Space Tab Tab Tab Space Tab Tab Tab Enter'.split(' ')) await page.keyboard.press(key);
   await page.locator('.reply.good').waitFor();
   await page.waitForFunction(() => document.activeElement.matches('.replies'));
-  // The long logs have moved below the verdict, which is in view.
   await page.waitForFunction(() => {
     const verdict = document.querySelector('.reply b').getBoundingClientRect();
     return verdict.top >= document.querySelector('.pane').getBoundingClientRect().top && verdict.bottom < innerHeight;
   });
-  await page.locator('.evidence .proof[data-culprit="5"]').first().waitFor();
+  await page.locator('.stages .proof[data-culprit="5"]').first().waitFor();
   await accessible(page);
 });
 

@@ -120,3 +120,21 @@ for (const [name, path, options] of [
     await fitsSideways(page);
   });
 }
+
+test('the short route skips steps, and ends on the revision sheet of its chapters', async () => {
+  const page = await lesson('?course', { calm: true });
+  await page.getByRole('button', { name: /^Short route/ }).click();
+  await page.getByRole('heading', { name: 'Short route' }).waitFor();
+  const chapters = await page.locator('.chapters li').count();
+  await page.locator('.chapters button').first().click();
+  await page.getByRole('button', { name: 'Skip', exact: true }).click();
+  await page.waitForFunction(() => location.search.includes('step=4&route'));
+  await page.reload();
+  await page.getByText('Short route: step 2 of').waitFor();
+  const last = await lesson('?chapter=pbft&step=5&route', { calm: true });
+  await last.getByRole('button', { name: 'Skip', exact: true }).click();
+  await last.evaluate(() => { globalThis.print = () => {}; });
+  await last.getByRole('button', { name: 'Print the revision sheet' }).click();
+  await last.locator('.sheet').waitFor({ state: 'attached' });
+  assert.equal(await last.locator('.sheet section:has(h3)').count(), chapters);
+});

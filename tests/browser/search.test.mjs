@@ -63,7 +63,7 @@ test('arrow keys move through the results, and a term leads to its chapter', asy
   await page.getByRole('button', { name: /^Chapter:/ }).first().click();
   await page.locator('.lesson .chapter').waitFor();
   await page.locator('.head').getByRole('button', { name: 'Search' }).click();
-  await dialogOf(page).getByRole('searchbox').fill('CDN');
+  await dialogOf(page).getByRole('searchbox').fill('edge cache');
   await page.keyboard.press('Enter');
   await scenarioOf(page, ({ protocol }) => protocol === 'cache');
   assert.equal(await page.locator('.lesson').count(), 0);
@@ -135,4 +135,18 @@ test('a slider stays under the pointer when it replaces the introduction of an e
     await page.mouse.move(0, 0);
     await becomes(() => page.locator('.introduction').getAttribute('style'), '');
   }
+});
+
+test('a sentence leads to the step that answers it, and an example keeps its definition in view', async () => {
+  const page = await openPage({ calm: true });
+  await search(page, 'network operating system');
+  await page.getByRole('button', { name: 'Run the example' }).first().click();
+  await becomes(() => page.locator('#bottom-panel').inputValue(), 'Layers');
+  assert.equal(await page.locator('.example-term dt').innerText(), 'Network operating system');
+  await search(page, 'what about a forgotten vote');
+  await page.getByRole('button', { name: 'Open the step' }).waitFor();
+  await dialogOf(page).getByRole('searchbox').fill('why 3f+1 and not 2f+1');
+  await becomes(() => best(page).innerText(), 'Why 3f + 1 replicas, and not a majority?');
+  await page.keyboard.press('Enter');
+  await page.waitForFunction(() => location.search.includes('chapter=questions&step=2'));
 });

@@ -13,7 +13,7 @@ export const isPlain = !location.hash && [...query.keys()].every((name) => name 
 /** Whether the address names or contains an instructor's own lessons, or a result code. */
 export const importsLessons = query.has('lesson') || /^#[lr]=/.test(address.hash);
 
-export const isLesson = query.has('chapter') || flag('course') === true || flag('tour') === true || importsLessons;
+export const isLesson = query.has('chapter') || ['course', 'route', 'tour'].some((name) => flag(name)) || importsLessons;
 
 /** @param {string} name in lower case */
 export function parameter(name) {

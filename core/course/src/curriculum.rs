@@ -1,8 +1,11 @@
 //! A curriculum: the lessons of a course file in order, or one lesson alone.
 
 mod bundle;
+mod route;
 
 pub use bundle::{Bundle, FileError, MARK, MAX_BUNDLE};
+#[doc(hidden)]
+pub use route::Route;
 
 use super::lesson::markdown::{self, Block, is_local};
 use super::lesson::parse::Section;
@@ -34,6 +37,10 @@ pub struct Curriculum {
     pub lessons: Vec<Entry>,
     /// Whether it is the built-in course or the built-in labs, which share their progress.
     pub is_built_in: bool,
+    /// The short route through it; only the built-in course has one.
+    #[doc(hidden)]
+    #[serde(default)]
+    pub route: Option<Route>,
     /// In an outline, the steps outside its lessons that have personal seeds, by their names in
     /// progress.
     pub(crate) other_steps: Vec<(String, Rc<Step>)>,
@@ -155,6 +162,7 @@ impl Outline {
                 instructor_notes: Prose::default(),
                 lessons: Vec::new(),
                 is_built_in: false,
+                route: None,
                 other_steps: Vec::new(),
             },
             listed: Vec::new(),

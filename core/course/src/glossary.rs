@@ -16,6 +16,8 @@ mod hotstuff;
 mod mentions;
 mod mutex;
 mod nakamoto;
+#[doc(hidden)]
+pub mod questions;
 mod replication;
 mod scaling;
 mod tendermint;
@@ -51,6 +53,14 @@ impl Term {
     pub fn view(&self) -> Option<&'static str> {
         let found = views::VIEWS.iter().find(|(_, ids)| ids.contains(&self.id));
         found.map(|(view, _)| *view)
+    }
+
+    /// The chapter and the number of a step that shows it better than its preset does.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn step(&self) -> Option<(&'static str, usize)> {
+        let found = views::STEPS.iter().find(|it| it.0 == self.id);
+        found.map(|&(_, chapter, number)| (chapter, number))
     }
 
     /// Its name and its synonyms, in English and in the current language.

@@ -1,6 +1,6 @@
 //! The built-in course: the files of `course/`, which `build.rs` compiles in.
 
-use super::curriculum::{Bundle, Curriculum, stem};
+use super::curriculum::{Bundle, Curriculum, Route, stem};
 use super::lesson::{Lesson, Step, translated};
 use super::{chapters, labs};
 use std::collections::BTreeMap;
@@ -11,6 +11,8 @@ const FILES: &[(&str, &str, &str)] = include!(concat!(env!("OUT_DIR"), "/course.
 /// The course file, and the lesson that keeps the goals of earlier versions.
 pub(crate) const INDEX: &str = "course";
 const RETIRED: &str = "retired";
+/// The course file of the short route.
+const ROUTE: &str = "route";
 /// The lesson for a first visit. It belongs to no course, and keeps no progress.
 #[doc(hidden)]
 pub const TOUR: &str = "tour";
@@ -55,6 +57,7 @@ const LATER: &[&str] = &[
     "tendermint",
     "hotstuff",
     "consensus-costs",
+    "questions",
 ];
 
 /// The identifiers of all chapters, by number. It links none of their text.
@@ -76,13 +79,13 @@ fn chapter_in(name: &str) -> Option<Lesson> {
 /// The identifiers of all chapters, in alphabetical order.
 pub fn identifiers() -> impl Iterator<Item = &'static str> {
     let names = FILES.iter().map(|(id, ..)| *id);
-    names.filter(|name| ![INDEX, RETIRED, TOUR].contains(name) && !labs::contains(name))
+    names.filter(|name| ![INDEX, RETIRED, ROUTE, TOUR].contains(name) && !labs::contains(name))
 }
 
 /// The English Markdown of the chapter or lab with this identifier.
 #[must_use]
 pub fn source(id: &str) -> Option<&'static str> {
-    file(id).filter(|_| ![INDEX, RETIRED, labs::ID].contains(&id))
+    file(id).filter(|_| ![INDEX, RETIRED, ROUTE, labs::ID].contains(&id))
 }
 
 /// A chapter's Markdown in the current language, under another identifier, for an author to adapt.
@@ -141,6 +144,8 @@ pub(crate) fn curriculum(name: &str) -> Curriculum {
                 course.lessons.push(entry);
             }
         }
+        let route = file(ROUTE).filter(|_| name == INDEX);
+        course.route = route.and_then(|text| Route::parse(text, course));
     }
     course.unwrap_or_else(|error| panic!("{error}"))
 }

@@ -3,6 +3,8 @@
 //! It matches English and the current language, and tolerates synonyms, plurals and typos. Presets
 //! and settings are those of the systems that are registered.
 
+#[doc(hidden)]
+pub mod sentence;
 #[cfg(test)]
 mod tests;
 pub(crate) mod words;

@@ -99,7 +99,7 @@ fn chapters_are_read_by_topic_and_keep_their_numbers() {
     assert!(numbers.eq(1..=course.lessons.len()));
     let after = |name| course.after(course.find(name).unwrap()).map(id);
     assert_eq!(
-        [after("lost-late-cut"), after("challenges")],
+        [after("lost-late-cut"), after("questions")],
         [Some("rpc"), None]
     );
 }

@@ -17,6 +17,7 @@ use crate::ui::{
     StepDirection, StepUnit, Target, Theme,
 };
 use quorumscope_core::analysis::experiment::Experiment;
+use quorumscope_core::course::glossary::Term;
 use quorumscope_core::course::library::TOUR;
 use quorumscope_core::course::prebuilt;
 use quorumscope_core::engine::base::problem::Problem;
@@ -213,6 +214,8 @@ pub enum UiAction {
     ShowBottomPanel(BottomPanel),
     /// Like `ShowBottomPanel`, unless the URL hides the panel; not saved as the user's choice.
     SuggestBottomPanel(BottomPanel),
+    /// Keeps a term and its definition beside the run that is its example.
+    ShowTerm(&'static Term),
     /// Shows the reason for the outcome in place of the panel below the stage, or dismisses it.
     ShowReason(bool),
     /// Expands or collapses the section with this name.

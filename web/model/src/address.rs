@@ -3,6 +3,7 @@
 use crate::edit::setup::first_run;
 use crate::place::TOOLS;
 use crate::run::trail::Trail;
+use crate::study::ROUTE;
 use link_view::LinkView;
 use quorumscope_core::analysis::opening::Opening;
 use quorumscope_core::course::{assignment, code, curriculum};
@@ -92,7 +93,7 @@ pub fn is_plain(address: &str) -> bool {
 }
 
 /// The query parameters of the course.
-const COURSE_PARAMETERS: [&str; 5] = ["course", "chapter", "step", "lesson", "tour"];
+const COURSE_PARAMETERS: [&str; 6] = ["course", "chapter", "step", "lesson", "tour", ROUTE];
 
 /// The query parameters that open a dialog once.
 const ONE_SHOT_PARAMETERS: [&str; 4] = ["term", "vary", "seeds", "metric"];
@@ -212,6 +213,20 @@ pub fn read(address: &str) -> Result<RequestedRun, Problem> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn no_parameter_of_the_page_is_taken_for_a_setting() {
+        let all = [
+            &COURSE_PARAMETERS[..],
+            &ONE_SHOT_PARAMETERS,
+            &RUN_PARAMETERS,
+        ]
+        .concat();
+        for name in all.into_iter().filter(|it| *it != "s") {
+            let run = read(&format!("?n=4&{name}=1")).expect(name);
+            assert!(run.notices.is_empty(), "{name}");
+        }
+    }
 
     #[test]
     fn link_round_trips() {

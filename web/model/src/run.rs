@@ -3,7 +3,7 @@
 //! Only `Session` moves the run; the rest reads it. Nothing here draws, narrates or edits.
 
 pub mod board;
-
+pub mod card_sizes;
 pub mod challenge;
 pub mod colours;
 pub mod conflict;

@@ -1,6 +1,7 @@
 //! The state of the open course, as plain values.
 
 mod links;
+mod route;
 pub mod tabs;
 pub mod work;
 
@@ -17,6 +18,9 @@ use std::fmt;
 use std::ops::Deref;
 use std::rc::Rc;
 use work::{Ownership, Work};
+
+/// The query parameter that keeps a page of the course on the short route.
+pub(crate) const ROUTE: &str = "route";
 
 /// The course, while it is open.
 #[derive(Clone, Debug, PartialEq)]
@@ -48,6 +52,8 @@ pub struct Study {
     pub ownership: Shared<Ownership>,
     /// Whether the form for the learner's name is shown instead of the page.
     pub asks_name: bool,
+    /// Whether the learner follows the curriculum's short route.
+    pub is_on_route: bool,
     /// The runs of the open step and their outcomes.
     pub runs: StepRuns,
 }
@@ -243,6 +249,8 @@ pub enum CourseAction {
     Open(CoursePage),
     /// Opens a built-in chapter by name or number, and a step by its number (0 for the beginning).
     Find(Rc<str>, usize),
+    /// Opens the list of the short route, or else that of all chapters.
+    ShowRoute(bool),
     /// Returns to where the visitor was in another section, or opens the list of the present one.
     GoTo(Section),
     /// Opens the page that a link names, as it was left if that is known.
@@ -356,6 +364,7 @@ impl Study {
             curriculum,
             own: None,
             asks_name: false,
+            is_on_route: false,
             progress: Rc::default(),
             ownership: Shared::new(Ownership::default()),
             runs: StepRuns::default(),

@@ -6,7 +6,7 @@ use quorumscope_core::engine::model::membership::Membership;
 use quorumscope_core::engine::model::stage::Arrangement;
 use quorumscope_core::engine::network::latency::Regions;
 use quorumscope_model::run::present::Present;
-use quorumscope_model::scene::layout::{Layout, SizeRequest, zoom};
+use quorumscope_model::scene::layout::{Layout, Partner, SizeRequest, zoom};
 use quorumscope_model::scene::stage::draw_stage;
 use quorumscope_model::scene::stage_view::StageView;
 use quorumscope_model::scene::{Scene, atlas};
@@ -19,8 +19,8 @@ pub(crate) struct StagePainter {
     layout: Option<CachedLayout>,
 }
 
-/// A node layout with its cache key: stage size, system, membership, card sizes, regions and
-/// arrangement.
+/// A node layout with its cache key: stage size, system, membership, card sizes, regions, the run
+/// beside it and arrangement.
 type CachedLayout = (
     (
         (f32, f32),
@@ -28,6 +28,7 @@ type CachedLayout = (
         Membership,
         Vec<SizeRequest>,
         Option<Rc<Regions>>,
+        Option<Rc<Partner>>,
     ),
     Arrangement,
     Layout,
@@ -48,7 +49,14 @@ impl StagePainter {
                 let arrangement = &present.board.arrangement;
                 let cards = SizeRequest::of(&present.board);
                 let regions = atlas::shown_regions(present).cloned();
-                let key = (size, present.spec.name, present.membership, cards, regions);
+                let key = (
+                    size,
+                    present.spec.name,
+                    present.membership,
+                    cards,
+                    regions,
+                    present.board.partner.clone(),
+                );
                 let is_current =
                     |layout: &CachedLayout| layout.0 == key && layout.1 == *arrangement;
                 // The key does not cover the positions that an illustration asks for.

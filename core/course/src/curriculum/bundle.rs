@@ -362,6 +362,7 @@ fn alone(lesson: Lesson, file: &str) -> Curriculum {
             is_outline: false,
         }],
         is_built_in: false,
+        route: None,
         other_steps: Vec::new(),
     }
 }

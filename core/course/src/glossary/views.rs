@@ -1,4 +1,4 @@
-//! Which view the bottom panel shows when a glossary term's example opens.
+//! What a glossary term's example opens: a step of its chapter, or its preset with a certain view.
 
 /// Views by their names in lessons, each with the identifiers of its terms.
 /// Any other term opens with the usual view of its system.
@@ -161,12 +161,44 @@ pub(super) const VIEWS: &[(&str, &[&str])] = &[
             "interactive-consistency",
         ],
     ),
+    (
+        "layers",
+        &[
+            "network-operating-system",
+            "distributed-operating-system",
+            "transparency",
+        ],
+    ),
     ("phi", &["phi-accrual"]),
     ("stamps", &["concurrent-events"]),
 ];
 
+/// The terms that a step shows better than their presets do, each with the step's chapter and
+/// number. Such a preset does not draw the term, or ends on the violation of an unrelated property.
+pub(super) const STEPS: &[(&str, &str, usize)] = &[
+    ("loosely-coupled", "one-service", 2),
+    ("communication-network", "one-service", 6),
+    ("shared-memory", "nothing-shared", 1),
+    ("moores-law", "out-or-up", 3),
+    ("heterogeneous-computing", "out-or-up", 4),
+    ("high-availability", "always-breaking", 1),
+    ("cdn", "near-the-user", 4),
+    ("middleware", "many-or-one", 7),
+    ("heartbeat", "we-guess", 1),
+    ("idempotence", "rpc", 3),
+    ("anti-entropy", "gossip", 1),
+];
+
 #[cfg(test)]
 mod tests {
+    #[test]
+    fn the_step_of_an_example_has_a_run_and_defines_its_term() {
+        for (id, chapter, number) in super::STEPS {
+            let step = &crate::library::chapter(chapter).unwrap().steps[number - 1];
+            assert!(step.terms.contains(id) && !step.runs.is_empty(), "{id}");
+        }
+    }
+
     #[test]
     fn every_identifier_is_a_term_with_one_view() {
         for (view, ids) in super::VIEWS {

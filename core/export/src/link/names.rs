@@ -14,9 +14,9 @@ use quorumscope_engine::t;
 
 /// The query parameters that control the page's display. They win over settings with the same
 /// label.
-const OF_PAGE: &str = "autoplay,autoresize,beside,case,chapter,checker,controls,course,tour,editable,editor,embed,hide,\
-    instance,keyboard,keyword,lang,lesson,lesson-editor,loop,metric,motion,origin,pace,projector,\
-    rest,reveal,runonclick,s,seeds,speed,step,student,student_id,t,term,theme,vary,view";
+const OF_PAGE: &str = "autoplay,autoresize,beside,case,chapter,checker,controls,course,tour,editable,editor,embed,\
+    event,hide,instance,keyboard,keyword,lang,lesson,lesson-editor,loop,metric,motion,origin,pace,\
+    projector,rest,reveal,route,runonclick,s,seeds,speed,step,student,student_id,t,term,theme,vary,view";
 
 /// What trackers, caches and learning management systems append; `*` stands for any text.
 const APPENDED: &str = "_*,*clid,*_id,*braid,utm_*,mc_*,mkt_*,mtm_*,pk_*,gad_*,hsa_*,igsh*,si,ref,source,usp,\

@@ -34,7 +34,7 @@ fn each_text_of_the_tour_is_short() {
             count += 1;
         }
     }
-    assert_eq!(count, 7 + 14, "the questions and the results");
+    assert_eq!(count, 7 + 15, "the questions and the results");
 }
 
 #[test]

@@ -7,6 +7,7 @@
 use super::link_view::LinkView;
 use crate::edit::number::parse_lenient;
 use crate::playback::SPEEDS;
+use crate::study::ROUTE;
 use crate::ui::{LANGUAGES, MAX_CASE, Part, RestPoint};
 use quorumscope_core::engine::base::time::{Time, format_float};
 use quorumscope_core::export::link::is_parameter;
@@ -88,6 +89,8 @@ pub struct Options {
     /// The course chapter (name or number) and step to open. An empty name opens the list of
     /// chapters.
     pub lesson: Option<(String, usize)>,
+    /// Whether that page is on the short route.
+    pub is_on_route: bool,
     /// Whether the URL names or contains an instructor's lessons, to which `lesson` then refers, or
     /// contains a result code.
     pub custom_lesson: bool,
@@ -227,8 +230,9 @@ fn read(options: &mut Options, name: &str, value: &str) -> Result<(), String> {
             Some((from, to)) => options.loop_range = Some(loop_range(from, to)?),
             None => options.looping = parse_bool(value)?,
         },
-        "course" => {
+        "course" | ROUTE => {
             if parse_bool(value)? {
+                options.is_on_route |= name == ROUTE;
                 options.lesson.get_or_insert_default();
             }
         }

@@ -2,12 +2,13 @@
 
 use super::narrator::{Line, Tone};
 use quorumscope_core::analysis::requests::Requests;
+use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::text::template::{Fields, say};
-use quorumscope_core::engine::world::World;
+use quorumscope_core::engine::world::{World, issued_requests};
 use quorumscope_core::{t, text};
 
 const REQUESTS: &str = text!(
-    "{answered} of {all:# request|# requests} completed[, {failed} failed][, and \
+    "{answered} of {all:# request|# requests} completed[, {degraded} got a fallback][, {failed} failed][, and \
     {waiting} {waiting:is|are} still open]"
 );
 
@@ -47,6 +48,12 @@ fn requests(world: &dyn World) -> String {
     let [all, answered, failed] =
         [requests.asked, requests.answered, requests.failed].map(|it| it as u64);
     let waiting = all - answered - failed;
+    let is_fallback = |it: &(Time, bool)| it.1 && it.0 <= world.now();
+    let degraded = issued_requests(world)
+        .filter_map(|it| it.failed)
+        .filter(is_fallback)
+        .count() as u64;
+    let failed = failed.saturating_sub(degraded);
     // A program's clients also send probes and scripted calls, so the stage has another count.
     if world.scenario().spec.is_programmable() {
         return t!("The run has ended").into();
@@ -54,7 +61,12 @@ fn requests(world: &dyn World) -> String {
         return t!("No request was made").into();
     }
     let mut fields = Fields::new(&world.scenario().cast).number("answered", answered);
-    for (name, count) in [("all", all), ("failed", failed), ("waiting", waiting)] {
+    for (name, count) in [
+        ("all", all),
+        ("degraded", degraded),
+        ("failed", failed),
+        ("waiting", waiting),
+    ] {
         if count > 0 {
             fields = fields.number(name, count);
         }

@@ -1,7 +1,7 @@
 //! The verdict on a run so far: its gravest violation, its outcome, a stall, or that its properties
 //! hold.
 
-use crate::run::present::Present;
+use crate::run::present::{Present, RunReader};
 use crate::scene::Ink;
 use quorumscope_core::analysis::outcome::{Outcome, OutcomeKind};
 use quorumscope_core::analysis::overview::Topic;
@@ -78,6 +78,35 @@ pub struct Known<'a> {
     pub scenario: Option<&'a Scenario>,
     /// Whether it is over, and was meant to show an attack that did not take place.
     pub is_unattacked: bool,
+    /// The worst end of a request so far, where the outcome does not tell it.
+    pub loss: Option<Loss>,
+}
+
+/// How a request has ended without its response, from better to worse.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Loss {
+    /// It got a fallback response.
+    Fallback,
+    /// It failed.
+    Failure,
+}
+
+impl Loss {
+    /// The worst of a run up to an instant.
+    pub(crate) fn worst(run: &RunReader, now: Time) -> Option<Self> {
+        run.event_log(|log| {
+            let ends = log.asked.iter().flatten().filter_map(|it| it.failed);
+            let past = ends.filter(|(at, _)| *at <= now);
+            past.map(|(_, is_fallback)| {
+                if is_fallback {
+                    Self::Fallback
+                } else {
+                    Self::Failure
+                }
+            })
+            .max()
+        })
+    }
 }
 
 /// The verdict on a run up to an instant.
@@ -134,9 +163,17 @@ fn without_violation(present: &Present, known: Known<'_>) -> (Tone, &'static str
         _ if known.is_unattacked && !has_failed => {
             (Tone::Warn, t(OutcomeKind::NotAttacked.title()))
         }
+        Some(it)
+            if it.kind() == OutcomeKind::RequestsFailed && known.loss == Some(Loss::Fallback) =>
+        {
+            (Tone::Warn, t!("Fallbacks served"))
+        }
         Some(it) if Tone::of(it) != Tone::Good => (Tone::of(it), t(it.title())),
         None if is_stalled && is_consensus => (Tone::Warn, t!("No progress")),
         None if is_stalled => (Tone::Warn, t!("Disrupted")),
+        None if known.loss == Some(Loss::Failure) => {
+            (Tone::Warn, t(OutcomeKind::RequestsFailed.title()))
+        }
         _ if tells_agreement && !has_decided => match present.ended {
             true => (Tone::Warn, t!("No decision")),
             false => (Tone::Neutral, t!("No decision")),

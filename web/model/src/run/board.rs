@@ -1,6 +1,7 @@
 //! The data of the stage at one instant: cards, labels of messages, and headline figures.
 
 use crate::hooks;
+use crate::run::card_sizes::Partner;
 use crate::run::colours;
 use crate::run::conflict::Conflict;
 use crate::run::node_panel::Panel;
@@ -114,6 +115,8 @@ pub struct Board {
     pub is_concealed: bool,
     /// The regions of the nodes, if the latency is by region.
     pub regions: Option<Rc<Regions>>,
+    /// The cards of the run beside it, if both are to have one layout.
+    pub partner: Option<Rc<Partner>>,
 }
 
 /// The system's headline. Where servers vote, it tells of no stall while their work still advances.
@@ -355,6 +358,7 @@ fn cells(row: &Row) -> &[Cell] {
 impl Present {
     /// Records the cells that differ from `before`. Changes expire after `recent`.
     pub(super) fn track_changes(&mut self, before: &Self, recent: Span) {
+        self.board.partner.clone_from(&before.board.partner);
         let events = self.events.checked_sub(before.events);
         if events.is_none_or(|events| events > MAX_EVENTS)
             || self.now < before.now

@@ -9,7 +9,8 @@
 //! 1. The headline and the system's own panel take theirs.
 //! 2. A system with an illustration places its nodes itself, and nothing below applies.
 //! 3. `cards` tries the system's arrangement, as a ring or in tiers. Cards come first because they
-//!    show a node's state without a click.
+//!    show a node's state without a click. The two runs of a lesson's step get cards only if both
+//!    can, and in the same direction.
 //! 4. If no candidate fits, `dots` places small nodes by their roles. Dots give up room for the
 //!    tally, and cards do not. That room depends on whether the system votes and not on whether a
 //!    tally exists yet, so no node moves when it appears.
@@ -25,7 +26,7 @@ mod ring;
 mod tiers;
 
 pub(super) use cards::GROWTH;
-pub use cards::SizeRequest;
+pub use cards::{Partner, SizeRequest};
 pub use dots::{shape, zoom};
 
 use super::atlas::{self, Atlas};

@@ -24,6 +24,8 @@ const HIT_RADIUS: f32 = 6.0;
 
 /// The maximum number of links drawn between two tiers.
 const MAX_BETWEEN_TIERS: usize = 64;
+/// Links to a tier of at most this many nodes show redundancy, and are no mesh yet.
+const MAX_REDUNDANT: usize = 3;
 
 /// Draws links and their faults. Labels avoid `taken`.
 pub(super) fn draw(
@@ -108,12 +110,16 @@ fn star(hub: NodeId, servers: usize) -> Vec<(NodeId, NodeId)> {
 }
 
 /// Makes links selectable, and draws the working ones of a topology: declared links, a star, or
-/// tiers that form a tree. A mesh would say nothing.
+/// tiers that form a tree, or would without a redundant node. A mesh would say nothing.
 fn draw_lines(scene: &mut Scene, present: &Present, layout: &Layout, hub: Option<NodeId>) {
     let pairs = hub.map_or_else(|| pairs(present, layout), |it| star(it, present.servers()));
-    let Arrangement { flow, links, .. } = &present.board.arrangement;
-    let is_tree = *flow != Flow::Ring && pairs.len() < present.board.arrangement.slots().count();
-    let is_topology = hub.is_some() || links.is_some() || is_tree;
+    let Arrangement { flow, links, tiers } = &present.board.arrangement;
+    let is_tree = pairs.len() < present.board.arrangement.slots().count();
+    let is_narrow =
+        |tier: &Vec<Group>| tier.iter().map(|it| it.slots.len()).sum::<usize>() <= MAX_REDUNDANT;
+    let is_chain = tiers.len() > 2 && tiers.windows(2).all(|it| it.iter().any(is_narrow));
+    let is_topology =
+        hub.is_some() || links.is_some() || *flow != Flow::Ring && (is_tree || is_chain);
     let alpha = if pairs.len() > 40 { 0.14 } else { 0.3 };
     for (from, to) in pairs {
         let Some(lane) = line(layout, (from, to)) else {

@@ -94,6 +94,7 @@ pub fn apply_in_course(state: &mut State, action: &CourseAction, library: &dyn L
         }
         CourseAction::Open(_)
         | CourseAction::Find(..)
+        | CourseAction::ShowRoute(_)
         | CourseAction::Load(_)
         | CourseAction::GoTo(_)
         | CourseAction::Follow(_) => {
@@ -128,6 +129,7 @@ fn open_wanted(state: &mut State, library: &dyn Library) {
     match course.state.workspaces.wanted.clone() {
         Some(CourseAction::Open(page)) => course.open(page),
         Some(CourseAction::Find(lesson, step)) => course.find(&lesson, step),
+        Some(CourseAction::ShowRoute(is_on)) => course.show_route(is_on),
         Some(CourseAction::Load(parsed)) => course.load(&parsed),
         Some(CourseAction::GoTo(section)) => course.go_to(section),
         Some(CourseAction::Follow(link)) => course.follow(link),
@@ -144,8 +146,16 @@ impl Course<'_> {
     }
 
     fn find(&mut self, lesson: &str, step: usize) {
-        if let Some(study) = self.built_in(lesson, &self.assigning_link()) {
+        if let Some(mut study) = self.built_in(lesson, &self.assigning_link()) {
+            study.is_on_route = false;
             self.open_named(study, lesson, step, "");
+        }
+    }
+
+    fn show_route(&mut self, is_on: bool) {
+        if let Some(mut study) = self.built_in("", &self.assigning_link()) {
+            study.is_on_route = is_on;
+            self.open_page(study, CoursePage::Contents);
         }
     }
 
@@ -243,6 +253,7 @@ impl Course<'_> {
             None
         });
         let mut study = Study::new(curriculum);
+        study.is_on_route = options(&query_of(link)).is_on_route;
         if let Some(own) = own.as_ref().filter(|own| own.path.is_none()) {
             study.fragment = own.bundle.fragment().ok().map(Rc::from);
         }

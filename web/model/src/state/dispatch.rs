@@ -105,6 +105,7 @@ impl State {
             }
             UiAction::ShowBottomPanel(panel) => panels::open_bottom_panel(self, panel),
             UiAction::SuggestBottomPanel(panel) => panels::show_bottom_panel(self, panel),
+            UiAction::ShowTerm(term) => self.ui.side.term = Some(term),
             UiAction::ShowReason(true) => self.ui.bottom.reason = ReasonMode::Asked,
             UiAction::ShowReason(false) => self.ui.bottom.reason = ReasonMode::Dismissed,
             UiAction::Expand(name, open) => self.ui.expand(name, open),
@@ -260,6 +261,7 @@ impl State {
             panels::show_default_bottom_panel(self);
         }
         if is_other {
+            self.ui.side.term = None;
             switch_system::on_system_changed(self);
         }
         let latency = self.track.scenario.latency.sampled_mean();

@@ -161,7 +161,7 @@ fn remember_original(state: &mut State) {
 /// Opens another scenario at its start, if it is valid.
 pub(crate) fn open_scenario(state: &mut State, scenario: &Scenario) {
     let preset = state.track.preset;
-    state.ui.side.original = None;
+    (state.ui.side.original, state.ui.side.term) = (None, None);
     if *scenario == *state.track.scenario {
         return comparison::apply_preset_comparison(state, preset);
     }

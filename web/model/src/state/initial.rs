@@ -118,6 +118,7 @@ fn ui(options: &Options, scenario: &Scenario, reduced_motion: bool, theme: Theme
             latencies: Vec::new(),
             original: None,
             scenario_chosen: false,
+            term: None,
             returns_to_overview: false,
         },
         bottom: first_bottom(options, scenario),

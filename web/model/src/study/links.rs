@@ -1,7 +1,7 @@
 //! The links to a page of the course.
 
 use super::work::Assignment;
-use super::{CoursePage, Study};
+use super::{CoursePage, ROUTE, Study};
 use quorumscope_core::course::assignment::KEYWORD;
 
 fn parameter(name: &str, value: &str) -> String {
@@ -44,6 +44,7 @@ impl Study {
     fn page_parameters(&self) -> Vec<String> {
         let path = self.own.as_ref().and_then(|own| own.path.as_ref());
         let mut pairs = Vec::from_iter(path.map(|path| parameter("lesson", path)));
+        let route = self.route().map(|_| ROUTE.into());
         let Some(index) = self.page.lesson() else {
             let list = if self.is_labs() {
                 "chapter=labs"
@@ -51,6 +52,7 @@ impl Study {
                 "course"
             };
             pairs.extend(self.own.is_none().then(|| list.into()));
+            pairs.extend(route);
             return pairs;
         };
         let lesson = &self.curriculum.lessons[index].lesson;
@@ -68,6 +70,7 @@ impl Study {
             }
             CoursePage::Contents | CoursePage::Introduction(_) => {}
         }
+        pairs.extend(route);
         pairs
     }
 }

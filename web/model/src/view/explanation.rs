@@ -3,7 +3,7 @@
 use super::totals::verdict_of;
 use super::{ComparisonRun, View};
 use crate::edit::next_step::NextStep;
-use crate::narration::verdict::{Known, Verdict};
+use crate::narration::verdict::{Known, Loss, Verdict};
 use crate::scene::phase_bar::PhaseBar;
 use crate::ui::BottomPanel;
 use crate::visibility::Fact;
@@ -57,8 +57,26 @@ impl View {
             is_unattacked: outcome.is_none()
                 && self.ui.allows(Fact::GlobalState)
                 && self.has_only_idle_traitors(),
+            loss: self.loss(None, outcome),
         };
         Verdict::of(&self.present, known)
+    }
+
+    /// The worst end of a request in the main run or in `other`. It is needed in a lesson, which
+    /// rests before there is an outcome, and where the outcome may count fallbacks as failures.
+    pub(super) fn loss(
+        &self,
+        other: Option<&ComparisonRun>,
+        outcome: Option<&Outcome>,
+    ) -> Option<Loss> {
+        let is_needed = outcome.map_or_else(
+            || self.ui.place.study.is_some() && self.ui.allows(Fact::OtherNodes),
+            |it| it.kind() == OutcomeKind::RequestsFailed,
+        );
+        let (reader, now) = other.map_or((&self.reader, self.present.now), |it| {
+            (&it.reader, it.present.now)
+        });
+        is_needed.then(|| Loss::worst(reader, now))?
     }
 
     /// Whether a verdict that names no violation is hidden, because it would suggest an answer.

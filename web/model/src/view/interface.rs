@@ -18,6 +18,7 @@ use crate::ui::{
 use crate::visibility::{Fact, Visibility};
 use quorumscope_core::analysis::chart::Pick;
 use quorumscope_core::course::curriculum::Bundle;
+use quorumscope_core::course::glossary::Term;
 use quorumscope_core::course::lesson::{Exhibit, Screen};
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::model::membership::Membership;
@@ -386,6 +387,8 @@ pub struct SideState {
     pub original: Option<Rc<Scenario>>,
     /// Whether the user has chosen a scenario, even the default one, since choosing the system.
     pub scenario_chosen: bool,
+    /// The glossary term of which the run is the example.
+    pub term: Option<&'static Term>,
     /// Whether the inspector has replaced the overview, which returns when nothing is selected.
     pub returns_to_overview: bool,
 }

@@ -24,8 +24,10 @@ pub fn verdict_of(view: &View, other: Option<&ComparisonRun>) -> Verdict {
             .position(|it| it.reader.ptr_eq(&run.reader))
     });
     let explanation = &view.compared_outcomes[place.map_or(0, |it| it + 1)];
+    let outcome = explanation.as_ref().map(|it| &it.outcome);
     let known = Known {
-        outcome: explanation.as_ref().map(|it| &it.outcome),
+        outcome,
+        loss: view.loss(other, outcome),
         scenario: view.ui.allows(Fact::Outcome).then_some(scenario),
         is_unattacked: is_unattacked(view, other),
     };

@@ -25,7 +25,11 @@ impl Feature for Entry {
                 html! { <Sheet {lesson} {images} /> }
             }
             Handout::RevisionSheet => {
-                html! { <RevisionSheet curriculum={curriculum.clone()} {own} /> }
+                let lessons = match study.route() {
+                    Some(route) => route.by_lesson().map(|steps| steps[0].0).collect(),
+                    None => curriculum.reading_order(),
+                };
+                html! { <RevisionSheet curriculum={curriculum.clone()} {lessons} {own} /> }
             }
             Handout::AssignmentLink => {
                 let chapter = match open {

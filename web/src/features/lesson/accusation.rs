@@ -44,11 +44,21 @@ pub(super) fn hearing(context: &PageContext, place: Place) -> Option<Html> {
         .then(|| html! { <Logs key={study.link.to_string()} {scenario} {witnesses} is_revealed=false {on_pick} /> })
 }
 
-/// The logs with their proofs, once those may be shown.
-pub(super) fn proofs(study: &Study) -> Option<Html> {
+/// The logs with their proofs, once those may be shown, if the layout puts them in this place.
+pub(super) fn proofs(context: &PageContext, place: Place) -> Option<Html> {
+    let ui = &context.view.ui;
+    let study = ui
+        .place
+        .study
+        .as_ref()
+        .filter(|it| is_revealed(it) && place == Place::of(ui))?;
     let ruling = study.runs.outcome.as_ref()?.ruling.as_ref()?;
     let (scenario, witnesses) = (study.runs.given.clone()?, ruling.witnesses.clone());
-    is_revealed(study).then(|| html! { <Logs {scenario} {witnesses} is_revealed=true /> })
+    // Beside the stage it scrolls, so it must be focusable.
+    let tabindex = (place == Place::MainArea).then_some("0");
+    Some(html! {
+        <section class="lesson-proofs" aria-label={t!("Evidence")} {tabindex}><Logs {scenario} {witnesses} is_revealed=true /></section>
+    })
 }
 
 /// The form in which the learner accuses.

@@ -3,7 +3,7 @@
 
 use super::handout::handout;
 use super::heading::Heading;
-use super::{buttons, code, learn, open};
+use super::{buttons, code, learn, open, route};
 use crate::features::Handout;
 use crate::widgets::PageContext;
 use crate::widgets::lesson::prose::{Images, prose};
@@ -41,6 +41,7 @@ pub(super) fn map(context: &PageContext, study: &Study) -> Html {
                 { t!("Steps done: {done}/{all}", done, all) }
             </p>
             <code::Code context={context.clone()} />
+            { route::entry(context, study) }
             { for parts.map(part) }
             { handout(study, Handout::RevisionSheet) }
             if !study.has_keyword() {
@@ -70,15 +71,19 @@ pub(super) fn tools(context: &PageContext) -> Html {
     }
 }
 
+/// How many of some steps are done, in words; empty if none is.
+pub(super) fn state(done: usize, all: usize) -> String {
+    match done {
+        0 => String::new(),
+        done if done == all => t!("done").into(),
+        done => t!("{done} of {all}", done, all),
+    }
+}
+
 /// A lesson's button, which opens its beginning or the first step that is not done.
 fn entry(context: &PageContext, study: &Study, index: usize) -> Html {
     let (lesson, progress) = (&study.curriculum.lessons[index].lesson, &study.answers());
     let (done, all) = (progress.done_in(lesson), lesson.steps.len());
-    let state = match done {
-        0 => String::new(),
-        done if done == all => t!("done").into(),
-        done => t!("{done} of {all}", done, all),
-    };
     let next = lesson
         .steps
         .iter()
@@ -90,7 +95,7 @@ fn entry(context: &PageContext, study: &Study, index: usize) -> Html {
         <li>
             <button type="button" onclick={open(context, CoursePage::numbered(&study.curriculum, index, number))}>
                 <b lang={lesson.language.clone()}>{ translatable(format!("{} · {}", study.curriculum.reading_number(index), lesson.title)) }</b>
-                <span class="state">{ state }</span>
+                <span class="state">{ state(done, all) }</span>
                 <span class="about">{ minutes }{ " " }<span lang={lesson.language.clone()}>{ translatable(lesson.summary.clone()) }</span></span>
                 if retired > 0 {
                     <span class="about retired">{ t!("Your result code also keeps {retired:one step|# steps} of an earlier version.", retired) }</span>

@@ -19,6 +19,7 @@ mod poll;
 mod question;
 mod records;
 mod reply;
+mod route;
 mod statements;
 mod step;
 mod storage;
@@ -62,7 +63,8 @@ impl Feature for Entry {
                 lesson(context)
             }
             Slot::SecondStage => plot::placed(context, plot::Place::MainArea)
-                .or_else(|| accusation::hearing(context, plot::Place::MainArea))?,
+                .or_else(|| accusation::hearing(context, plot::Place::MainArea))
+                .or_else(|| accusation::proofs(context, plot::Place::MainArea))?,
             Slot::Notes => exhibits::exhibits(context.view.ui.place.study.as_ref()?),
             Slot::Home => frame::link(
                 &context.view.place_link,
@@ -86,7 +88,10 @@ fn lesson(context: &PageContext) -> Html {
         (CoursePage::Introduction(_), Some(page)) => pages::introduction(&page),
         (CoursePage::Step(_, step), Some(page)) => step::step(&page, step),
         (CoursePage::Recap(_), Some(page)) => pages::recap(&page),
-        _ => map::map(context, study),
+        _ => match study.route() {
+            Some(route) => route::list(context, study, route),
+            None => map::map(context, study),
+        },
     };
     // A page without a run also fills the stage's area.
     let reading =
@@ -150,6 +155,8 @@ impl<'a> Page<'a> {
     fn list_label(&self) -> &'static str {
         if self.study.is_labs() {
             t!("All labs")
+        } else if self.study.route().is_some() {
+            t!("Short route")
         } else {
             t!("All chapters")
         }
@@ -195,6 +202,7 @@ impl<'a> Page<'a> {
                     { self.button(CoursePage::Recap(self.index), "✓".into(), t!("Key points").into(), "") }
                 </ol>
             </header>
+            { route::position(self.study) }
             if self.study.is_assigned() { <code::Code context={self.context.clone()} open={matches!(page, CoursePage::Recap(_))} /> }
             </>
         }

@@ -30,7 +30,7 @@ pub(super) fn introduction(page: &Page<'_>) -> Html {
 pub(super) fn recap(page: &Page<'_>) -> Html {
     let (context, study, lesson) = (page.context, page.study, page.lesson);
     let (done, all) = (study.answers().done_in(lesson), lesson.steps.len());
-    let next = study.curriculum.after(page.index);
+    let next = study.after_lesson(page.index);
     let topics = lesson.topics.join("; ");
     let edit = match (&study.own, &study.curriculum.lessons[page.index].file) {
         (Some(own), Some(_)) => buttons::edit(context, own),
@@ -64,8 +64,8 @@ pub(super) fn recap(page: &Page<'_>) -> Html {
                 } else {
                     <button type="button" class="button" onclick={open(context, CoursePage::Contents)}>{ page.list_label() }</button>
                 }
-                if let Some(next) = next {
-                    <button type="button" class="button strong" onclick={open(context, CoursePage::numbered(&study.curriculum, next, 0))}>
+                if let Some((page, next)) = next.and_then(|it| Some((it, it.lesson()?))) {
+                    <button type="button" class="button strong" onclick={open(context, page)}>
                         { t!("Next:") }{ " " }{ study.curriculum.lessons[next].lesson.title.clone() }
                     </button>
                 }

@@ -13,7 +13,7 @@ use quorumscope_core::course::lesson::{Goal, Node, Prose, Tag, Task};
 use quorumscope_core::export::link;
 use quorumscope_core::t;
 use quorumscope_model::action::Change;
-use quorumscope_model::study::{CourseAction, CoursePage, Phase, StepRuns};
+use quorumscope_model::study::{CourseAction, Phase, StepRuns};
 use yew::prelude::*;
 
 /// The step with this index.
@@ -45,10 +45,10 @@ pub(super) fn step(page: &Page<'_>, index: usize) -> Html {
             <>{ hearing(context, Place::Reply) }</>
             { task }
             <Reply ..context.clone() />
-            <>{ proofs(study) }</>
+            <>{ proofs(context, Place::Reply) }</>
             <p class="onward">
                 <button type="button" class="button" onclick={open(context, study.page)}>{ translatable(t!("Restart step")) }</button>
-                <button type="button" class={classes!("button", done.then_some("strong"))} onclick={open(context, CoursePage::Step(page.index, index + 1))}>
+                <button type="button" class={classes!("button", done.then_some("strong"))} onclick={open(context, study.after_step(page.index, index))}>
                     { translatable(if done { t!("Continue") } else { t!("Skip") }) }
                 </button>
             </p>

@@ -1,17 +1,21 @@
-//! The search dialog: terms, systems, presets, chapters, settings and commands. Without a query it lists the
-//! glossary. It also opens for `?term=` in the address, and for a click on a term in a text.
+//! The search dialog: terms, questions, systems, presets, chapters, steps, settings and commands.
+//! Without a query it lists the glossary. It also opens for `?term=` in the address, and for a click on a term in a text.
 
+mod answers;
 mod commands;
 mod results;
 
-use crate::browser::{parts, sandbox, tasks};
+use crate::browser::{chapters, language, parts, sandbox, tasks};
 use crate::features::{Feature, Slot};
 use crate::widgets::PageContext;
 use crate::widgets::dialog::{dismissed, show};
-use quorumscope_core::course::glossary;
+use quorumscope_core::course::curriculum::Curriculum;
 use quorumscope_core::course::search::MAX_QUERY;
+use quorumscope_core::course::{glossary, prebuilt};
 use quorumscope_core::{systems, t};
 use quorumscope_model::action::UiAction;
+use quorumscope_model::action::commands::failure_table;
+use quorumscope_model::study::Shared;
 use quorumscope_model::ui::Dialog;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, HtmlInputElement};
@@ -63,6 +67,7 @@ fn Search(context: &PageContext) -> Html {
 
     let typed = use_state_eq(|| false);
     use_effect_with(*typed, move |typed| fetch_systems(*typed, &rerender));
+    let course = use_course(*typed);
     let oninput = set_query.reform(move |event: InputEvent| {
         typed.set(true);
         event.target_unchecked_into::<HtmlInputElement>().value()
@@ -82,10 +87,26 @@ fn Search(context: &PageContext) -> Html {
             if open {
                 <results::Results query={(*query).clone()} {loaded} locked={context.view.ui.mode.locked} ask={set_query} act={context.act.clone()}
                     system={context.view.scenario.spec.name} in_course={context.view.ui.place.study.is_some()}
-                    commands={commands::find(&context.view, &query)} />
+                    commands={commands::find(&context.view, &query)} failure_table={failure_table(&context.view)} {course} />
             }
         </dialog>
     }
+}
+
+/// The outline of the course with the titles of its steps, which loads once somebody types.
+#[hook]
+fn use_course(typed: bool) -> Option<Shared<Curriculum>> {
+    let course = use_state(|| None);
+    let (setter, id) = (course.setter(), prebuilt::outline_for(""));
+    use_effect_with((typed, language::current()), move |_| {
+        if typed {
+            tasks::spawn(async move {
+                chapters::fetch(&[id.into()]).await;
+                setter.set(chapters::outline(id).map(Shared::new));
+            });
+        }
+    });
+    (*course).clone()
 }
 
 /// Once somebody types, loads the presets and settings of every system that needs no JavaScript

@@ -1,16 +1,18 @@
 //! The results of a search, and what opening each of them does.
 
-use super::commands;
+use super::{answers, commands};
 use crate::browser::{parts, tasks, window};
 use crate::widgets::dialog::focus_when_ready;
 use quorumscope_core::course::chapters;
+use quorumscope_core::course::curriculum::Curriculum;
 use quorumscope_core::course::glossary::{TOPICS, Term};
-use quorumscope_core::course::search::{self, Entry, Match};
+use quorumscope_core::course::search::sentence::{self, Hit};
+use quorumscope_core::course::search::{Entry, Match};
 use quorumscope_core::systems::presets;
 use quorumscope_core::{systems, t};
 use quorumscope_model::action::commands::Command;
 use quorumscope_model::action::{Action, Change, UiAction};
-use quorumscope_model::study::{CourseAction, Section};
+use quorumscope_model::study::{CourseAction, Section, Shared};
 use quorumscope_model::ui::{BottomPanel, Notice, PageRegion, Panel};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -31,6 +33,10 @@ pub(super) struct Props {
     pub(super) locked: bool,
     /// The commands that the query finds.
     pub(super) commands: Vec<Command>,
+    /// The command that opens the table of failure models.
+    pub(super) failure_table: Command,
+    /// The outline of the course, once it is loaded.
+    pub(super) course: Option<Shared<Curriculum>>,
     pub(super) ask: Callback<String>,
     pub(super) act: Callback<Action>,
 }
@@ -41,8 +47,12 @@ pub(super) fn Results(props: &Props) -> Html {
     if query.is_empty() {
         return glossary(props);
     }
-    let mut found = search::find(query);
-    found.retain(|(entry, _)| !props.locked || matches!(entry, Entry::Term(_)));
+    let mut found = sentence::find(query, props.course.as_deref());
+    found.retain(|hit| match hit {
+        Hit::Entry(Entry::Term(_), _) | Hit::Related(Entry::Term(_)) => true,
+        Hit::Question(question) => !props.locked && answers::is_offered(props, question),
+        _ => !props.locked,
+    });
     let commands: Vec<Html> = props
         .commands
         .iter()
@@ -58,14 +68,21 @@ pub(super) fn Results(props: &Props) -> Html {
             ),
             false,
         ),
-        Some((_, Match::Mention)) => (
+        Some(Hit::Related(_)) => (
+            t!(
+                "Nothing matches all of “{query}”. These results match some of its words.",
+                query
+            ),
+            false,
+        ),
+        Some(Hit::Entry(_, Match::Mention)) => (
             t!(
                 "“{query}” is not in the glossary. These results only mention it.",
                 query
             ),
             false,
         ),
-        Some((_, Match::Typo | Match::Similar)) => (
+        Some(Hit::Entry(_, Match::Typo | Match::Similar)) => (
             t!(
                 "No exact match for “{query}”. These names are similar.",
                 query
@@ -75,17 +92,18 @@ pub(super) fn Results(props: &Props) -> Html {
         Some(_) => (t!("{count:One result|# results}", count), true),
     };
     // Enter opens the first row, so the best definition precedes the commands that share its word.
-    let leading = found
-        .iter()
-        .enumerate()
-        .take_while(|(index, (entry, how))| {
-            *how == Match::Exact
-                || matches!((index, entry, how), (0, Entry::Term(_), Match::Partial))
-        });
-    let mut results = found
-        .iter()
-        .take(MAX_RESULTS)
-        .map(|(entry, _)| result(props, *entry));
+    let leading = found.iter().enumerate().take_while(|it| {
+        matches!(
+            it,
+            (_, Hit::Entry(_, Match::Exact)) | (0, Hit::Entry(Entry::Term(_), Match::Partial))
+        )
+    });
+    let mut results = found.iter().take(MAX_RESULTS).filter_map(|hit| match *hit {
+        Hit::Entry(entry, _) | Hit::Related(entry) => Some(result(props, entry)),
+        Hit::Question(question) => answers::question(props, question),
+        Hit::Step(chapter, step) => answers::step(props, chapter, step),
+        _ => None,
+    });
     let mut rows: Vec<Html> = results.by_ref().take(leading.count()).collect();
     rows.extend(commands.into_iter().chain(results));
     html! {
@@ -109,7 +127,7 @@ fn glossary(props: &Props) -> Html {
 
 fn result(props: &Props, entry: Entry) -> Html {
     let (title, text) = entry.texts();
-    let (kind, label) = match entry {
+    let (kind, label): (String, _) = match entry {
         Entry::Term(term) => return definition(props, term),
         Entry::System(_) => (t!("System").into(), t!("Run the system")),
         Entry::Chapter(_) => (t!("Chapter").into(), t!("Open the chapter")),
@@ -122,11 +140,24 @@ fn result(props: &Props, entry: Entry) -> Html {
             t!("Go to the setting"),
         ),
     };
+    row(
+        (t(title), &kind, t(text)),
+        label,
+        open_callback(props, entry),
+    )
+}
+
+/// A result with its title, its kind and its description, and the button that opens it.
+pub(super) fn row(
+    (title, kind, text): (&str, &str, &str),
+    label: &str,
+    onclick: Callback<MouseEvent>,
+) -> Html {
     html! {
         <li class="result">
-            <h2>{ t(title) }</h2><span class="kind">{ kind }</span>
-            <p>{ t(text) }</p>
-            <p class="does"><button type="button" class="button open" onclick={open_callback(props, entry)}>{ label }</button></p>
+            <h2>{ title }</h2><span class="kind">{ kind }</span>
+            <p>{ text }</p>
+            <p class="does"><button type="button" class="button open" {onclick}>{ label }</button></p>
         </li>
     }
 }
@@ -155,11 +186,16 @@ fn definition(props: &Props, term: &'static Term) -> Html {
     }
 }
 
-/// Closes the dialog and opens an entry; anything but a chapter leaves the course.
+/// Closes the dialog and opens an entry; anything but a chapter or a step leaves the course.
 fn open_callback(props: &Props, entry: Entry) -> Callback<MouseEvent> {
     let (act, in_course, now) = (props.act.clone(), props.in_course, props.system);
     Callback::from(move |_| {
         act.emit(UiAction::ShowDialog(None).into());
+        if let Entry::Term(term) = entry
+            && let Some((chapter, number)) = term.step()
+        {
+            return act.emit(Change::Study(CourseAction::Find(chapter.into(), number)).into());
+        }
         if in_course && !matches!(entry, Entry::Chapter(_)) {
             act.emit(Change::Study(CourseAction::GoTo(Section::Explore)).into());
         }
@@ -205,12 +241,31 @@ fn run(act: &Callback<Action>, name: &'static str, term: Option<&'static Term>) 
         let scenario = Rc::new(preset.scenario());
         let (system, usual) = (scenario.spec.name, BottomPanel::of(&scenario));
         act.emit(Change::Watch(scenario).into());
+        let named = term
+            .and_then(Term::view)
+            .and_then(|it| BottomPanel::named(it, system));
+        let panel = named.or_else(|| chart_named_in(preset.watch, system));
+        if let Some(panel) = panel.or(term.map(|_| usual)) {
+            act.emit(UiAction::SuggestBottomPanel(panel).into());
+        }
+        if panel.is_some() {
+            // The reason for the outcome would take that panel's place.
+            act.emit(UiAction::ShowReason(false).into());
+        }
         if let Some(term) = term {
-            let panel = term
-                .view()
-                .and_then(|view| BottomPanel::named(view, system));
-            act.emit(UiAction::SuggestBottomPanel(panel.unwrap_or(usual)).into());
+            act.emit(UiAction::ShowTerm(term).into());
         }
         act.emit(UiAction::ScrollTo(PageRegion::Stage).into());
     });
+}
+
+/// The chart to which a preset's English viewing hint refers.
+fn chart_named_in(hint: &str, system: &str) -> Option<BottomPanel> {
+    let mut charts = systems::charts_of(system).iter();
+    let chart = charts.find(|it| {
+        hint.split(" chart")
+            .next()
+            .is_some_and(|before| before.ends_with(it.title))
+    })?;
+    BottomPanel::named(chart.name, system)
 }

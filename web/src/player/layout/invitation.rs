@@ -1,4 +1,5 @@
-//! What is at stake, and the way into the tour. `index.html` has the same until the player loads.
+//! What the page is, what is at stake, and the way into the tour. `index.html` has the same until
+//! the player loads.
 
 use crate::features::offers_tour;
 use crate::widgets::PageContext;
@@ -13,6 +14,7 @@ pub(crate) fn invitation(context: &PageContext) -> Html {
     html! {
         if offers_tour(view) {
             <section key="invitation" class="invitation translate" translate="yes" aria-label={t!("Tour")}>
+                <p class="what">{ t!("Simulate distributed systems: pBFT and more.") }</p>
                 <p>{ t!("If a server lies, the same coin can be spent twice.") }</p>
                 <button type="button" class="button strong" onclick={context.on_all(tour.actions)}>{ t(tour.title) }</button>
             </section>

@@ -69,10 +69,12 @@ pub(crate) fn Sheet(props: &SheetProps) -> Html {
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct RevisionProps {
     pub(crate) curriculum: Shared<Curriculum>,
+    /// The indices of the lessons to print, in order.
+    pub(crate) lessons: Vec<usize>,
     pub(crate) own: Option<Rc<OwnLessons>>,
 }
 
-/// A button that prints the definitions and key points of all lessons.
+/// A button that prints the definitions and key points of some lessons.
 #[component]
 pub(crate) fn RevisionSheet(props: &RevisionProps) -> Html {
     let (paper, has_failed) = (use_state(|| None::<Html>), use_state(|| false));
@@ -223,7 +225,13 @@ fn accusation(printed: &WorksheetStep, solved: bool) -> Option<Html> {
     })
 }
 
-fn revision(RevisionProps { curriculum, own }: &RevisionProps) -> Html {
+fn revision(
+    RevisionProps {
+        curriculum,
+        lessons,
+        own,
+    }: &RevisionProps,
+) -> Html {
     let lesson = |index: usize| {
         let entry: &Entry = &curriculum.lessons[index];
         let (lesson, images) = (
@@ -244,7 +252,7 @@ fn revision(RevisionProps { curriculum, own }: &RevisionProps) -> Html {
     html! {
         <>
             <h1>{ curriculum.title.clone() }{ " · " }{ t!("Revision sheet") }</h1>
-            <div class="revision">{ for curriculum.reading_order().into_iter().map(lesson) }</div>
+            <div class="revision">{ for lessons.iter().copied().map(lesson) }</div>
         </>
     }
 }

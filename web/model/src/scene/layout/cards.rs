@@ -9,7 +9,8 @@ use super::super::lane::Lane;
 use super::{COMPACT, CardPlace, Layout, NodePlace, ring, tiers};
 use crate::geometry::{Point, Rect};
 use crate::run::board::Board;
-use quorumscope_core::engine::model::stage::{Card, Flow, Group, Slot};
+pub use crate::run::card_sizes::{Partner, SizeRequest};
+use quorumscope_core::engine::model::stage::{Arrangement, Card, Flow, Group, Slot};
 
 pub(super) const MIN_WIDTH: f32 = 50.0;
 /// A narrower card says less than a small node.
@@ -20,14 +21,6 @@ const MAX_CROPPED: usize = 5;
 pub(super) const GAP: f32 = 10.0;
 /// Cards grow by this much where there is room, which helps longer languages.
 pub(in crate::scene) const GROWTH: f32 = 1.15;
-
-/// The preferred size of a card.
-#[derive(Clone, Debug, PartialEq)]
-pub struct SizeRequest {
-    pub(super) width: f32,
-    /// Its possible heights, ascending.
-    heights: Vec<f32>,
-}
 
 impl SizeRequest {
     /// The size request of each card. A layout stays valid while these and the arrangement are
@@ -102,11 +95,25 @@ pub(super) struct Tier<'a> {
     pub(super) requests: &'a [SizeRequest],
 }
 
-/// The layout of a board's cards in an area; `None` if there are none, or no room for them.
-pub(super) fn layout(board: &Board, area: Rect, mut layout: Layout) -> Option<Layout> {
-    let requests = SizeRequest::of(board);
-    let (mut all, mut rest) = (Vec::new(), requests.as_slice());
-    for groups in &board.arrangement.tiers {
+impl Partner {
+    /// Describes a board to the one beside it.
+    #[must_use]
+    pub fn of(board: &Board) -> Self {
+        Self {
+            arrangement: board.arrangement.clone(),
+            requests: SizeRequest::of(board),
+        }
+    }
+}
+
+/// The best way to place cards, with its score; if `only` is given, in that direction.
+fn best(
+    (arrangement, requests): (&Arrangement, &[SizeRequest]),
+    (area, layout): (Rect, &Layout),
+    only: Option<Flow>,
+) -> Option<(f32, Candidate)> {
+    let (mut all, mut rest) = (Vec::new(), requests);
+    for groups in &arrangement.tiers {
         let count = groups.iter().map(|group| group.slots.len()).sum();
         let (requests, later) = rest.split_at_checked(count)?;
         all.push(Tier { groups, requests });
@@ -115,27 +122,48 @@ pub(super) fn layout(board: &Board, area: Rect, mut layout: Layout) -> Option<La
     let mut best: Option<(f32, Candidate)> = None;
     let count = all.last()?.requests.len();
     let has_clear_paths = |Candidate { flow, cards, .. }: &Candidate| {
-        *flow != Flow::Ring || Lane::all_clear((&layout, cards), &cards[cards.len() - count..])
+        *flow != Flow::Ring || Lane::all_clear((layout, cards), &cards[cards.len() - count..])
     };
     let mut consider = |candidate: Candidate| {
         let score = candidate.bonus + visibility(&all, &candidate.cards);
         if best
             .as_ref()
             .is_none_or(|(best_score, _)| score > *best_score)
-            && is_legible(&candidate, &requests, count)
+            && only.is_none_or(|flow| flow == candidate.flow)
+            && is_legible(&candidate, requests, count)
             && has_clear_paths(&candidate)
         {
             best = Some((score, candidate));
         }
     };
-    match board.arrangement.flow {
+    match arrangement.flow {
         Flow::Ring if count >= COMPACT => {}
-        Flow::Ring => ring::candidates(&requests, count, area, &mut consider),
+        Flow::Ring => ring::candidates(requests, count, area, &mut consider),
         flow => tiers::candidates(&all, flow, area, &mut consider),
     }
-    let (_, Candidate { flow, cards, .. }) = best?;
+    best
+}
+
+/// The layout of a board's cards in an area; `None` if there are none, or no room for them.
+pub(super) fn layout(board: &Board, area: Rect, mut layout: Layout) -> Option<Layout> {
+    let (requests, room) = (SizeRequest::of(board), (area, &layout));
+    let own = |only| best((&board.arrangement, &requests), room, only);
+    let (_, Candidate { flow, cards, .. }) = match &board.partner {
+        None => own(None),
+        // Both runs compute the same sums, so they choose the same direction.
+        Some(partner) => [Flow::Ring, Flow::Down, Flow::Across]
+            .into_iter()
+            .filter_map(|flow| {
+                let (score, candidate) = own(Some(flow))?;
+                let other = best((&partner.arrangement, &partner.requests), room, Some(flow))?;
+                Some((score + other.0, candidate))
+            })
+            .max_by(|a, b| a.0.total_cmp(&b.0)),
+    }?;
+    let tiers = &board.arrangement.tiers;
+    let count: usize = tiers.last()?.iter().map(|group| group.slots.len()).sum();
     let mut slot = 0;
-    for (tier, groups) in board.arrangement.tiers.iter().enumerate() {
+    for (tier, groups) in tiers.iter().enumerate() {
         for group in groups {
             let places = &cards[slot..slot + group.slots.len()];
             if !group.title.is_empty() && flow != Flow::Ring {
@@ -151,7 +179,7 @@ pub(super) fn layout(board: &Board, area: Rect, mut layout: Layout) -> Option<La
                             rect: *rect,
                             slot,
                             tier,
-                            single_tier: all.len() == 1,
+                            single_tier: tiers.len() == 1,
                         }),
                     };
                 }

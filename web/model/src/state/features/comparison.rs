@@ -13,6 +13,7 @@ use crate::run::present::Present;
 use crate::run::session::Session;
 use crate::run::session::hops::message_delays;
 use crate::scene::Scene;
+use crate::scene::layout::Partner;
 use crate::scene::spacetime::{Sources, spacetime};
 use crate::state::editing;
 use crate::state::environment::Deadline;
@@ -25,6 +26,7 @@ use quorumscope_core::analysis::preset::Preset;
 use quorumscope_core::engine::base::problem::Problem;
 use quorumscope_core::engine::base::time::{Span, Time};
 use quorumscope_core::engine::fault::FaultInjection;
+use quorumscope_core::engine::model::stage::Flow;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::engine::trace::event_log::EventLog;
 use quorumscope_core::systems;
@@ -366,9 +368,29 @@ pub(crate) fn sync_comparison(state: &mut State) {
             editing::show_problem(state, &problem);
         }
     }
+    share_layout(state);
     let clock = clock_of_others(state);
     if std::mem::replace(&mut state.compared.clock, clock).end != clock.end {
         notes::update_min_end(state);
+    }
+}
+
+/// Gives the two runs of a lesson's step one layout, if they are of one system and shape.
+fn share_layout(state: &mut State) {
+    let (first, runs) = (&mut state.track.present, &mut state.compared.runs);
+    let second = runs
+        .first_mut()
+        .filter(|it| matches!(it.origin, Origin::Lesson(..)));
+    let Some(second) = second.map(|it| &mut it.present) else {
+        return;
+    };
+    let shape = |it: &Present| (it.spec.name, it.board.arrangement.flow == Flow::Ring);
+    let is_alike = shape(first) == shape(second);
+    let partners = [&*second, &*first].map(|it| is_alike.then(|| Partner::of(&it.board)));
+    for (present, partner) in [first, second].into_iter().zip(partners) {
+        if present.board.partner.as_deref() != partner.as_ref() {
+            Rc::make_mut(present).board.partner = partner.map(Rc::new);
+        }
     }
 }
 

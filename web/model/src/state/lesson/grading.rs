@@ -116,6 +116,9 @@ pub fn advance_step(state: &mut State) {
         (Phase::Open | Phase::Missed, Task::Goal(goal)) if !goal.is_tested() => {
             await_goal(state, &step, &study);
         }
+        (Phase::Reached(_), _) if study.stop_at().is_some_and(|it| state.has_reached(it)) => {
+            staging::show_result(state, study.phase, None);
+        }
         (Phase::Testing, _) if state.lesson.evaluation.is_none() => {
             report_test_result(state, &step, &study);
         }
@@ -373,7 +376,11 @@ fn report_test_result(state: &mut State, step: &Rc<Step>, study: &Study) {
     let attempt = study.runs.attempt.as_deref();
     let (phase, rejection) = match attempt.and_then(|it| Some((it, it.verdict.as_ref()?))) {
         Some((attempt, Verdict::Reached(stars))) => {
-            return record_solution(state, step, attempt, *stars);
+            record_solution(state, step, attempt, *stars);
+            if !step.is_lab() {
+                staging::play_tested_run(state, step, attempt);
+            }
+            return;
         }
         Some((attempt, Verdict::FailedTest(scenario))) => {
             edited::record_answer(state, step, &|progress| {
@@ -381,6 +388,8 @@ fn report_test_result(state: &mut State, step: &Rc<Step>, study: &Study) {
             });
             if step.is_lab() {
                 lab::show_failed_run(state, scenario, attempt.stop);
+            } else {
+                staging::play_failed_test(state, scenario);
             }
             let failure = attempt
                 .failure

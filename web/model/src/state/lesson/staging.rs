@@ -175,6 +175,26 @@ pub(crate) fn play_to_stop(state: &mut State, step: &Step, outcome: &Outcome) {
     state.update_study(|study| study.runs.stop_at = Some(stop));
 }
 
+/// Plays the run of a set-up that has passed its tests, which the explanation is about.
+pub(super) fn play_tested_run(state: &mut State, step: &Step, attempt: &Outcome) {
+    show_answer_view(state, step);
+    play_to_stop(state, step, attempt);
+}
+
+/// Plays the test run that a set-up has failed. The verdict stands, since only the faults change.
+pub(super) fn play_failed_test(state: &mut State, scenario: &Scenario) {
+    editing::apply_revision(state, scenario);
+    state.lesson.last_checked = Some(Rc::clone(&state.track.scenario));
+    state.update_study(|study| study.runs.changed = study.runs.given.as_deref() != Some(scenario));
+    let first = scenario
+        .script
+        .iter()
+        .map(|it| it.at)
+        .min()
+        .unwrap_or_default();
+    follow(state, Cue::Passage(first, Time::NEVER));
+}
+
 /// Seeks to the instant that shows the answer.
 pub(crate) fn skip_to_result(state: &mut State) {
     if let Some(stop) = state.ui.place.study.as_ref().and_then(Study::stop_at) {

@@ -1,6 +1,7 @@
 //! Grading a step's answer against its run.
 
 mod at_rest;
+mod pictures;
 
 use super::*;
 use crate::action::Navigation;

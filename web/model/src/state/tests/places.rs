@@ -17,7 +17,7 @@ fn every_chapter_opens_by_its_file_name_and_an_unknown_one_is_reported() {
         match name {
             "labs" => assert_eq!(page.notice(), ""),
             "tour" => assert!(page.study().is_tour()),
-            "index" | "retired" => assert!(page.notice().contains(name)),
+            "index" | "retired" | "route" => assert!(page.notice().contains(name)),
             _ => assert_eq!(
                 *page.browser.title.borrow(),
                 library::chapter(name).unwrap().title
@@ -164,4 +164,34 @@ fn fingerprints_keep_their_values() {
         Vec::from_iter(runs.take(3)),
         ["q2.35f49699", "q2.8f1153f5", "q2.1f65dec7"]
     );
+}
+
+#[test]
+fn the_short_route_walks_its_steps_survives_a_reload_and_shares_their_progress() {
+    use crate::study::{CourseAction, CoursePage};
+    let mut page = Page::open("?route");
+    let route = page.study().route().expect("the file is valid").clone();
+    assert!((110..=130).contains(&route.minutes(&page.study().curriculum)));
+    for pair in route.steps.windows(2) {
+        let next = page.study().after_step(pair[0].0, pair[0].1);
+        assert_eq!(next, CoursePage::Step(pair[1].0, pair[1].1));
+    }
+    let (lesson, step) = *route.steps.last().unwrap();
+    assert_eq!(
+        page.study().after_step(lesson, step),
+        CoursePage::Recap(lesson)
+    );
+    assert_eq!(page.study().after_lesson(lesson), None);
+
+    page.learn(CourseAction::Open(CoursePage::Step(0, 3)));
+    assert_eq!(&*page.study().link, "?chapter=one-service&step=4&route");
+    let mut page = Page::open(&page.study().link);
+    assert_eq!((page.study().route().is_some(), page.notice()), (true, ""));
+    page.learn(CourseAction::Open(CoursePage::Step(2, 3)));
+    page.learn(CourseAction::Choose(0));
+    page.settle();
+    page.learn(CourseAction::ShowRoute(false));
+    assert_eq!(&*page.study().link, "?course");
+    assert!(page.study().progress.is_done("out-or-up.4"));
+    assert_eq!(page.study().after_step(0, 0), CoursePage::Step(0, 1));
 }

@@ -1,0 +1,85 @@
+//! What a step says agrees with its stage.
+
+use super::*;
+use crate::narration::conclusion::conclusion;
+use crate::scene::layout::Layout;
+use crate::state::lesson::grading::answer;
+use quorumscope_core::engine::world::open;
+use quorumscope_core::systems::presets;
+
+fn at(chapter: &str, number: usize) -> Page {
+    let course = Shared::new(library::course());
+    Page::at_step(&course, course.find(chapter).unwrap(), number - 1)
+}
+
+#[test]
+fn a_fallback_is_no_failure_and_a_failure_is_not_green() {
+    let mut world = open(&presets::find("with-a-default").unwrap().scenario());
+    world.run_until(Time::NEVER, u64::MAX);
+    let text = conclusion(&*world).text;
+    assert!(
+        text.contains("175 got a fallback") && !text.contains("failed"),
+        "{text}"
+    );
+    let mut page = Page::open("?preset=with-a-default&autoplay=0");
+    page.finish(Navigation::End);
+    page.settle();
+    assert_eq!(page.state.view.verdict().text, "Fallbacks served");
+
+    let mut page = at("many-or-one", 2);
+    answer(&mut page.state, Answer::Ungraded);
+    page.settle();
+    assert_eq!(page.state.view.verdict().text, "Requests failed");
+}
+
+#[test]
+fn a_tested_run_is_played_whether_it_fails_or_passes() {
+    let mut page = at("available-or-reliable", 7);
+    let is_faulty = |page: &Page| {
+        let present = &page.state.view.present;
+        present.is_partitioned() || present.actors.iter().any(|it| !it.status.up)
+    };
+    assert!(!is_faulty(&page));
+    test_setup(&mut page.state);
+    page.settle();
+    assert!(page.study().phase == Phase::Missed && page.study().runs.rejection.is_some());
+    assert!(is_faulty(&page));
+
+    let mut page = at("many-or-one", 6);
+    let solution = page.study().step().unwrap().solution().unwrap().unwrap();
+    page.finish(Change::Revise(solution.into()));
+    page.finish(Navigation::PauseAt(Time::ZERO));
+    test_setup(&mut page.state);
+    page.settle();
+    assert!(matches!(page.study().phase, Phase::Reached(_)) && is_faulty(&page));
+    assert_eq!(Some(page.now()), page.study().rests_at());
+    assert_eq!(page.study().stop_at(), None);
+}
+
+#[test]
+fn paired_runs_share_one_layout() {
+    for (chapter, number) in [
+        ("someone-elses", 3),
+        ("many-or-one", 1),
+        ("available-or-reliable", 4),
+    ] {
+        let mut page = at(chapter, number);
+        page.settle();
+        let view = &page.state.view;
+        let runs = [
+            &view.present,
+            &view.comparison.as_ref().expect(chapter).present,
+        ];
+        for size in [
+            (470.0, 420.0),
+            (390.0, 200.0),
+            (320.0, 400.0),
+            (700.0, 300.0),
+        ] {
+            let [a, b] = runs
+                .map(|it| Layout::of(size, it))
+                .map(|it| (it.flow, it.cards.is_empty()));
+            assert_eq!(a, b, "{chapter} at {size:?}");
+        }
+    }
+}

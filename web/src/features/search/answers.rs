@@ -1,0 +1,73 @@
+//! Search results that are common questions, or steps of the course.
+
+use super::results::{Props, row};
+use quorumscope_core::course::chapters;
+use quorumscope_core::course::glossary::questions::{Answer, Question};
+use quorumscope_core::t;
+use quorumscope_model::action::{Action, Change, UiAction};
+use quorumscope_model::study::CourseAction;
+use yew::prelude::*;
+
+/// Whether its answer can be opened here, and is not among the commands already.
+pub(super) fn is_offered(props: &Props, question: &Question) -> bool {
+    let table = &props.failure_table;
+    question.answer != Answer::FailureModels || table.enabled && !props.commands.contains(table)
+}
+
+/// A common question, with the place of its answer.
+pub(super) fn question(props: &Props, question: &Question) -> Option<Html> {
+    let (place, actions) = match question.answer {
+        Answer::Step(id, number) => {
+            let title = t(chapters::LISTED[chapters::find(id)?].title);
+            (place(title, number), vec![open_step(id, number)])
+        }
+        Answer::FailureModels => {
+            let table = &props.failure_table;
+            (t(table.title).into(), table.actions.clone())
+        }
+        Answer::Route => {
+            let open = Change::Study(CourseAction::ShowRoute(true));
+            (t!("Short route").into(), vec![open.into()])
+        }
+        _ => return None,
+    };
+    let texts = (t(question.asks), t!("Question"), place.as_str());
+    Some(row(
+        texts,
+        t!("Open the answer"),
+        after_closing(props, actions),
+    ))
+}
+
+/// A step of the course, by the indices of its chapter and of itself.
+pub(super) fn step(props: &Props, chapter: usize, index: usize) -> Option<Html> {
+    let lesson = &props.course.as_ref()?.lessons.get(chapter)?.lesson;
+    let (title, place) = (
+        &lesson.steps.get(index)?.title,
+        place(&lesson.title, index + 1),
+    );
+    let open = after_closing(props, vec![open_step(&lesson.id, index + 1)]);
+    Some(row(
+        (title, t!("Lesson"), &place),
+        t!("Open the step"),
+        open,
+    ))
+}
+
+fn place(title: &str, number: usize) -> String {
+    t!("Step {number} of the chapter “{title}”", number, title)
+}
+
+fn open_step(chapter: &str, number: usize) -> Action {
+    Change::Study(CourseAction::Find(chapter.into(), number)).into()
+}
+
+fn after_closing(props: &Props, actions: Vec<Action>) -> Callback<MouseEvent> {
+    let act = props.act.clone();
+    Callback::from(move |_| {
+        act.emit(UiAction::ShowDialog(None).into());
+        for action in &actions {
+            act.emit(action.clone());
+        }
+    })
+}
