@@ -107,6 +107,7 @@ test('the inspector leads back to the experiments that it has replaced', async (
   const page = await open('?autoplay=0');
   for (const leave of [() => button(page, 'Back to the overview').click(), () => button(page, 'Clear selection').click()]) {
     await page.locator('.actor').first().press('Enter');
+    await page.getByRole('button', { name: /^Details/ }).click();
     await page.getByRole('heading', { name: 'Replica 0' }).waitFor();
     await leave();
     await inView(button(page, 'Crash the primary'));
@@ -150,11 +151,11 @@ test('after the primary crashes, the caption and the bar name the view change', 
   await button(page, 'Crash the primary').click();
   assert.match(await text(page, '#why-says'), /could not be relied on/);
   await page.keyboard.press('5');
-  assert.match(await text(page, '.caption'), /^Replica \d is waiting: at [\d.]+ ms it times out and starts a view change\.$/);
+  assert.match(await text(page, '.caption .says'), /^Wait: 3 replicas wait for the request to execute/);
   assert.equal(await button(page, 'View change').count(), 0);
   await page.getByRole('slider', { name: 'Instant' }).fill('5060');
   assert.equal(await phase(page), 'View change');
-  assert.match(await text(page, '.caption .says'), /^View change: /);
+  assert.match(await text(page, '.caption .says'), /^Detection: .* call for a view change/);
   await accessible(page);
 });
 
