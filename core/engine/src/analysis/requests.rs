@@ -19,7 +19,10 @@ pub struct Requests {
     /// Those issued, and those that are [`unissued`].
     pub asked: usize,
     pub answered: usize,
+    /// Those without an answer, with or without a fallback response.
     pub failed: usize,
+    /// Those of the failed ones that got a fallback response.
+    pub degraded: usize,
     pub first_failure: Option<Time>,
     pub last_response: Option<Time>,
     /// The latency of the slowest answered one, when it was issued, and its client.
@@ -38,8 +41,9 @@ impl Requests {
                 all.last_response = all.last_response.max(Some(at));
                 let latency = (at.since(request.at), request.at, request.op.client);
                 all.slowest = all.slowest.max(Some(latency));
-            } else if let Some((at, _)) = request.failed.filter(|it| it.0 <= now) {
+            } else if let Some((at, is_fallback)) = request.failed.filter(|it| it.0 <= now) {
                 all.failed += 1;
+                all.degraded += usize::from(is_fallback);
                 all.first_failure = Some(at.min(all.first_failure.unwrap_or(at)));
             }
         }

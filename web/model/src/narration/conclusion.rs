@@ -2,9 +2,8 @@
 
 use super::narrator::{Line, Tone};
 use quorumscope_core::analysis::requests::Requests;
-use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::text::template::{Fields, say};
-use quorumscope_core::engine::world::{World, issued_requests};
+use quorumscope_core::engine::world::World;
 use quorumscope_core::{t, text};
 
 const REQUESTS: &str = text!(
@@ -45,15 +44,10 @@ pub fn conclusion(world: &dyn World) -> Line {
 /// How the requests so far have ended.
 fn requests(world: &dyn World) -> String {
     let requests = Requests::of(world);
-    let [all, answered, failed] =
-        [requests.asked, requests.answered, requests.failed].map(|it| it as u64);
-    let waiting = all - answered - failed;
-    let is_fallback = |it: &(Time, bool)| it.1 && it.0 <= world.now();
-    let degraded = issued_requests(world)
-        .filter_map(|it| it.failed)
-        .filter(is_fallback)
-        .count() as u64;
-    let failed = failed.saturating_sub(degraded);
+    let [all, answered, degraded] =
+        [requests.asked, requests.answered, requests.degraded].map(|it| it as u64);
+    let failed = requests.failed as u64 - degraded;
+    let waiting = all - answered - degraded - failed;
     // A program's clients also send probes and scripted calls, so the stage has another count.
     if world.scenario().spec.is_programmable() {
         return t!("The run has ended").into();

@@ -63,7 +63,7 @@ impl View {
     }
 
     /// The worst end of a request in the main run or in `other`. It is needed in a lesson, which
-    /// rests before there is an outcome, and where the outcome may count fallbacks as failures.
+    /// rests before there is an outcome, and where the outcome's kind covers both fallbacks and failures.
     pub(super) fn loss(
         &self,
         other: Option<&ComparisonRun>,

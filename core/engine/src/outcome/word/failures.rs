@@ -143,12 +143,30 @@ fn recovered(run: &Record) -> Option<Reason> {
 }
 
 pub(super) fn failed_requests(requests: &Requests) -> Option<String> {
-    Some(t!(
-        "{count} of {asked:# request|# requests} failed, the first at {time}.",
-        count = requests.failed,
-        asked = requests.asked,
-        time = since_start(requests.first_failure?)
-    ))
+    let (asked, time) = (requests.asked, since_start(requests.first_failure?));
+    Some(
+        match (requests.failed - requests.degraded, requests.degraded) {
+            (count, 0) => t!(
+                "{count} of {asked:# request|# requests} failed, the first at {time}.",
+                count,
+                asked,
+                time
+            ),
+            (0, count) => t!(
+                "{count} of {asked:# request|# requests} got only a fallback response, the first at {time}.",
+                count,
+                asked,
+                time
+            ),
+            (count, more) => t!(
+                "{count} of {asked:# request|# requests} failed and {more} got only a fallback response, the first at {time}.",
+                count,
+                asked,
+                more,
+                time
+            ),
+        },
+    )
 }
 
 fn timeout_too_short(
