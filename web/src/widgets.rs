@@ -252,7 +252,7 @@ fn text_input(props: &NumberProps, typing: &Typing) -> Html {
         if error.is_some() { "error" } else { "hint" }
     );
     html! {
-        <input id={props.id.clone()} type="text" inputmode="decimal" autocomplete="off" value={shown}
+        <input id={props.id.clone()} type="text" inputmode="decimal" autocomplete="off" value={shown} placeholder={(!props.value.is_finite()).then_some("–")}
             aria-invalid={error.is_some().to_string()} aria-describedby={describes} {oninput} {onkeydown} {onblur} />
     }
 }

@@ -84,8 +84,17 @@ pub fn execution<'a>(log: &'a EventLog, witness: &Witness, index: usize) -> Opti
 /// The gauge of votes towards a quorum; it shows `text` while the node counts no votes.
 #[must_use]
 pub fn vote_gauge(world: &dyn World, node: NodeId, text: Text) -> Row {
-    match world.votes_row(node) {
-        row @ Row::Arc { of: 1.., .. } if world.node_status(node).up => row,
+    /// The gauge has a mark for each of so many votes, which can be counted at a glance.
+    const MAX_COUNTABLE: u32 = 5;
+    let mut row = world.votes_row(node);
+    // A narrow card then has better use for its text: which votes these are.
+    if let (Row::Arc { of, text, .. }, Some(votes)) = (&mut row, world.sketch(node).votes)
+        && *of <= MAX_COUNTABLE
+    {
+        text.short = votes.kind.into();
+    }
+    match row {
+        Row::Arc { of: 1.., .. } if world.node_status(node).up => row,
         _ => Row::Arc {
             held: 0,
             of: 0,

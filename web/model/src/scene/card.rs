@@ -134,7 +134,8 @@ fn draw_each(
     forms[0] & forms[1]
 }
 
-/// Draws a card. If it is too small to show its principal value, that replaces its tag.
+/// Draws a card. If it is too small to show its principal value, that replaces its tag. A card
+/// without a tag first rescues its row of large text, such as a decision.
 fn draw_keeping(
     scene: &mut Scene,
     (card, principal): (&Card, Option<&Principal>),
@@ -148,9 +149,13 @@ fn draw_keeping(
         !form.is_empty() && own.marks.iter().any(has)
     };
     let is_lost = |it: &&Text| !(it.is_empty() || shows(&it.full) || shows(&it.short));
+    let value = card.rows.iter().find_map(|row| match row {
+        Row::Value(text, _) if card.tag.is_empty() => Some(text),
+        _ => None,
+    });
     match principal
-        .map(|it| &it.text)
-        .filter(|it| is_lost(it) && style.status.tags.is_empty() && !card.central)
+        .and_then(|it| value.filter(is_lost).or(Some(&it.text).filter(is_lost)))
+        .filter(|_| style.status.tags.is_empty() && !card.central)
     {
         Some(text) => draw(
             scene,

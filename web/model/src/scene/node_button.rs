@@ -88,17 +88,18 @@ pub fn on_links(
     (stage.h > size.1).then_some(places)
 }
 
-/// The lowest place for a hint of this size that covers nothing, if the stage has one.
+/// The lowest place for a hint of this size that covers nothing, if the stage has one. A place in
+/// the way of messages is the last choice, and none if the stage `is_busy` with them.
 #[must_use]
-pub fn free_place((w, h): (f32, f32), layout: &Layout) -> Option<Rect> {
+pub fn free_place((w, h): (f32, f32), layout: &Layout, is_busy: bool) -> Option<Rect> {
     /// The steps upwards. They end below the headline.
     const STEPS: u8 = 8;
     let (right, bottom) = (layout.size.0 - w - 4.0, layout.size.1 - h - 2.0);
     let rows = (0..STEPS).map(|step| bottom * (1.0 - f32::from(step) / 10.0));
-    let mut places = rows.flat_map(|y| [4.0, right, right / 2.0].map(|x| rect(x, y, w, h)));
+    let places = rows.flat_map(|y| [4.0, right, right / 2.0].map(|x| rect(x, y, w, h)));
     // A dot has its label beside it.
     let margin = if layout.cards.is_empty() { 14.0 } else { 2.0 };
-    places.find(|place| {
+    let mut free = places.filter(|place| {
         let nodes = layout.nodes.iter().map(|it| it.bounds().inflate(margin));
         let others = layout
             .cards
@@ -107,6 +108,21 @@ pub fn free_place((w, h): (f32, f32), layout: &Layout) -> Option<Rect> {
             .chain(layout.panel)
             .chain(layout.tally);
         !nodes.chain(others).any(|it| it.intersects(*place))
+    });
+    let aside = free.clone().find(|place| !is_on_a_path(*place, layout));
+    aside.or_else(|| free.next().filter(|_| !is_busy))
+}
+
+/// Whether a straight line between two nodes leads through an area. Of many nodes, a sample is tried.
+fn is_on_a_path(area: Rect, layout: &Layout) -> bool {
+    const SAMPLE: usize = 12;
+    let nodes = || (layout.nodes.iter()).step_by(layout.nodes.len() / SAMPLE + 1);
+    nodes().any(|from| {
+        nodes().any(|to| {
+            [0.3, 0.5]
+                .iter()
+                .any(|it| area.contains(from.at.lerp(to.at, *it)))
+        })
     })
 }
 
@@ -130,7 +146,7 @@ fn overlap(a: Rect, b: Rect) -> f32 {
 mod tests {
     use super::*;
     use crate::run::session::Session;
-    use crate::scene::stage::legibility::{STAGES, seek};
+    use crate::scene::stage::legibility::{NARROW_FRAME, STAGES, seek};
     use quorumscope_core::engine::base::time::Time;
     use quorumscope_core::engine::scenario::Scenario;
     use quorumscope_core::systems;
@@ -140,9 +156,18 @@ mod tests {
         let scenario = Scenario::parse(r#"{ "protocol": "raft", "nodes": 3 }"#).unwrap();
         let present = seek(&mut Session::open(&scenario), Time(1_000));
         let layout = Layout::of((390.0, 380.0), &present);
-        let hint = free_place((120.0, 32.0), &layout).unwrap();
+        let hint = free_place((120.0, 32.0), &layout, false).unwrap();
         assert!(layout.cards.iter().all(|it| !it.intersects(hint)));
         assert!(hint.bottom() < 370.0, "{hint:?}");
+    }
+
+    #[test]
+    fn between_two_tiers_the_hint_waits_for_the_last_message() {
+        let scenario = Scenario::parse(r#"{ "protocol": "paxos" }"#).unwrap();
+        let present = seek(&mut Session::open(&scenario), Time(1_000));
+        let layout = Layout::of(NARROW_FRAME, &present);
+        let has_place = |is_busy| free_place((120.0, 32.0), &layout, is_busy).is_some();
+        assert_eq!([true, false].map(has_place), [false, true]);
     }
 
     #[test]

@@ -96,7 +96,8 @@ impl Place {
         let fits = w >= MIN_WIDTH && h - top >= MIN_NODES.1 && (is_shared || servers <= 4);
         fits.then_some(Self {
             nodes: (left, h),
-            panel: rect(left, y, w - left - MARGIN, height),
+            // The nearest node's timer reaches beyond the room of the nodes.
+            panel: rect(left + MARGIN / 2.0, y, w - left - 1.5 * MARGIN, height),
         })
     }
 

@@ -31,7 +31,8 @@ pub(crate) fn first_hint(context: &PageContext) -> Html {
     const SIZE: (f32, f32) = (120.0, 32.0);
     let (view, viewport) = (&context.view, &context.view.ui.viewport);
     let zoom = viewport.scale / viewport.text_scale;
-    let place = || free_place((SIZE.0 / zoom, SIZE.1 / zoom), &view.layout());
+    let is_busy = view.clock.playing || view.present.in_flight_by_kind.iter().any(|it| *it > 0);
+    let place = || free_place((SIZE.0 / zoom, SIZE.1 / zoom), &view.layout(), is_busy);
     let style = view.hints_at_breaking().then(place).flatten().map(|place| {
         let [x, y] = [place.x, place.y].map(|it| hundredths(it * viewport.scale));
         format!("left:{x}px;top:{y}px")

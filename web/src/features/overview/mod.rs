@@ -107,7 +107,8 @@ fn input(context: &PageContext, field: Field, bound: Option<&Bound>) -> Option<H
     Some(match control_of(context, field)? {
         Control::Number(props) => {
             let threshold = bound.map_or(props.threshold, |it| it.threshold);
-            html! { <Stepper {threshold} note={note(context, field)} ..props /> }
+            let note = note(context, field).or_else(|| props.note.clone());
+            html! { <Stepper {threshold} {note} ..props /> }
         }
         Control::Choice(props) => list(&props),
     })

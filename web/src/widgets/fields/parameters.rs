@@ -26,6 +26,9 @@ const SLIDER_COUNT: f64 = 1_000.0;
 const SLIDER_RATE: f64 = 10_000.0;
 const SLIDER_MS: f64 = 60_000.0;
 
+/// The value of the arrival rate in a closed loop, which has none.
+const NO_RATE: f64 = f64::NEG_INFINITY;
+
 /// Writes a field's value to the scenario.
 type Setter = dyn Fn(&mut Scenario, f64);
 
@@ -135,6 +138,7 @@ impl Setting {
             unit: self.unit,
             hint: self.hint,
             value: self.value,
+            note: (self.value == NO_RATE).then(|| AttrValue::from(t!("closed loop"))),
             min,
             max,
             reach,
@@ -195,7 +199,7 @@ fn rate(mut setting: Setting, open: bool) -> Setting {
         set(scenario, rate);
     });
     if !open {
-        setting.value = f64::NEG_INFINITY;
+        setting.value = NO_RATE;
         setting.hint =
             t!("Each client now waits for a response. Set a rate for Poisson arrivals instead.")
                 .into();

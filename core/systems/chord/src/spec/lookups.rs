@@ -14,6 +14,9 @@ use quorumscope_engine::shared::stages::{claimed, witness};
 use quorumscope_engine::t;
 use std::any::Any;
 
+/// A checker is cloned with each snapshot, so it keeps the trails of only so many other lookups.
+const MAX_WAITING: usize = 8;
+
 /// A step of one of the application's lookups, as a node tells the checkers.
 pub(crate) enum Progress {
     Started(Request),
@@ -43,8 +46,10 @@ pub(crate) struct Lookups {
     is_join_under_way: bool,
     /// Whether a lookup was ever in progress during a join.
     pub(crate) overlapped_join: bool,
-    /// The lookup that began last.
+    /// The lookup that took a step last, which is the one that the caption tells.
     pub(crate) latest: Option<Trail>,
+    /// Other lookups in progress, of which the last took a step most recently.
+    waiting: Vec<Trail>,
     /// The lookup whose `ANSWERED` claim follows, and its answer.
     ended: Option<(Request, Peer)>,
     pub(crate) answered: u64,
@@ -62,6 +67,7 @@ impl Lookups {
             is_join_under_way: false,
             overlapped_join: false,
             latest: None,
+            waiting: Vec::new(),
             ended: None,
             answered: 0,
             total_hops: 0,
@@ -84,13 +90,27 @@ impl Lookups {
     fn on_crash(&mut self, nodes: &[NodeId]) {
         if self.ring.remove(nodes) {
             nodes.iter().for_each(|node| self.open[node.index()] = 0);
-            self.latest
-                .take_if(|it| nodes.contains(&it.request.origin.node));
+            let is_lost = |it: &Trail| nodes.contains(&it.request.origin.node);
+            self.latest.take_if(|it| is_lost(it));
+            self.waiting.retain(|it| !is_lost(it));
             self.on_ring_change(false);
         }
     }
 
+    fn show(&mut self, trail: Trail) {
+        let earlier = self.latest.replace(trail);
+        self.waiting.extend(earlier.filter(|it| !it.has_ended));
+        if self.waiting.len() > MAX_WAITING {
+            self.waiting.remove(0);
+        }
+    }
+
+    /// The trail of a lookup in progress, which becomes the latest.
     fn trail(&mut self, request: Request) -> Option<&mut Trail> {
+        if let Some(index) = self.waiting.iter().position(|it| it.request == request) {
+            let trail = self.waiting.remove(index);
+            self.show(trail);
+        }
         self.latest
             .as_mut()
             .filter(|it| it.request == request && !it.has_ended)
@@ -108,7 +128,7 @@ impl Lookups {
             Progress::Started(request) => {
                 self.open[node.index()] += 1;
                 self.overlapped_join |= self.is_join_under_way;
-                self.latest = Some(Trail {
+                self.show(Trail {
                     request,
                     path: vec![request.origin],
                     has_ended: false,

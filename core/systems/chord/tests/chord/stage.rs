@@ -1,9 +1,14 @@
 //! What the identifier circle shows.
 
+use super::lookup;
 use quorumscope_chord::SPEC;
+use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::illustration::{Illustration, Panel, Shape};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_testkit::channels::{at, labels};
+use quorumscope_engine::world::open;
+use quorumscope_testkit::channels::{at, labels, preset, with};
+use quorumscope_testkit::read;
+use serde_json::json;
 
 fn picture(name: &str, ms: u64, selected: Option<NodeId>) -> Illustration {
     SPEC.extensions().illustration.expect("a figure")(&*at(name, ms), selected)
@@ -72,4 +77,16 @@ fn a_successor_is_wrong_while_it_skips_a_new_member() {
             .count()
     };
     assert_eq!([10, 300, 500].map(wrong), [0, 1, 0]);
+}
+
+#[test]
+fn of_two_lookups_the_one_that_took_a_step_last_is_drawn() {
+    let script = json!({ "script": [lookup(0, 8, 54), lookup(5, 48, 37)] });
+    let mut world = open(&read(&with(preset("chord-lookup").to_value(), &script)));
+    for (ms, key) in [(6, "key 37"), (11, "key 54"), (16, "key 37")] {
+        world.run_until(Time(ms * 1_000), u64::MAX);
+        let picture = SPEC.extensions().illustration.unwrap()(&*world, None);
+        let path = &picture.description.last().unwrap().full;
+        assert!(path.contains(key), "{ms} ms: {path}");
+    }
 }

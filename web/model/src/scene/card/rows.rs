@@ -4,7 +4,7 @@ use super::super::measure::SMALL;
 use super::super::pen::{FittedText, Pen, ink_of};
 use super::super::shapes::{colour, on_circle};
 use super::super::{Align, Ink, Scene, Seg};
-use super::{CardStyle, FOOTER, HEADER, cells};
+use super::{CardStyle, FOOTER, HEADER, PAD, cells};
 use crate::geometry::{Point, Rect, at, rect};
 use crate::run::conflict::Look;
 use quorumscope_core::engine::model::stage::{Dial, Row, Text};
@@ -13,6 +13,8 @@ use std::f32::consts::TAU;
 /// The minimum gap between two texts of a row.
 const TEXT_GAP: f32 = 6.0;
 const MIN_BAR_WIDTH: f32 = 22.0;
+/// A narrower dial has no reading, and its note stands below the face.
+const MIN_DIAL_WIDTH: f32 = 84.0;
 /// Larger quorums are drawn as a continuous arc.
 const MAX_SEGMENTS: u32 = 24;
 /// Shorter segments, in pixels, are also merged, because their gaps would be invisible.
@@ -102,6 +104,9 @@ pub(super) fn draw(
             let ink = look.map_or(Ink::Kind(colour(hue.0)), Look::ink);
             let taken = draw_votes(scene, bounds, (*held, *of), (ink, look));
             let beside = rect(bounds.x + taken, bounds.y, bounds.w - taken, bounds.h);
+            let count = Text::from(format!("{held}/{of}"));
+            let is_too_long = *of > 0 && line.shrink(text, beside.w).is_none();
+            let text = if is_too_long { &count } else { text };
             text_with_note(scene, (line, text), &Text::default(), beside, style);
         }
         Row::Dial(row) => dial(scene, row, bounds, (value, style)),
@@ -208,7 +213,12 @@ pub(super) fn bar(scene: &mut Scene, track: Rect, level: Option<f32>, ink: Ink) 
 fn dial(scene: &mut Scene, dial: &Dial, bounds: Rect, (pen, style): (Pen, &CardStyle<'_>)) {
     // On a narrow card, the face leaves room for the texts beside it.
     let radius = (bounds.w.max(100.0) / 2.0 - 36.0).min(22.0);
-    let middle = at(bounds.x + radius, bounds.center().y);
+    let is_stacked = bounds.w < MIN_DIAL_WIDTH;
+    let middle = if is_stacked {
+        at(bounds.center().x, bounds.y + radius + 2.0)
+    } else {
+        at(bounds.x + radius, bounds.center().y)
+    };
     let tip = |turn: f32, length: f32| -> Point {
         let (x, y) = on_circle(turn, length);
         middle.offset(x, y)
@@ -234,6 +244,12 @@ fn dial(scene: &mut Scene, dial: &Dial, bounds: Rect, (pen, style): (Pen, &CardS
     }
     scene.line(middle, tip(hand, radius - 5.0), pen.ink, 2.5);
     scene.disc(middle, 2.5, Some(pen.ink), None);
+    if is_stacked {
+        if let Some(note) = Pen::NOTE.fit(&dial.note, bounds.w + PAD) {
+            note.draw(scene, at(middle.x, bounds.bottom() - 8.0), Align::Middle);
+        }
+        return;
+    }
     let (x, none) = (middle.x + radius + 8.0, Text::default());
     let line = |y: f32| rect(x, middle.y + y - 8.0, bounds.right() - x, 16.0);
     text_with_note(scene, (pen, &dial.reading), &none, line(-9.0), style);

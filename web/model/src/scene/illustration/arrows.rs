@@ -9,6 +9,9 @@ use crate::scene::shapes::colour;
 use crate::scene::{Align, Ink, Seg};
 use quorumscope_core::engine::model::illustration::{Arrow, Route, Shape};
 
+/// A smaller ring has no room for labels beside their arrows.
+const MIN_ROOMY_RADIUS: f32 = 100.0;
+
 /// The points of a curve that is defined from 0 to 1.
 fn sample(steps: u8, curve: &dyn Fn(f32) -> Point) -> Vec<Point> {
     (0..=steps)
@@ -118,9 +121,12 @@ impl Drawing<'_> {
                 .flatten()
                 .any(|it| area.contains(*it))
         };
-        let shifted = [0.0, 0.12, 0.24]
-            .into_iter()
-            .flat_map(|by| anchors.map(|it| it.lerp(middle, by)));
+        // On a small ring, a plain label among other arrows could belong to any of them.
+        let is_tight = !arrow.bold && self.layout.radii.0 < MIN_ROOMY_RADIUS;
+        let shifts: &[f32] = if is_tight { &[] } else { &[0.0, 0.12, 0.24] };
+        let shifted = shifts
+            .iter()
+            .flat_map(|by| anchors.map(|it| it.lerp(middle, *by)));
         let mut anchors = anchors.into_iter().filter(is_clear).chain(shifted);
         let centre = anchors.find(|it| self.reserve(Rect::from_center(*it, size)))?;
         if arrow.bold {

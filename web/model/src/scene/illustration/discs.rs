@@ -12,6 +12,7 @@ use crate::ui::Target;
 use quorumscope_core::engine::model::illustration::Disc;
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::model::stage::{Text, Tone};
+use std::f32::consts::PI;
 
 /// A node's disc, found in constant time if the discs are in the order of their nodes.
 pub(super) fn disc_of(discs: &[Disc], node: NodeId) -> Option<&Disc> {
@@ -94,7 +95,13 @@ impl Drawing<'_> {
     }
 
     /// Writes each node's caption and its first fault beside it.
+    ///
+    /// On a crowded ring, captions would move inwards and cover the arrows. A caption that nodes
+    /// of one colour share then stands only once.
     pub(super) fn captions(&mut self, discs: &[Disc]) {
+        let count = discs.iter().filter(|it| !it.caption.is_empty()).count();
+        let pitch = PI * (self.layout.radii.0 + self.layout.radii.1) / count.max(1) as f32;
+        let mut written: Vec<&Disc> = Vec::new();
         for (node, place) in (0..).map(NodeId).zip(&self.layout.nodes) {
             if !self.is_annotated(node) {
                 continue;
@@ -107,7 +114,14 @@ impl Drawing<'_> {
                         .map(Text::from)
                 }
                 _ if status.down => None,
-                _ => disc_of(discs, node).map(|it| it.caption.clone()),
+                _ => disc_of(discs, node).and_then(|disc| {
+                    let is_alike =
+                        |it: &&Disc| (it.fill, &it.caption) == (disc.fill, &disc.caption);
+                    let width = Pen::LINE.measure(&disc.caption, &disc.caption.full).width;
+                    let is_repeated = width > pitch && written.iter().any(is_alike);
+                    written.push(disc);
+                    (!is_repeated).then(|| disc.caption.clone())
+                }),
             };
             let texts = caption
                 .iter()

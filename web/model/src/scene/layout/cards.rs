@@ -87,6 +87,15 @@ impl Candidate {
         self.cards.push(bounds);
         Some(())
     }
+
+    /// Whether the cards of a single tier stand in several lines.
+    fn is_wrapped(&self) -> bool {
+        let (first, last) = (self.cards[0], self.cards[self.cards.len() - 1]);
+        match self.flow {
+            Flow::Across => first.right() < last.x,
+            _ => first.bottom() < last.y,
+        }
+    }
 }
 
 /// The groups of a tier, and the size requests of its cards.
@@ -119,12 +128,11 @@ fn best(
         all.push(Tier { groups, requests });
         rest = later;
     }
-    let mut best: Option<(f32, Candidate)> = None;
     let count = all.last()?.requests.len();
     let has_clear_paths = |Candidate { flow, cards, .. }: &Candidate| {
         *flow != Flow::Ring || Lane::all_clear((layout, cards), &cards[cards.len() - count..])
     };
-    let mut consider = |candidate: Candidate| {
+    let consider = |best: &mut Option<(f32, Candidate)>, candidate: Candidate| {
         let score = candidate.bonus + visibility(&all, &candidate.cards);
         if best
             .as_ref()
@@ -133,15 +141,21 @@ fn best(
             && is_legible(&candidate, requests, count)
             && has_clear_paths(&candidate)
         {
-            best = Some((score, candidate));
+            *best = Some((score, candidate));
         }
     };
-    match arrangement.flow {
-        Flow::Ring if count >= COMPACT => {}
-        Flow::Ring => ring::candidates(requests, count, area, &mut consider),
-        flow => tiers::candidates(&all, flow, area, &mut consider),
+    let (mut in_tiers, mut on_ring) = (None, None);
+    if arrangement.flow != Flow::Ring {
+        tiers::candidates(&all, arrangement.flow, area, &mut |it| {
+            consider(&mut in_tiers, it);
+        });
     }
-    best
+    // The messages of a single tier would pass behind its other line of cards. A ring has room.
+    let is_wrapped = all.len() == 1 && in_tiers.as_ref().is_some_and(|it| it.1.is_wrapped());
+    if count < COMPACT && (arrangement.flow == Flow::Ring || is_wrapped) {
+        ring::candidates(requests, count, area, &mut |it| consider(&mut on_ring, it));
+    }
+    on_ring.or(in_tiers)
 }
 
 /// The layout of a board's cards in an area; `None` if there are none, or no room for them.

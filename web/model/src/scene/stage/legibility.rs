@@ -28,6 +28,9 @@ use quorumscope_core::systems::presets;
 pub(in crate::scene) const STAGES: [(f32, f32); 3] =
     [(781.0, 352.0), (640.0, 290.0), (390.0, 400.0)];
 
+/// The stage of a frame of 358 by 400 pixels with its main settings.
+pub(in crate::scene) const NARROW_FRAME: (f32, f32) = (358.0, 238.0);
+
 pub(in crate::scene) fn seek(session: &mut Session, at: Time) -> Present {
     session.seek(at);
     session.continue_move(&mut || true);

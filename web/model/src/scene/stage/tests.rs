@@ -1,5 +1,6 @@
 //! Queues, losses and lagging nodes are drawn in the right places.
 
+mod narrow;
 mod pictures;
 mod quantities;
 

@@ -1,0 +1,83 @@
+//! The stage of a narrow frame keeps what each system is about.
+
+use super::*;
+use crate::scene::lane::Lane;
+use crate::scene::stage::legibility::{self, NARROW_FRAME, problems, seek, texts};
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::systems;
+
+/// The default run of a system at this many milliseconds.
+fn narrow(system: &str, ms: u64) -> (Layout, Scene) {
+    let scenario = Scenario::parse(&format!(r#"{{ "protocol": "{system}" }}"#)).unwrap();
+    let present = seek(&mut Session::open(&scenario), Time(ms * 1_000));
+    legibility::render(&present, NARROW_FRAME)
+}
+
+/// How many texts below the headline contain a word.
+fn count(system: &str, ms: u64, word: &str) -> usize {
+    let (_, scene) = narrow(system, ms);
+    let all = texts(&scene).into_iter();
+    all.filter(|it| it.2.bottom() > crate::scene::headline::HEIGHT && it.0.contains(word))
+        .count()
+}
+
+#[test]
+fn no_texts_collide_in_any_system() {
+    for spec in systems::known() {
+        for ms in [30, 120, 300] {
+            let (layout, scene) = narrow(spec.name, ms);
+            assert_eq!(problems(&layout, &scene), [""; 0], "{} at {ms}", spec.name);
+        }
+    }
+}
+
+#[test]
+fn no_message_of_a_single_tier_passes_behind_a_card() {
+    let mut tested = Vec::new();
+    for spec in systems::known() {
+        let (layout, _) = narrow(spec.name, 0);
+        let mut cards = layout.nodes.iter().map(|it| it.card);
+        if !cards.all(|card| card.is_some_and(|it| it.single_tier)) {
+            continue;
+        }
+        tested.push(spec.name);
+        let nodes = layout.nodes.len() as u16;
+        let pairs = (0..nodes * nodes).map(|it| (NodeId(it / nodes), NodeId(it % nodes)));
+        for lane in pairs.filter_map(|(from, to)| Lane::between(&layout, from, to)) {
+            let mut cards = layout.cards.iter();
+            assert!(!cards.any(|it| it.contains(lane.at(0.5))), "{}", spec.name);
+        }
+    }
+    assert!(tested.contains(&"logical"), "{tested:?}");
+}
+
+#[test]
+fn a_cropped_card_keeps_a_decision_an_offset_and_the_kind_of_its_votes() {
+    // The commander's card has the word too.
+    assert_eq!(count("generals", 200, "ATTACK"), 4);
+    assert_eq!(count("clocks", 10, " ms"), 4);
+    assert!(count("pbft", 100, "prepare") > 0);
+    assert!(count("tendermint", 100, "prevote") > 0);
+}
+
+#[test]
+fn a_crowded_ring_writes_a_shared_caption_once() {
+    assert_eq!(count("gossip", 400, "value"), 2);
+}
+
+#[test]
+fn redundant_tiers_have_wires_and_a_mesh_has_none() {
+    let wires = |document: &str| {
+        let present = Session::open(&Scenario::parse(document).unwrap()).present(Span::ZERO);
+        let layout = Layout::of(SIZE, &present);
+        let is_wire = |mark: &&Mark| matches!(mark, Mark::Path { fill: None, stroke: Some((Ink::Edge, _)), alpha, .. } if *alpha < 1.0);
+        render(&present, &layout)
+            .marks
+            .iter()
+            .filter(is_wire)
+            .count()
+    };
+    let tiers = r#"{ "protocol": "service", "cast": { "balancers": 2, "clients": 1 } }"#;
+    assert_eq!(wires(tiers), 2 + 2 * 4);
+    assert_eq!(wires(r#"{ "protocol": "raft" }"#), 0);
+}
