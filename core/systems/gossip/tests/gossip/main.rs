@@ -99,7 +99,7 @@ fn the_plain_simulator_agrees() {
 #[test]
 fn an_update_that_is_lost_with_its_only_holder_is_not_delivered() {
     for (at, kind, says) in [
-        (1, OutcomeKind::Unguaranteed, "0 of 15 live nodes"),
+        (1, OutcomeKind::Stuck, "0 of 15 live nodes"),
         (500, OutcomeKind::Tolerated, "15 of 15 live nodes"),
     ] {
         let script = json!([{ "at_ms": at, "do": "crash", "node": 0 }]);

@@ -116,3 +116,19 @@ fn diverged_nodes_are_joined() {
         [Shape::Conflict(NodeId(2), NodeId(0), _)]
     ));
 }
+
+#[test]
+fn an_update_stalls_while_only_a_crashed_node_has_it() {
+    let stalls = |crash_ms: u64, ms| {
+        let document = json!({ "protocol": "gossip", "script": [
+            { "at_ms": crash_ms, "do": "crash", "node": 0 },
+            { "at_ms": 3000, "do": "restart", "node": 0 }] });
+        quorumscope_testkit::short_runs::alert(&document, ms).is_some()
+    };
+    assert_eq!(
+        [50, 150, 3100].map(|ms| stalls(100, ms)),
+        [false, true, false]
+    );
+    // Its first call has left by then.
+    assert_eq!([202, 1000].map(|ms| stalls(201, ms)), [false; 2]);
+}
