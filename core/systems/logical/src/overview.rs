@@ -52,7 +52,7 @@ pub(super) const EXPERIMENTS: &[Experiment] = &[
         (!is_scripted(scenario, "isolate", 0)).then_some(send)
     })
     .promises("count(delivered(to = 0)) == before.count(delivered(to = 0)) + 1"),
-    Experiment::inject(text!("Isolate a node"), |_| {
+    Experiment::inject(text!("Cut off a node"), |_| {
         Some(json!({ "do": "isolate", "node": 0 }))
     })
     .when(has_message_left)

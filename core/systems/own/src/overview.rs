@@ -60,7 +60,7 @@ const WITH_CLIENTS: Occasion = Occasion {
 };
 
 pub(super) const EXPERIMENTS: &[Experiment] = &[
-    Experiment::inject(text!("Isolate a server"), |scenario| {
+    Experiment::inject(text!("Cut off a server"), |scenario| {
         on_spare(scenario, "isolate", 0)
     })
     .when(has_requests_left)

@@ -59,7 +59,7 @@ pub(super) const EXPERIMENTS: &[Experiment] = &[
     .promises(
         "elected(time_ms > at_ms, node != target) and count(elected) > before.count(elected)",
     ),
-    Experiment::inject(text!("Isolate the leader"), |_| {
+    Experiment::inject(text!("Cut off the leader"), |_| {
         Some(json!({ "do": "isolate", "node": "leader" }))
     })
     .when(has_unharmed_leader)

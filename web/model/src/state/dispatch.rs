@@ -229,6 +229,7 @@ impl State {
             let kept = self.track.kept.get(after.depth);
             self.ui.comparison = kept.and_then(|it| it.comparison.clone());
             baseline = kept.map(|it| it.baseline);
+            self.ui.side.term = None;
         }
         self.address.keeps_entry = true;
         self.continue_seek();

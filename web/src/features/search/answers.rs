@@ -1,10 +1,11 @@
 //! Search results that are common questions, or steps of the course.
 
+use super::commands::after_closing;
 use super::results::{Props, row};
 use quorumscope_core::course::chapters;
 use quorumscope_core::course::glossary::questions::{Answer, Question};
 use quorumscope_core::t;
-use quorumscope_model::action::{Action, Change, UiAction};
+use quorumscope_model::action::{Action, Change};
 use quorumscope_model::study::CourseAction;
 use yew::prelude::*;
 
@@ -35,7 +36,7 @@ pub(super) fn question(props: &Props, question: &Question) -> Option<Html> {
     Some(row(
         texts,
         t!("Open the answer"),
-        after_closing(props, actions),
+        after_closing(&props.act, actions),
     ))
 }
 
@@ -46,7 +47,7 @@ pub(super) fn step(props: &Props, chapter: usize, index: usize) -> Option<Html> 
         &lesson.steps.get(index)?.title,
         place(&lesson.title, index + 1),
     );
-    let open = after_closing(props, vec![open_step(&lesson.id, index + 1)]);
+    let open = after_closing(&props.act, vec![open_step(&lesson.id, index + 1)]);
     Some(row(
         (title, t!("Lesson"), &place),
         t!("Open the step"),
@@ -60,14 +61,4 @@ fn place(title: &str, number: usize) -> String {
 
 fn open_step(chapter: &str, number: usize) -> Action {
     Change::Study(CourseAction::Find(chapter.into(), number)).into()
-}
-
-fn after_closing(props: &Props, actions: Vec<Action>) -> Callback<MouseEvent> {
-    let act = props.act.clone();
-    Callback::from(move |_| {
-        act.emit(UiAction::ShowDialog(None).into());
-        for action in &actions {
-            act.emit(action.clone());
-        }
-    })
 }

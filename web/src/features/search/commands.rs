@@ -43,17 +43,22 @@ pub(super) fn find(view: &View, query: &str) -> Vec<Command> {
 
 /// A command as a result.
 pub(super) fn result(command: &Command, act: &Callback<Action>) -> Html {
-    let (act, actions) = (act.clone(), command.actions.clone());
-    let onclick = move |_| {
-        act.emit(UiAction::ShowDialog(None).into());
-        for action in &actions {
-            act.emit(action.clone());
-        }
-    };
+    let onclick = after_closing(act, command.actions.clone());
     html! {
         <li class="result">
             <h2><button type="button" class="button open" aria-pressed={command.checked.map(|it| it.to_string())} {onclick}>{ t(command.title) }</button></h2>
             <span class="kind">{ t!("Command") }</span>
         </li>
     }
+}
+
+/// A click handler that closes the dialog, and then performs these actions.
+pub(super) fn after_closing(act: &Callback<Action>, actions: Vec<Action>) -> Callback<MouseEvent> {
+    let act = act.clone();
+    Callback::from(move |_| {
+        act.emit(UiAction::ShowDialog(None).into());
+        for action in &actions {
+            act.emit(action.clone());
+        }
+    })
 }

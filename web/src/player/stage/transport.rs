@@ -83,7 +83,7 @@ fn clock_note(view: &View) -> Html {
         let why = t!("For the rest of the run, nodes only repeat earlier messages");
         (t!("repeating").into(), Some(why))
     } else if clock.fast_forwarding {
-        let why = t!("No message is in flight, so time passes quickly");
+        let why = t!("Idle time and the middle of a long run pass quickly");
         (t!("skipping ahead").into(), Some(why))
     } else if clock.is_adjusted && clock.playing {
         let why = t!("The speed has changed, so that the run can be followed at this latency");
