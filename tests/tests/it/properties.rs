@@ -126,6 +126,20 @@ fn guaranteed_properties_hold_in_every_system() {
     if let Some(failure) = search(Plan::Given, &all, 0, count, THREADS) {
         panic!("{}: {}\n{}", failure.seed, failure.says, failure.document);
     }
+    // The search proves nothing of a system in whose scenarios nothing is guaranteed.
+    let mut untested = BTreeSet::from_iter(all.iter().map(|spec| spec.name));
+    for seed in 0..count / 10 {
+        let drawn = scenario(Plan::Given, &all, seed);
+        if untested.contains(drawn.spec.name) {
+            let world = run(&drawn);
+            let assumptions = FaultAssumptions::of(world.as_ref());
+            let mut properties = world.properties().iter();
+            if properties.any(|it| assumptions.guarantee(it.promise).is_guaranteed()) {
+                untested.remove(drawn.spec.name);
+            }
+        }
+    }
+    assert_eq!(untested, BTreeSet::new());
 }
 
 #[test]

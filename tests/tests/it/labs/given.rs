@@ -75,6 +75,14 @@ fn no_file_of_the_student_takes_the_place_of_the_library() {
         ("quorumscope.js", library),
         ("node_modules/quorumscope/index.js", library),
     ]);
+    // The false library would violate agreement, if the correct servers ran it.
+    let replaced = with_files(&[("main.js", library), ("traitor.js", "")]);
+    assert_eq!(broken(&*run(&replaced)), ["agreement"]);
+    let why = |scenario: &Scenario| {
+        let outcome = Evaluation::of_attempt(&step, scenario).unwrap().finish();
+        outcome.unwrap().failure.expect("it fails")
+    };
+    assert_eq!(why(&cheat), why(&with_files(&[("traitor.js", "")])));
     assert_eq!(mark(&step, cheat), Finding::NotReproduced);
 }
 

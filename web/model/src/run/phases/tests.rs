@@ -122,20 +122,28 @@ fn the_phases_before_one_that_is_done_are_done() {
         if systems::overview(spec.name).phases.is_empty() {
             continue;
         }
-        let document = format!(
-            r#"{{ "protocol": "{}", "latency": {{ "model": "constant", "ms": 350 }} }}"#,
-            spec.name
-        );
-        let mut session = Session::open(&Scenario::parse(&document).unwrap());
-        session.precompute(&mut || true);
-        let mut marks = crate::run::marks::Marks::default();
-        marks.update(&session.reader());
-        for ms in (0..20_000).step_by(100) {
-            session.advance(Time(ms * 1000), &mut || true);
-            let mut states = marks.phases.states(&session.present(Span::ZERO));
-            states.retain(|it| it.phase.occurs == Occurs::Always);
-            let is_ordered = states.is_sorted_by_key(|it| it.progress == Progress::Ahead);
-            assert!(is_ordered, "{} at {ms} ms", spec.name);
+        let mut has_filled = false;
+        // Under the longer latency, timeouts interrupt the phases.
+        for (latency, step) in [(350, 100), (20, 10)] {
+            let document = format!(
+                r#"{{ "protocol": "{}", "latency": {{ "model": "constant", "ms": {latency} }} }}"#,
+                spec.name
+            );
+            let mut session = Session::open(&Scenario::parse(&document).unwrap());
+            session.precompute(&mut || true);
+            let mut marks = crate::run::marks::Marks::default();
+            marks.update(&session.reader());
+            for ms in (0..200).map(|it| it * step) {
+                session.advance(Time(ms * 1000), &mut || true);
+                let mut states = marks.phases.states(&session.present(Span::ZERO));
+                states.retain(|it| it.phase.occurs == Occurs::Always);
+                let is_ordered = states.is_sorted_by_key(|it| it.progress == Progress::Ahead);
+                assert!(is_ordered, "{} at {ms} ms", spec.name);
+                has_filled |= states
+                    .last()
+                    .is_some_and(|it| it.progress != Progress::Ahead);
+            }
         }
+        assert!(has_filled, "{} never reaches its last phase", spec.name);
     }
 }
