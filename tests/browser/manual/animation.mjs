@@ -1,4 +1,5 @@
-// The README's animation: screenshots of a frame in which the slider for f passes the bound.
+// The README's animation: screenshots of a frame that recovers from a crash, and in which the slider
+// for f then passes the bound.
 
 import gifenc from 'gifenc';
 import { holdFrames } from '../held-frames.mjs';
@@ -8,7 +9,7 @@ import { holdFrames } from '../held-frames.mjs';
 
 const [WIDTH, HEIGHT] = [760, 450];
 /** The page's frames between two pictures, and how many milliseconds a picture is shown. */
-const [STEPS, DELAY] = [9, 150];
+const [STEPS, DELAY] = [19, 240];
 const COLOURS = 63;
 
 /** @type {Record<string, import('./run.mjs').Picture>} */
@@ -25,21 +26,31 @@ async function film(page) {
     if (frames.at(-1)?.pixels.equals(now)) frames.at(-1).delay += delay;
     else frames.push({ pixels: now, delay });
   };
-  await page.waitForLoadState('networkidle');
-  await page.evaluate(holdFrames);
-  await take(800);
-  for (const end of ['.verdict:not(.open)', '.caption.reason']) {
-    await slider.press('ArrowRight');
-    // The attack's code is loaded, and the run begins again.
+  const playUntil = async (/** @type {string} */ end, isFilmed = true) => {
+    // The code of the story or of the attack is loaded first.
     await page.waitForTimeout(2500);
     do {
       await page.evaluate(async (steps) => {
-        while (steps-- && !document.querySelector('.caption.reason')) await globalThis.step();
+        while (steps-- && document.querySelector('.transport [aria-label="Pause"]')) await globalThis.step();
       }, STEPS);
-      await take(DELAY);
+      if (isFilmed) await take(DELAY);
     } while (!await page.locator(end).count());
-    await take(1500);
-  }
+    await take(2000);
+  };
+  await page.waitForLoadState('networkidle');
+  await page.evaluate(holdFrames);
+  await take(800);
+  await page.locator('.actor[data-node="0"]').dispatchEvent('click');
+  await page.locator('.node-faults').waitFor();
+  await take(1200);
+  await page.getByRole('button', { name: 'Crash', exact: true }).dispatchEvent('click', { detail: 1 });
+  await playUntil('.caption:has-text("is answered")');
+  await page.locator('.reset').dispatchEvent('click');
+  // Of the tolerated traitor only the result is shown, which keeps the file small.
+  await slider.press('ArrowRight');
+  await playUntil('.caption.reason', false);
+  await slider.press('ArrowRight');
+  await playUntil('.caption.reason');
   await page.evaluate(() => globalThis.release());
   await take(4000);
   return encode(frames);
