@@ -13,6 +13,7 @@ use crate::outcome::slices::pause;
 use crate::outcome::trials::SLICE;
 use crate::trace::event_log::RequestRecord;
 use crate::world::{World, issued_requests, open};
+use std::ops::Range;
 
 /// Work is late from this many message delays on. Less is what a changed quorum or cache does.
 const LATE_DELAYS: u64 = 2;
@@ -52,6 +53,21 @@ fn last_decision(seen: &Seen, (from, to): (Time, Time), except: &[NodeId]) -> Op
     let mut all = seen.decisions.iter().rev();
     let found = all.find(|(at, node)| (from..to).contains(at) && !except.contains(node));
     found.map(|it| it.0)
+}
+
+/// Sorts beats and the `closing` one by their starts. A wait that lies mostly after that beat begins
+/// there, or else the beat would be told only when the wait is over.
+fn in_order(beats: Vec<Beat>, closing: Beat) -> Vec<Beat> {
+    let (at, mut sorted) = (closing.during.start, Vec::with_capacity(beats.len() + 1));
+    for mut beat in beats.into_iter().chain([closing]) {
+        let Range { start, end } = beat.during;
+        if beat.during.contains(&at) && end.since(at) > at.since(start) {
+            beat.during.start = at + Span(1);
+        }
+        let place = sorted.partition_point(|it: &Beat| it.during.start <= beat.during.start);
+        sorted.insert(place, beat);
+    }
+    sorted
 }
 
 async fn advance(world: &mut dyn World, to: Time) {
@@ -305,18 +321,13 @@ impl Plot<'_> {
             }
         };
         let nodes = request.map_or(subjects.to_vec(), |it| vec![it.op.client]);
-        beats.push(Beat {
+        let closing = Beat {
             part,
             during: at..at,
             says,
             nodes,
-        });
-        let mut sorted = Vec::with_capacity(beats.len());
-        for beat in beats {
-            let place = sorted.partition_point(|it: &Beat| it.during.start <= beat.during.start);
-            sorted.insert(place, beat);
-        }
-        sorted
+        };
+        in_order(beats, closing)
     }
 
     /// The closing beat of work that is done on time: its part and its sentences.

@@ -47,6 +47,28 @@ fn a_missing_beat_is_told_and_not_invented() {
 }
 
 #[test]
+fn a_response_is_told_when_it_comes_although_a_restarted_node_is_still_stale() {
+    let script = json!([{ "at_ms": 24, "do": "crash", "node": 0 },
+        { "at_ms": 814, "do": "restart", "node": 0 }]);
+    let mut document = opening("tendermint").to_value();
+    document["script"] = script;
+    let repair = told(&stories(&document)[1]);
+    let place = |words| repair.find(words).expect(&repair);
+    assert!(place("is answered") < place("is stale"), "{repair}");
+    assert!(place("is stale") < place("caught up"), "{repair}");
+}
+
+#[test]
+fn an_update_that_only_a_crashed_node_has_is_told_as_no_recovery() {
+    let script = json!([{ "at_ms": 1, "do": "crash", "node": 0 }]);
+    let all = stories(&json!({ "protocol": "gossip", "script": script }));
+    assert_eq!(
+        told(&all[0]),
+        "Fault: Node 0 crashes.\nNo recovery: Only crashed nodes have the update."
+    );
+}
+
+#[test]
 fn a_timeout_that_comes_anyway_is_blamed_on_no_fault() {
     let mut document = opening("raft").to_value();
     document["script"] = json!([{ "do": "crash", "node": 4 }]);
