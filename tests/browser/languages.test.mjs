@@ -6,7 +6,7 @@ import { openMenu, openPanel, showBelow } from './controls.mjs';
 import { openPage } from './harness.mjs';
 
 /** Names in other languages, too. */
-const NAMES = /REQUEST|PRE-PREPARE|PREPARE|COMMIT|REPLY|Quorumscope|PBFT|pBFT|GIF|Mermaid|TikZ|Markdown|Jupyter|LaTeX|put x/g;
+const NAMES = /REQUEST|PRE-PREPARE|PREPARE|COMMIT|REPLY|Quorumscope|PBFT|pBFT|GIF|SVG|CSV|Mermaid|TikZ|Markdown|Jupyter|LaTeX|put x/g;
 
 /** What stands on the page in plain English while all that is looked up stands in brackets. */
 const forgotten = (page) => page.evaluate((names) => {

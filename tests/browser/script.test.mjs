@@ -41,7 +41,7 @@ test('an action of an opened scenario that does nothing has a warning', async ()
   const script = [{ at_ms: 100, do: 'cut', from: 0, to: 1 }, { at_ms: 30000, do: 'crash', node: 'R1' }];
   const page = await openAt({ protocol: 'store', script }, 100);
   await page.locator('.caption .effect').getByText(/it affected no message/).waitFor();
-  assert.equal((await page.locator('.caption').innerText()).match(/Link failure/g)?.length, 1, 'the caption names the action once');
+  assert.equal((await page.locator('.caption').innerText()).match(/link from replica 0/g)?.length, 1, 'the caption names the action once');
   await openPanel(page, 'Faults');
   const list = page.getByRole('list', { name: 'Faults in this run' });
   await list.getByText('No effect: it affected no message.').waitFor();

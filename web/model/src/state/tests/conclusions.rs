@@ -14,13 +14,20 @@ use quorumscope_testkit::expected::expected;
 
 /// The expectations for a system that has none of its own. `ALL` includes the requests that a
 /// stalled client has yet to issue.
-const OF_REQUESTS: [(&str, &str); 4] = [
+const OF_REQUESTS: [(&str, &str); 5] = [
     (
         "count(request) > 0",
         "{{count(response)}} of {{ALL}} request",
     ),
     ("count(request) == 0", "No request"),
-    ("count(failure) > 0", ", {{count(failure)}} failed"),
+    (
+        "count(failure(degraded = true)) > 0",
+        ", {{count(failure(degraded = true))}} got a fallback",
+    ),
+    (
+        "count(failure(degraded = false)) > 0",
+        ", {{count(failure(degraded = false))}} failed",
+    ),
     (
         "ALL > count(response) + count(failure)",
         "and {{ALL - count(response) - count(failure)}}",

@@ -33,14 +33,15 @@ fn no_texts_collide_in_any_system() {
 
 #[test]
 fn no_message_of_a_single_tier_passes_behind_a_card() {
-    let mut tested = Vec::new();
+    let mut rings = 0;
     for spec in systems::known() {
         let (layout, _) = narrow(spec.name, 0);
         let mut cards = layout.nodes.iter().map(|it| it.card);
         if !cards.all(|card| card.is_some_and(|it| it.single_tier)) {
             continue;
         }
-        tested.push(spec.name);
+        let present = Session::open(&Scenario::of(spec)).present(Span::ZERO);
+        rings += usize::from(present.board.arrangement.flow != layout.flow);
         let nodes = layout.nodes.len() as u16;
         let pairs = (0..nodes * nodes).map(|it| (NodeId(it / nodes), NodeId(it % nodes)));
         for lane in pairs.filter_map(|(from, to)| Lane::between(&layout, from, to)) {
@@ -48,7 +49,7 @@ fn no_message_of_a_single_tier_passes_behind_a_card() {
             assert!(!cards.any(|it| it.contains(lane.at(0.5))), "{}", spec.name);
         }
     }
-    assert!(tested.contains(&"logical"), "{tested:?}");
+    assert!(rings > 0, "no tier has become a ring");
 }
 
 #[test]
