@@ -11,6 +11,7 @@ use quorumscope_core::engine::fault::{Fault, FaultInjection};
 use quorumscope_core::engine::network::latency;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::systems;
+use quorumscope_testkit::expected::expected;
 use quorumscope_tests::{broken, read, run};
 use serde_json::json;
 use std::collections::BTreeSet;
@@ -139,7 +140,10 @@ fn guaranteed_properties_hold_in_every_system() {
             }
         }
     }
-    assert_eq!(untested, BTreeSet::new());
+    // Theory guarantees nothing where safety is only likely.
+    let names = all.iter().map(|spec| spec.name);
+    let only_likely = names.filter(|it| expected(it).probabilistic_safety);
+    assert_eq!(untested, only_likely.collect());
 }
 
 #[test]
