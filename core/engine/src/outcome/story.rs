@@ -14,6 +14,7 @@ mod words;
 
 use super::compare::factors::{Cause, without};
 use super::explainer;
+use super::slices::pause;
 use crate::base::time::{Span, Time};
 use crate::declarations::cue::Cue;
 use crate::fault::FaultInjection;
@@ -21,8 +22,12 @@ use crate::model::protocol::NodeId;
 use crate::registry::deferred;
 use crate::registry::linked::registry;
 use crate::scenario::Scenario;
+use crate::world::open;
 use crate::{t, text};
 use std::ops::Range;
+
+/// Each story examines all faults that are in effect, so a script's stories take quadratic time.
+const MAX_STORIES: usize = 200;
 
 /// What a beat does in its story.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -147,8 +152,8 @@ pub fn is_possible(scenario: &Scenario) -> bool {
     scenario.script.iter().any(FaultInjection::is_failure)
 }
 
-/// The stories of a scenario's run, in [`slices`](super::slices). A very long run has those of its
-/// beginning.
+/// The stories of a scenario's run, in [`slices`](super::slices). A very long run or script has
+/// those of its beginning.
 pub async fn of(scenario: &Scenario) -> Vec<Story> {
     let faults = scenario.script.iter().enumerate();
     let faults = faults.filter(|(_, it)| it.is_failure());
@@ -159,11 +164,14 @@ pub async fn of(scenario: &Scenario) -> Vec<Story> {
     let (explainer, cues) = (explainer(scenario), cues(scenario));
     let run = watch::run(scenario, explainer, cues).await;
     let calm = watch::run(&calm, explainer, cues).await;
-    let states = ending::states(&run, explainer).await;
-    let stories = states.iter().enumerate().filter_map(|(index, state)| {
-        plot::Plot::new([&run, &calm], index, cues).map(|it| it.tell(state))
-    });
-    stories.collect()
+    let plots = (0..run.onsets.len()).filter_map(|it| plot::Plot::new([&run, &calm], it, cues));
+    let (mut world, mut stories) = (open(scenario), Vec::new());
+    for plot in plots.take(MAX_STORIES) {
+        let state = plot.state(&mut *world, explainer).await;
+        stories.push(plot.tell(&state));
+        pause().await;
+    }
+    stories
 }
 
 /// The words of a scenario's system.

@@ -12,7 +12,7 @@ use crate::outcome::measure::{voters, work};
 use crate::outcome::slices::pause;
 use crate::outcome::trials::SLICE;
 use crate::trace::event_log::RequestRecord;
-use crate::world::{World, issued_requests, open};
+use crate::world::{World, issued_requests};
 use std::ops::Range;
 
 /// Work is late from this many message delays on. Less is what a changed quorum or cache does.
@@ -76,36 +76,31 @@ async fn advance(world: &mut dyn World, to: Time) {
     }
 }
 
-/// The state of a run at the end of each of its stories.
-pub(super) async fn states(run: &Seen, explainer: &Explainer) -> Vec<State> {
-    let (mut world, mut states) = (open(run.world.scenario()), Vec::new());
-    for (index, onset) in run.onsets.iter().enumerate() {
-        let next = run.onsets.get(index + 1).map_or(Time::NEVER, |it| it.at);
+impl Plot<'_> {
+    /// Advances a replay of the run to the end of this story, and returns its state there.
+    pub(super) async fn state(&self, world: &mut dyn World, explainer: &Explainer) -> State {
         let mut conclusion = None;
-        if let Some(at) = last_decision(run, (onset.at, next), &[]) {
-            advance(&mut *world, at).await;
-            conclusion = Some(work::conclusion(&*world));
+        if let Some(at) = last_decision(self.run, (self.onset.at, self.next), &[]) {
+            advance(world, at).await;
+            conclusion = Some(work::conclusion(world));
         }
-        let at = Time(next.0 - 1).min(run.world.now());
-        advance(&mut *world, at).await;
-        let (world, cast) = (&*world, &run.world.scenario().cast);
+        let at = Time(self.next.0 - 1).min(self.run.world.now());
+        advance(world, at).await;
+        let (world, cast) = (&*world, &self.scenario().cast);
         let waiting = (explainer.waiting)(world);
         let mut clients = (cast.servers()..cast.total()).map(NodeId);
         let asker = (waiting.first().copied()).or(clients.find(|it| is_working(world, *it)));
         let nodes = (0..cast.total()).map(NodeId);
-        states.push(State {
+        State {
             at,
             roll: voters::roll_for(world, explainer, asker.as_slice()),
             alert: work::alert(world),
             is_waiting: !waiting.is_empty(),
             conclusion: conclusion.unwrap_or_else(|| work::conclusion(world)),
             working: nodes.filter(|it| is_working(world, *it)).collect(),
-        });
+        }
     }
-    states
-}
 
-impl Plot<'_> {
     /// Whether the run is over at the end of this story.
     fn is_final(&self) -> bool {
         self.next == Time::NEVER && self.run.world.ended()

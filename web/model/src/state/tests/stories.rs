@@ -7,11 +7,12 @@ use crate::edit::experiments::fitting;
 use crate::scene::layout::Layout;
 use quorumscope_core::analysis::cue::Sign;
 use quorumscope_core::analysis::experiment::Plan;
-use quorumscope_core::analysis::outcome::slices::finish;
+use quorumscope_core::analysis::outcome::slices::{Sliced, advance, finish};
 use quorumscope_core::analysis::outcome::story::{self, Ending, Part, Story};
 use quorumscope_core::engine::check::property::PropertyStatus;
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::systems;
+use std::task::Poll;
 
 fn stories(document: &Value) -> Vec<Story> {
     finish(story::of(&Scenario::from_value(document).unwrap()))
@@ -66,6 +67,21 @@ fn an_update_that_only_a_crashed_node_has_is_told_as_no_recovery() {
         told(&all[0]),
         "Fault: Node 0 crashes.\nNo recovery: Only crashed nodes have the update."
     );
+}
+
+#[test]
+fn a_long_script_has_its_first_stories_and_the_page_paints_between_them() {
+    let slow = |at| json!({ "at_ms": 1000 + at, "do": "slow", "from": at % 4, "extra_ms": 1 });
+    let scenario = Scenario::from_value(&pbft(&(0..500).map(slow).collect())).unwrap();
+    let (mut work, mut slices) = (Box::pin(story::of(&scenario)) as Sliced<'_, _>, 0);
+    let all: Vec<Story> = loop {
+        match advance(&mut work) {
+            Poll::Ready(all) => break all,
+            Poll::Pending => slices += 1,
+        }
+    };
+    assert_eq!((all.len(), &all[199].actions[..]), (200, &[199][..]));
+    assert!(slices >= all.len(), "{slices} slices");
 }
 
 #[test]
