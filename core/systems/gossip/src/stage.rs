@@ -84,26 +84,20 @@ fn headline(run: &Run<'_>) -> Headline {
             progress,
             Figure::new(t!("states sent"), states_sent(run.world).to_string()),
         ],
-        alert: is_stranded(run, delivery).then(|| {
+        alert: is_stalled(run, delivery).then(|| {
             let full = t!("Stalled: only crashed nodes have the update");
             Text::from(full).or(t!("Stalled"))
         }),
     }
 }
 
-/// Whether the newest update cannot spread: it is only at crashed nodes, and in none of their messages.
-fn is_stranded(run: &Run<'_>, delivery: &Delivery) -> bool {
-    let has_it = |node: NodeId| delivery.infections[node.index()].is_some();
-    let mut holders = (0..run.nodes.len() as u16)
-        .map(NodeId)
-        .filter(|it| has_it(*it));
-    let mut is_stranded =
-        holders.clone().next().is_some() && holders.all(|it| !run.world.node_status(it).up);
-    if is_stranded {
-        run.world
-            .in_flight(&mut |it| is_stranded &= !has_it(it.transit.from));
+/// Whether an update cannot spread: only crashed nodes have it, and none of their calls is under way.
+fn is_stalled(run: &Run<'_>, delivery: &Delivery) -> bool {
+    let (world, mut is_stalled) = (run.world, delivery.has_stranded_update());
+    if is_stalled {
+        world.in_flight(&mut |it| is_stalled &= world.node_status(it.transit.from).up);
     }
-    is_stranded
+    is_stalled
 }
 
 /// A message is faint unless its call brings news to one of the two nodes.

@@ -95,6 +95,17 @@ impl Delivery {
         live.map(|it| &*self.states[it.index()])
     }
 
+    /// Whether a crashed node has an update that no live node has.
+    pub(crate) fn has_stranded_update(&self) -> bool {
+        // Without this shortcut, a large cluster would compare all pairs in every frame.
+        if self.live_states().any(|it| it.seen.len() == self.updates) {
+            return false;
+        }
+        let down = self.deadline.down.iter();
+        let mut held = down.flat_map(|it| &self.states[it.index()].seen);
+        held.any(|id| !self.live_states().any(|it| it.has_seen(*id)))
+    }
+
     /// An update that only some live nodes have seen.
     fn undelivered(&self, context: &EvaluationContext<'_>) -> Option<Witness> {
         let all = (0..self.settings.nodes).map(NodeId);

@@ -132,3 +132,13 @@ fn an_update_stalls_while_only_a_crashed_node_has_it() {
     // Its first call has left by then.
     assert_eq!([202, 1000].map(|ms| stalls(201, ms)), [false; 2]);
 }
+
+#[test]
+fn an_older_update_stalls_too_although_the_newest_spreads() {
+    let document = json!({ "protocol": "gossip", "script": [
+        { "at_ms": 100, "do": "crash", "node": 0 },
+        { "at_ms": 110, "do": "update", "node": 1 },
+        { "at_ms": 3000, "do": "restart", "node": 0 }] });
+    let stalls = |ms| quorumscope_testkit::short_runs::alert(&document, ms).is_some();
+    assert_eq!([150, 2900, 3100].map(stalls), [true, true, false]);
+}
