@@ -96,8 +96,8 @@ impl Drawing<'_> {
 
     /// Writes each node's caption and its first fault beside it.
     ///
-    /// On a crowded ring, captions would move inwards and cover the arrows. A caption that nodes
-    /// of one colour share then stands only once.
+    /// On a crowded ring, captions would move inwards and cover the arrows. A caption that all
+    /// nodes of one colour share then stands only once.
     pub(super) fn captions(&mut self, discs: &[Disc]) {
         let count = discs.iter().filter(|it| !it.caption.is_empty()).count();
         let pitch = PI * (self.layout.radii.0 + self.layout.radii.1) / count.max(1) as f32;
@@ -115,10 +115,15 @@ impl Drawing<'_> {
                 }
                 _ if status.down => None,
                 _ => disc_of(discs, node).and_then(|disc| {
-                    let is_alike =
-                        |it: &&Disc| (it.fill, &it.caption) == (disc.fill, &disc.caption);
+                    let is_alike = |it: &&Disc| (it.fill, it.shade) == (disc.fill, disc.shade);
+                    let agrees = |it: &Disc| it.caption.is_empty() || it.caption == disc.caption;
                     let width = Pen::LINE.measure(&disc.caption, &disc.caption.full).width;
-                    let is_repeated = width > pitch && written.iter().any(is_alike);
+                    let is_repeated = width > pitch
+                        && written
+                            .iter()
+                            .filter(|it| !it.caption.is_empty())
+                            .any(is_alike)
+                        && discs.iter().filter(is_alike).all(agrees);
                     written.push(disc);
                     (!is_repeated).then(|| disc.caption.clone())
                 }),

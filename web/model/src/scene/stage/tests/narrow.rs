@@ -67,6 +67,24 @@ fn a_crowded_ring_writes_a_shared_caption_once() {
 }
 
 #[test]
+fn a_crowded_ring_repeats_a_caption_that_the_colour_does_not_imply() {
+    // Those that lack the newest update have one colour, and the value 0 or 1.
+    let document = r#"{ "protocol": "gossip",
+        "script": [{ "at_ms": 399, "do": "update", "node": 8 }] }"#;
+    let present = seek(
+        &mut Session::open(&Scenario::parse(document).unwrap()),
+        Time(400_000),
+    );
+    let (_, scene) = legibility::render(&present, NARROW_FRAME);
+    let captions = Vec::from_iter(
+        texts(&scene)
+            .into_iter()
+            .filter(|it| it.0.contains("value")),
+    );
+    assert!(captions.len() > 8, "{captions:?}");
+}
+
+#[test]
 fn redundant_tiers_have_wires_and_a_mesh_has_none() {
     let wires = |document: &str| {
         let present = Session::open(&Scenario::parse(document).unwrap()).present(Span::ZERO);
