@@ -104,9 +104,9 @@ pub(super) fn draw(
             let ink = look.map_or(Ink::Kind(colour(hue.0)), Look::ink);
             let taken = draw_votes(scene, bounds, (*held, *of), (ink, look));
             let beside = rect(bounds.x + taken, bounds.y, bounds.w - taken, bounds.h);
-            let count = Text::from(format!("{held}/{of}"));
             let is_too_long = *of > 0 && line.shrink(text, beside.w).is_none();
-            let text = if is_too_long { &count } else { text };
+            let count = is_too_long.then(|| Text::from(format!("{held}/{of}")));
+            let text = count.as_ref().unwrap_or(text);
             text_with_note(scene, (line, text), &Text::default(), beside, style);
         }
         Row::Dial(row) => dial(scene, row, bounds, (value, style)),
