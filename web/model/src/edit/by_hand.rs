@@ -167,6 +167,25 @@ pub fn offers(node: NodeId, scenario: &Scenario, world: Option<&dyn World>) -> V
     all
 }
 
+/// The offers that a lesson leaves. Its run keeps its start, and its goal counts the actions that
+/// were added, so the only repair of a lasting fault is the action that ends them all.
+#[must_use]
+pub fn in_lesson(mut offers: Vec<Offer>) -> Vec<Offer> {
+    let ends = |it: &Offer| matches!(it.deed, Deed::End(_));
+    let heal = fault(
+        "heal",
+        t!("Ends every partition, loss and delay."),
+        json!({}),
+    );
+    let heal = heal.filter(|_| offers.iter().any(ends));
+    offers.retain(|it| !ends(it) && it.fault != "corrupt");
+    offers.extend(heal.map(|it| Offer {
+        is_repair: true,
+        ..it
+    }));
+    offers
+}
+
 /// [`SLOW_DELAYS`], rounded to one digit.
 fn slowdown(scenario: &Scenario) -> Span {
     let micros = scenario.latency.sampled_mean().0 * SLOW_DELAYS;

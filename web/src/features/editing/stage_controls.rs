@@ -94,10 +94,11 @@ pub(super) fn heal(context: &PageContext) -> Option<Html> {
     let is_partition = |it: &FaultInjection| matches!(it.fault.name, "partition" | "isolate");
     let partitions = view.world_for(Fact::GlobalState, |it| in_effect(it, is_partition))?;
     let onclick: Callback<MouseEvent> = context.on(Change::ByHand(Deed::End(partitions)));
-    let (label, title) = (
-        t!("Heal partition"),
-        t!("All nodes reach each other again."),
-    );
+    let label = t!("Heal partition");
+    let title = match view.ui.place.study {
+        Some(_) => t!("Ends every partition, loss and delay."),
+        None => t!("All nodes reach each other again."),
+    };
     let text = if border.has_long_label() {
         label
     } else {

@@ -3,7 +3,7 @@
 use super::experiments::{finished, opening, paused};
 use super::*;
 use crate::action::{Edit, History, Navigation, Pacing, Pointer};
-use crate::edit::by_hand::{Deed, Offer, offers};
+use crate::edit::by_hand::{Deed, Offer, in_lesson, offers};
 use crate::edit::sliders::Move;
 use crate::ui::Panel;
 use quorumscope_core::engine::model::protocol::NodeId;
@@ -224,4 +224,17 @@ fn forty_faults_and_repairs_stay_within_the_memory_budget() {
         page.break_node(leader, "Restart");
     }
     assert!(!page.state.view.clock.out_of_memory && page.notice().is_empty());
+}
+
+#[test]
+fn a_lesson_offers_one_heal_in_place_of_the_repairs_of_single_faults() {
+    let mut page = Page::played("?latency=40");
+    let titles = |page: &Page| Vec::from_iter(in_lesson(page.offers(1)).iter().map(|it| it.title));
+    assert_eq!(
+        titles(&page),
+        ["Crash", "Cut off", "Slow down", "Lose messages"]
+    );
+    page.break_node(1, "Slow down");
+    page.break_node(1, "Lose messages");
+    assert_eq!(titles(&page), ["Crash", "Cut off", "Heal"]);
 }

@@ -10,7 +10,7 @@ use quorumscope_core::engine::network::latency::Regions;
 use quorumscope_core::t;
 use quorumscope_model::action::{Action, Change, Edit, UiAction};
 use quorumscope_model::edit::applicable::{ApplicableFault, applicable, common};
-use quorumscope_model::edit::by_hand::{Deed, Offer, offers};
+use quorumscope_model::edit::by_hand::{Deed, Offer, in_lesson, offers};
 use quorumscope_model::edit::forms::{Draft, entry, labels};
 use quorumscope_model::edit::setup::Field;
 use quorumscope_model::edit::setup::regions::{moved, neighbours, to_each};
@@ -113,10 +113,11 @@ impl Pages<'_> {
         let known = view.world_for(Fact::GlobalState, |it| {
             offers(node, &view.scenario, Some(it))
         });
-        let mut all = known.unwrap_or_else(|| offers(node, &view.scenario, None));
-        // A lesson's run keeps its start.
-        all.retain(|it| it.fault != "corrupt" || view.ui.place.study.is_none());
-        all
+        let all = known.unwrap_or_else(|| offers(node, &view.scenario, None));
+        match view.ui.place.study {
+            Some(_) => in_lesson(all),
+            None => all,
+        }
     }
 
     /// The selected node, and the regions of the run.
