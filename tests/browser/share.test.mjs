@@ -87,6 +87,7 @@ test('the clipboard has the link, and each form is what its place wants', async 
   assert.equal(await page.evaluate(() => navigator.clipboard.readText()), link);
 
   assert.ok((await handed(dialog, 'Description')).endsWith(link));
+  assert.equal(await dialog.getByText('copied.').count(), 0, 'the clipboard does not have this text');
   const markup = await handed(dialog, 'Web page');
   const frame = await page.evaluate((text) => {
     const frame = new DOMParser().parseFromString(text, 'text/html').querySelector('iframe');

@@ -151,6 +151,17 @@ pub(crate) fn if_valid(
     })
 }
 
+/// Clears the status of a copy when the field's text changes, since the clipboard has the old text.
+#[hook]
+pub(crate) fn use_cleared_by(text: String, status: &UseStateHandle<String>) {
+    let status = status.clone();
+    use_effect_with(text, move |_| {
+        if !status.is_empty() {
+            status.set(String::new());
+        }
+    });
+}
+
 /// A callback that copies a field's text and reports the result under `name`.
 pub(crate) fn copy_callback(
     name: &'static str,

@@ -4,7 +4,7 @@ use super::statements::Statements;
 use super::{learn, open};
 use crate::browser::lms::Package;
 use crate::widgets::PageContext;
-use crate::widgets::dialog::copy_callback;
+use crate::widgets::dialog::{copy_callback, use_cleared_by};
 use quorumscope_core::course::assignment::Learner;
 use quorumscope_core::course::code::{TEXT_MARK, encode_with_answers};
 use quorumscope_core::course::lesson::Step;
@@ -86,6 +86,8 @@ pub(super) fn Code(props: &CodeProps) -> Html {
         )
     });
     let export = use_memo(saved, |_| study.map(ResultExport::of));
+    let code = (*export).as_ref().map(|it| it.code.clone());
+    use_cleared_by(code.unwrap_or_default(), &status);
     let (Some(study), Some(export)) = (study, &*export) else {
         return Html::default();
     };

@@ -8,7 +8,9 @@ use crate::browser::icons::icon;
 use crate::browser::window;
 use crate::features::{Feature, Slot};
 use crate::widgets::PageContext;
-use crate::widgets::dialog::{copy_callback, dismissed, if_valid, link_warnings, use_dialog};
+use crate::widgets::dialog::{
+    copy_callback, dismissed, if_valid, link_warnings, use_cleared_by, use_dialog,
+};
 use crate::widgets::qr::{self, QrState};
 use js_sys::{Function, Object, Reflect};
 use options::ShareOptions;
@@ -212,6 +214,7 @@ fn Share(context: &PageContext) -> Html {
     let (form, size) = (chosen.format(is_page), chosen.frame.size);
     let awaits_image = form == Format::Picture && image.is_none();
     let text = share::format_link(form, link, (&title, &description), size, image.as_deref());
+    use_cleared_by(text.clone(), status);
     let name = if form == Format::Picture {
         Format::Markdown
     } else {

@@ -3,7 +3,7 @@
 use super::table::Props;
 use super::{Job, Shown};
 use crate::browser::{download, window};
-use crate::widgets::dialog::copy_callback;
+use crate::widgets::dialog::{copy_callback, use_cleared_by};
 use quorumscope_core::export::Size;
 use quorumscope_core::export::sweep::{csv_header, csv_line, link};
 use quorumscope_core::t;
@@ -52,6 +52,7 @@ pub(super) fn Links(props: &Props) -> Html {
     let (fields, status) = ([use_node_ref(), use_node_ref()], use_state(String::new));
     let shown = &props.shown;
     let fragment = link(shown.sweep(), shown.plan.metric, shown.plan.heat_map);
+    use_cleared_by(fragment.as_ref().cloned().unwrap_or_default(), &status);
     let field = |name: &'static str, node: &NodeRef, value: String| {
         html! {
             <div class="sweep-link">

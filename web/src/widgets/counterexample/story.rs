@@ -2,7 +2,7 @@
 
 use crate::browser::window;
 use crate::widgets::PageContext;
-use crate::widgets::dialog::copy_callback;
+use crate::widgets::dialog::{copy_callback, use_cleared_by};
 use crate::widgets::rules::{CHALLENGE, sources};
 use quorumscope_core::analysis::search::{Counterexample, Step};
 use quorumscope_core::engine::base::time::Time;
@@ -172,8 +172,9 @@ fn Link(props: &LinkProps) -> Html {
     let (field, status, example) = (use_node_ref(), use_state(String::new), &props.example.0);
     let choice = LinkView::at(example.at);
     let both = window::home().zip(address::link(&example.scenario, None).ok());
-    let Some(value) = both.and_then(|(home, run)| share::link(&home, &run, &choice, None).ok())
-    else {
+    let value = both.and_then(|(home, run)| share::link(&home, &run, &choice, None).ok());
+    use_cleared_by(value.clone().unwrap_or_default(), &status);
+    let Some(value) = value else {
         return html! { <p class="hint">{ t!("This run has no link here. Open it, and save it as a file.") }</p> };
     };
     html! {

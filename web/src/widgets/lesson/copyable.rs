@@ -1,6 +1,6 @@
 //! A link or a code with a button that copies it.
 
-use crate::widgets::dialog::{copy_callback, link_warnings};
+use crate::widgets::dialog::{copy_callback, link_warnings, use_cleared_by};
 use crate::widgets::qr::{self, QrState};
 use quorumscope_core::t;
 use yew::prelude::*;
@@ -21,6 +21,7 @@ pub(crate) fn Copyable(props: &CopyableProps) -> Html {
     /// The most bytes that a QR code holds.
     const QR_CAPACITY: usize = 2953;
     let (field, status) = (use_node_ref(), use_state(String::new));
+    use_cleared_by(props.text.clone(), &status);
     let drawn: QrState = use_state(|| None);
     let fits = props.text.len() <= QR_CAPACITY;
     html! {
