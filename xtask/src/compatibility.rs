@@ -7,7 +7,7 @@ use std::path::Path;
 use xshell::{Shell, cmd};
 
 /// The commits whose programs must compile unchanged against the present core, oldest first.
-/// 134da9d0 and a55166d2 are not among them: their command lines use internal items, and their Echo
+/// Later releases are not among them: their command lines use internal items, and their Echo
 /// is that of 8d90683e.
 const BASELINES: [&str; 4] = ["5255772", "31932ce7", "61c40a94", "8d90683e"];
 /// Those programs: the command line, and a system that is defined outside the core.
@@ -18,8 +18,8 @@ const DATA: &str = "tests/compat";
 const INCLUDED: [&str; 2] = ["docs/guides/programs.md", "tests/tests/it/labs/register.js"];
 /// The commits whose public items are listed in `tests/compat/COMMIT.txt`.
 /// a55166d2 has the same documented items and examples as 134da9d0.
-const LISTED: [&str; 6] = [
-    "4112e29", "5255772", "31932ce7", "61c40a94", "8d90683e", "134da9d0",
+const LISTED: [&str; 7] = [
+    "4112e29", "5255772", "31932ce7", "61c40a94", "8d90683e", "134da9d0", "9aa1dd59",
 ];
 /// The documents whose Rust examples must compile unchanged, as `COMMIT:PATH`.
 const DOCUMENTS: [&str; 3] = [

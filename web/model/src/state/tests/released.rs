@@ -1,6 +1,6 @@
-//! Links, result codes and history entries of versions 0.14.0 and 0.15.1 keep their meaning.
+//! Links, result codes and history entries of versions 0.14.0 to 0.16.0 keep their meaning.
 //!
-//! Those versions wrote the samples in `tests/compat/`. Never regenerate them.
+//! The samples are in `tests/compat/`. Never regenerate them.
 
 use super::course::enrol;
 use super::*;
@@ -54,11 +54,42 @@ fn typed_links_give_the_same_runs() {
     assert_same_runs("typed-links-0.15.1.txt");
 }
 
-/// The view of the stored link with this name.
-fn shared_view(name: &str) -> LinkView {
-    let text = sample("views-0.15.1.txt");
+/// The stored link with this name.
+fn shared_link(name: &str) -> String {
+    let text = sample("views-0.15.1.txt") + &sample("views-0.16.0.txt");
     let [_, link] = rows(&text).find(|row| row[0] == name).unwrap();
+    link.into()
+}
+
+fn shared_view(name: &str) -> LinkView {
+    let link = shared_link(name);
     address::read(&format!("{SITE}{link}")).unwrap().view
+}
+
+#[test]
+fn links_keep_their_event_and_their_table_of_failures() {
+    let expected = LinkView {
+        event: Some(12),
+        ..LinkView::at(Time(80_000))
+    };
+    assert_eq!(shared_view("event"), expected);
+    for name in ["table", "packed-table"] {
+        let page = Page::open(&shared_link(name));
+        assert_eq!(page.state.ui.bottom.panel, BottomPanel::Failures, "{name}");
+        assert_eq!(shared_view(name).comparison, "raft".parse().ok(), "{name}");
+    }
+    let packed = shared_view("packed-table");
+    assert_eq!(packed.event, Some(57));
+    assert_eq!(packed.tabs.failing, Some(NodeId(2)));
+}
+
+#[test]
+fn links_to_the_short_route_open_it() {
+    for (name, step) in [("route", None), ("route-step", Some("one-service.differ"))] {
+        let page = Page::open(&shared_link(name));
+        assert!(page.study().route().is_some(), "{name}");
+        assert_eq!(page.study().step().map(|step| &*step.name), step);
+    }
 }
 
 #[test]
