@@ -29,7 +29,7 @@ jobs:
           # The compatibility check compiles programs from earlier commits.
           fetch-depth: 0
       - uses: ./.github/actions/setup
-      - run: cargo xtask test rust rust-gate compatibility
+      - run: cargo xtask test rust unit rust-gate compatibility
   browsers:
     runs-on: ubuntu-24.04
     timeout-minutes: 60

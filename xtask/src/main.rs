@@ -8,6 +8,7 @@ mod serve;
 mod steps;
 mod subjects;
 mod trunk;
+mod unit_tests;
 mod watch;
 
 use anyhow::{Result, ensure};
@@ -261,7 +262,7 @@ mod tests {
     fn every_push_runs_the_quick_tier_and_the_gate() {
         for file in [".ci/run", ".github/workflows/ci.yml"] {
             let text = project::shell().unwrap().read_file(file).unwrap();
-            let mut missing = [steps::QUICK, steps::GATE].concat();
+            let mut missing = [&steps::QUICK[..], &steps::GATE].concat();
             for (_, call) in text.lines().filter_map(|it| it.split_once("cargo xtask ")) {
                 if let Task::Test {
                     names, gate, slow, ..

@@ -1,6 +1,6 @@
 //! `cargo xtask test`: the steps of all tiers, their order, and the table at the end.
 
-use crate::{browser_tests, compatibility, draft, gate, subjects, trunk};
+use crate::{browser_tests, compatibility, draft, gate, subjects, trunk, unit_tests};
 use anyhow::{Result, ensure};
 use std::time::{Duration, Instant};
 use xshell::cmd;
@@ -18,21 +18,23 @@ struct Step {
 /// The quick tier. Fast steps come first, so that small mistakes show early.
 pub(crate) const QUICK: [&str; 6] = ["fmt", "tidy", "rust", "tools", "wasm", "browser"];
 /// What every change must pass after the quick tier, whose builds it reuses.
-pub(crate) const GATE: [&str; 6] = [
+pub(crate) const GATE: [&str; 7] = [
     "js",
     "clippy",
     "compatibility",
+    "unit",
     "rust-gate",
     "weight",
     "browser-gate",
 ];
 /// The slow tier, for a release and once a week. It includes every check of [`GATE`].
-pub(crate) const SLOW: [&str; 8] = [
+pub(crate) const SLOW: [&str; 9] = [
     "js",
     "clippy",
     "compatibility",
     "differential",
     "weight",
+    "unit",
     "rust-slow",
     "browser-slow",
     "trunk",
@@ -86,6 +88,12 @@ const STEPS: &[Step] = &[
         description: "Rust lints, natively and for wasm",
         run: clippy,
         help: "fix what clippy reports above; each rule gives its reason",
+    },
+    Step {
+        name: "unit",
+        description: "the unit tests of the engine, the systems and the page's components",
+        run: unit_tests::run,
+        help: "the failing test is named above; rerun it with `cargo test --lib NAME`",
     },
     Step {
         name: "rust-gate",

@@ -1,7 +1,7 @@
 //! `cargo xtask test NAME`: the tests of one system, or of one feature of the page.
 
-use crate::browser_tests;
 use crate::steps::SKIP_WEEKLY;
+use crate::{browser_tests, unit_tests};
 use anyhow::{Context, Result};
 use std::collections::BTreeMap;
 use xtask::costs::cargo_test;
@@ -46,8 +46,7 @@ pub(crate) fn test_system(name: &str) -> Result<()> {
         &format!("--test {name} -- --include-ignored {SKIP_WEEKLY}"),
     )
     .run()?;
-    let manifest = shell.read_file(format!("core/systems/{name}/Cargo.toml"))?;
-    if !manifest.lines().any(|line| line == "test = false") {
+    if unit_tests::packages()?.contains(&format!("quorumscope-{name}")) {
         cargo_test(&shell, &format!("--lib --package quorumscope-{name}")).run()?;
     }
     let modules = CONTRACT.map(|module| format!("{module}::")).join(" ");

@@ -139,20 +139,6 @@ fn the_soak_stays_out_of_the_page() {
     }
 }
 
-/// A crate without unit tests sets `test = false`, which would silently skip the first one added.
-#[test]
-fn a_crate_with_unit_tests_runs_them() {
-    for source in sources(&["core"]) {
-        if let Some((folder, _)) = source.path.split_once("/src/")
-            && source.text.contains("#[test]")
-        {
-            let manifest = format!("{folder}/Cargo.toml");
-            let skips = read(&manifest).lines().any(|line| line == "test = false");
-            assert!(!skips, "remove `test = false` from {manifest}");
-        }
-    }
-}
-
 #[test]
 fn no_system_depends_on_another_or_on_searches() {
     for system in crate::systems() {

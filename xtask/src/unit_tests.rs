@@ -1,0 +1,61 @@
+//! The unit tests that plain `cargo test` leaves out.
+//!
+//! Those of the engine and the systems compile their optimized crate a second time, and those of
+//! `web` compile Yew natively: minutes, for seconds of tests. So these libraries set `test = false`,
+//! and the gate runs their tests.
+
+use anyhow::{Context, Result};
+use serde_json::Value;
+use std::fs;
+use std::path::Path;
+use xshell::cmd;
+use xtask::costs::cargo_test;
+use xtask::project;
+
+/// With these selected, Cargo enables the features of the default members, and reuses their build.
+const FOR_FEATURES: &str = "-p quorumscope-core -p quorumscope-tests -p quorumscope-web";
+
+/// Runs all of them.
+pub(crate) fn run() -> Result<()> {
+    let selection = packages()?.join(" --package ");
+    let arguments = format!("--lib {FOR_FEATURES} --package {selection} -- --include-ignored");
+    Ok(cargo_test(&project::shell()?, &arguments).run()?)
+}
+
+/// The packages whose library has tests and sets `test = false`. They are found in the source, so
+/// that a crate's first unit test cannot be skipped silently.
+pub(crate) fn packages() -> Result<Vec<String>> {
+    let shell = project::shell()?;
+    let metadata = cmd!(shell, "cargo metadata --no-deps --format-version=1").read()?;
+    let metadata: Value = serde_json::from_str(&metadata)?;
+    let is_left_out = |target: &Value| {
+        let root = Path::new(target["src_path"].as_str().unwrap_or_default());
+        target["test"] == false && root.ends_with("lib.rs") && root.parent().is_some_and(has_test)
+    };
+    let mut names = Vec::new();
+    for package in metadata["packages"].as_array().context("no packages")? {
+        let targets = package["targets"].as_array().context("no targets")?;
+        if targets.iter().any(is_left_out) {
+            names.extend(package["name"].as_str().map(String::from));
+        }
+    }
+    Ok(names)
+}
+
+fn has_test(path: &Path) -> bool {
+    match fs::read_dir(path) {
+        Ok(entries) => entries.flatten().any(|entry| has_test(&entry.path())),
+        Err(_) => fs::read_to_string(path).is_ok_and(|text| text.contains("#[test]")),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn only_libraries_with_skipped_tests_are_found() {
+        let found = super::packages().unwrap();
+        let has = |name| found.contains(&format!("quorumscope-{name}"));
+        assert!(has("engine") && has("web"), "{found:?}");
+        assert!(!has("model") && !has("testkit"), "{found:?}");
+    }
+}
