@@ -11,7 +11,8 @@ concurrency:
 jobs:
   build:
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    # Without a cache, it compiles the page, the command line and the manual's tools.
+    timeout-minutes: 120
     permissions:
       contents: read
       pages: read
