@@ -18,7 +18,7 @@ pub use quorumscope_engine::declarations::{
     common_charts, comparable, lesson, metric, opening, preset,
 };
 #[doc(inline)]
-pub use quorumscope_engine::outcome;
+pub use quorumscope_explain::outcome;
 #[doc(inline)]
 pub use quorumscope_exploration::{adversary, search, sweep, task};
 

@@ -27,10 +27,9 @@ pub mod model;
 #[forbid(unsafe_code)]
 pub mod network;
 #[forbid(unsafe_code)]
+#[doc(hidden)]
 pub mod outcome;
 pub mod registry;
-#[forbid(unsafe_code)]
-pub mod report;
 #[forbid(unsafe_code)]
 pub mod scenario;
 #[forbid(unsafe_code)]

@@ -35,7 +35,7 @@ pub use fitting::{Exported, Refusal, export_at};
 #[doc(hidden)]
 pub use formats::csv::{inert, text_cell};
 pub use formats::space_time::escape;
-pub use quorumscope_engine::report;
+pub use quorumscope_explain::report;
 pub use size::Size;
 pub use writing::{Piece, Writing};
 

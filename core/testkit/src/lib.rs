@@ -13,9 +13,9 @@ pub mod stage;
 
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::report::report;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::{World, open};
+use quorumscope_explain::report::report;
 use serde_json::Value;
 
 /// Defines the registry of a test program, with the system of this crate alone.

@@ -15,11 +15,12 @@ use std::path::Path;
 use syn::LitStr;
 
 /// The folders to scan.
-const FOLDERS: [&str; 9] = [
+const FOLDERS: [&str; 10] = [
     "web/model/src",
     "web/src",
     "core/course/src",
     "core/engine",
+    "core/explain",
     "core/exploration",
     "core/export",
     "core/bft",

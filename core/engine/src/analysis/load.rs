@@ -34,8 +34,15 @@ pub(crate) fn meter(world: &dyn World) -> Meter {
     meter
 }
 
+/// Whether the steady period is long enough to be measured.
+#[must_use]
+pub fn has_steady_period(world: &dyn World) -> bool {
+    meter(world).is_steady()
+}
+
 /// Responses per second in the measured period, unless that has no length.
-pub(crate) fn throughput(world: &dyn World) -> Option<f64> {
+#[must_use]
+pub fn throughput(world: &dyn World) -> Option<f64> {
     let meter = meter(world);
     let (from, to) = meter.period();
     let (end, responses) = to.map_or((world.now(), 0), |it| {
@@ -57,7 +64,8 @@ pub fn busiest(world: &dyn World, device: Device) -> Option<(NodeId, Usage)> {
 }
 
 /// The longest queue, if a server is now far behind.
-pub(crate) fn overloaded(world: &dyn World) -> Option<(Device, (NodeId, Usage))> {
+#[must_use]
+pub fn overloaded(world: &dyn World) -> Option<(Device, (NodeId, Usage))> {
     let all = Device::ALL
         .into_iter()
         .flat_map(|device| usages(world, device).map(move |it| (device, it)));

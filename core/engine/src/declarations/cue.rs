@@ -1,4 +1,4 @@
-//! A system's words for the [story](crate::outcome::story) of a failure.
+//! A system's words for the story of a failure.
 //!
 //! A cue says only what a recorded event means, and how to tell it. Which events belong to a fault,
 //! who waits for them and what they cost is the same computation for every system.
@@ -25,7 +25,7 @@ pub enum Sign {
 
 /// The place of a cue in a story.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Role {
+pub enum Role {
     Detection,
     Setback,
     Recovery,
@@ -39,13 +39,13 @@ pub(crate) enum Role {
 /// and the `round` and `slot` of its label.
 #[derive(Clone, Copy, Debug)]
 pub struct Cue {
-    pub(crate) sign: Sign,
-    pub(crate) role: Role,
-    pub(crate) says: &'static str,
-    pub(crate) waits: &'static str,
-    pub(crate) again: &'static str,
-    pub(crate) means: &'static str,
-    pub(crate) is_minor: bool,
+    pub sign: Sign,
+    pub role: Role,
+    pub says: &'static str,
+    pub waits: &'static str,
+    pub again: &'static str,
+    pub means: &'static str,
+    pub is_minor: bool,
 }
 
 impl Cue {

@@ -75,7 +75,8 @@ impl Role {
     };
 
     /// A node that the user's program has called, such as `lin-kv`. No system lists this role.
-    pub(crate) const SERVICE: Self = Self {
+    #[doc(hidden)]
+    pub const SERVICE: Self = Self {
         name: text!("service node"),
         title: "Services",
         plural: text!("service nodes"),

@@ -1,14 +1,16 @@
 //! What a system supplies to explain the outcomes of its runs.
 
 use super::figure::{Figure, VoteTable};
-use super::measure::work;
 use super::slices::Sliced;
 use super::timeouts::Timeout;
+use super::work;
+use crate::analysis::operations::Operations;
 pub use crate::analysis::requests::is_working;
 use crate::analysis::requests::{unissued, waiting_clients};
 pub use crate::analysis::voters::Electorate;
 use crate::check::property::{Property, Witness};
-use crate::model::protocol::{Claim, NodeId};
+use crate::model::protocol::{About, Claim, Label, NodeId, Op, Rule};
+use crate::scenario::Scenario;
 use crate::t;
 use crate::text::template::{Fields, say};
 use crate::trace::{Event, EventKind};
@@ -70,7 +72,7 @@ impl Backlog {
         }
     }
 
-    pub(super) fn remains(self, world: &dyn World) -> bool {
+    pub fn remains(self, world: &dyn World) -> bool {
         let has_work = || !(self.waiting)(world).is_empty() || (self.is_incomplete)(world);
         work::late_response(world).is_some()
             || !world.scenario().spec.is_programmable() && has_work()
@@ -100,7 +102,7 @@ impl Explainer {
     };
 
     /// For a system that declares none: its stage tells what it has achieved, and why it stalls.
-    pub(super) const GENERAL: Self = Self {
+    pub const GENERAL: Self = Self {
         is_consensus: false,
         is_incomplete: |world| match work::answered(world) {
             Some(_) => unissued(world) > 0,
@@ -218,7 +220,35 @@ impl Reason {
 /// `leader` for the system's words for a round and its leader.
 #[must_use]
 pub fn fields(world: &dyn World) -> Fields<'_> {
-    super::word::fields(world.scenario())
+    scenario_fields(world.scenario())
+}
+
+/// [`fields`], without a run.
+#[must_use]
+pub fn scenario_fields(setup: &Scenario) -> Fields<'_> {
+    let (role, words) = (setup.cast.role(NodeId(0)), setup.spec.words);
+    Fields::new(&setup.cast)
+        .text("one", role.noun())
+        .text("many", role.nouns())
+        .maybe("term", words.round)
+        .maybe("leader", words.leads)
+}
+
+/// The sentence for a node's use of a rule.
+#[must_use]
+pub fn applied(world: &dyn World, node: NodeId, rule: &Rule, label: Label) -> String {
+    let (scenario, names) = (world.scenario(), Operations::of(world));
+    let is_own_request = rule.about == About::Request && scenario.cast.role(node).asks;
+    let op = is_own_request.then(|| names.name(Op::plain(node, label.sequence as u32, false)));
+    let votes = scenario.votes();
+    let fields = Fields::new(&scenario.cast)
+        .node("who", node)
+        .maybe("op", op)
+        .number("quorum", votes.quorum)
+        .number("prepares", votes.prepares())
+        .number("weak", votes.weak());
+    let fields = scenario.spec.labelled(fields, rule.about, label);
+    say(rule.says, &fields).text
 }
 
 /// The servers as one electorate, if the system uses quorums.

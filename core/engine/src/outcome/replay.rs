@@ -20,7 +20,7 @@ pub async fn replay(world: &dyn World, read: &mut Reader<'_>) -> Box<dyn World> 
 }
 
 /// Like [`replay`], for the run of a scenario up to this many events.
-pub(super) async fn replay_from_start(
+pub async fn replay_from_start(
     scenario: &Scenario,
     max_events: u64,
     read: &mut Reader<'_>,

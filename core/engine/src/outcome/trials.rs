@@ -9,13 +9,13 @@ use std::cell::Cell;
 /// The events that all replays for one outcome may take.
 const BUDGET: u64 = 2_000_000;
 /// A run with more events than this is not replayed at all.
-pub(super) const LONGEST_RUN: u64 = BUDGET / 4;
+pub const LONGEST_RUN: u64 = BUDGET / 4;
 /// What the start of a run is charged.
 const START_COST: u64 = 500;
 /// What an event of a user's program is charged.
 const PROGRAM_COST: u64 = 200;
 /// The steps of one slice.
-pub(super) const SLICE: u64 = 1_000;
+pub const SLICE: u64 = 1_000;
 
 /// The budget of a series of trial runs.
 #[derive(Debug)]
@@ -41,12 +41,12 @@ impl Trials {
     }
 
     /// The budget for explaining a run.
-    pub(super) fn of(world: &dyn World) -> Self {
+    pub fn of(world: &dyn World) -> Self {
         Self::with_budget(if cost(world) > LONGEST_RUN { 0 } else { BUDGET })
     }
 
     /// The budget for one replay of a run's beginning.
-    pub(super) const fn of_one_run() -> Self {
+    pub const fn of_one_run() -> Self {
         Self::with_budget(LONGEST_RUN)
     }
 
@@ -64,7 +64,7 @@ impl Trials {
     }
 
     /// Pays for one replay of a run; false if the budget does not allow it.
-    pub(super) fn afford(&self, world: &dyn World) -> bool {
+    pub fn afford(&self, world: &dyn World) -> bool {
         self.spend(START_COST + cost(world)).is_some()
     }
 
@@ -110,7 +110,7 @@ impl Trials {
     }
 }
 
-pub(super) fn event_cost(scenario: &Scenario) -> u64 {
+pub fn event_cost(scenario: &Scenario) -> u64 {
     if scenario.spec.is_programmable() {
         PROGRAM_COST
     } else {

@@ -82,7 +82,7 @@ pub const fn terms<const COUNT: usize>(rules: &[RemovableRule]) -> [&'static str
 )]
 unsafe extern "Rust" {
     #[link_name = concat!("quorumscope_registry_", env!("CARGO_PKG_VERSION"))]
-    pub(crate) safe fn registry() -> &'static Registry;
+    pub safe fn registry() -> &'static Registry;
 }
 
 /// Defines the program's registry, from its `built_in` systems and the crates of the `listed` ones.

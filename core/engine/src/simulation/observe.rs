@@ -319,6 +319,13 @@ impl dyn World {
         all.find_map(|checker| checker.as_any()?.downcast_ref())
     }
 
+    /// The field `accountability` of an audited run's report.
+    #[doc(hidden)]
+    pub fn audit_report(&self) -> Option<serde_json::Value> {
+        let (recorder, correct) = self.recorder()?;
+        Some(recorder.report(self.scenario(), correct))
+    }
+
     /// The transcripts of an audited run, and the servers that hand theirs in.
     pub(crate) fn recorder(&self) -> Option<(&dyn Recorder, Servers)> {
         let run = &(self as &dyn Any).downcast_ref::<Simulation>()?.run;

@@ -50,7 +50,8 @@ pub struct RequestRecord {
 impl RequestRecord {
     /// When it leaves a client that has one request in flight for each identity, given all of that
     /// client's requests: not before the response to the previous one, if that has any.
-    pub(crate) fn sent_after(&self, all: &[Self]) -> Time {
+    #[doc(hidden)]
+    pub fn sent_after(&self, all: &[Self]) -> Time {
         let mut earlier = all[..self.op.number as usize - 1].iter();
         let previous = earlier.rfind(|it| it.op.identity() == self.op.identity());
         previous

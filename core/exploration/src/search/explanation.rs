@@ -10,7 +10,7 @@ use quorumscope_engine::check::property::{Property, Witness};
 use quorumscope_engine::fault::sentence;
 use quorumscope_engine::model::protocol::{About, Claim, NodeId, Op, value_name};
 use quorumscope_engine::model::removable::{self, RemovableRule};
-use quorumscope_engine::outcome::reaction::applied;
+use quorumscope_engine::outcome::explainer::applied;
 use quorumscope_engine::scenario::{Commentary, Note, Scenario};
 use quorumscope_engine::t;
 use quorumscope_engine::text::template::{Fields, capital, say};

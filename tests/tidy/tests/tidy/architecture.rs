@@ -140,18 +140,21 @@ fn the_soak_stays_out_of_the_page() {
 }
 
 #[test]
-fn no_system_depends_on_another_or_on_searches() {
+fn no_system_depends_on_another_or_on_a_crate_above_the_engine() {
     for system in crate::systems() {
         let manifest = read(&format!("core/systems/{system}/Cargo.toml"));
         let (library, _) = manifest.split_once("[dev-dependencies]").unwrap();
-        assert!(!library.contains("exploration"), "{system}");
+        for above in ["quorumscope-explain", "quorumscope-exploration"] {
+            assert!(!library.contains(above), "{system}");
+        }
         let keys = manifest
             .lines()
             .filter_map(|line| line.split(['.', ' ']).next());
         let internal = keys.filter_map(|key| key.strip_prefix("quorumscope-"));
         // These are libraries, not systems.
-        let internal =
-            Vec::from_iter(internal.filter(|name| !["bft", "exploration"].contains(name)));
+        let internal = Vec::from_iter(
+            internal.filter(|name| !["bft", "explain", "exploration"].contains(name)),
+        );
         let spec = read(&format!("core/systems/{system}/src/spec.rs"));
         let allowed: &[&str] = match spec.contains(".programmable(") {
             true => &["engine", "sandbox", "testkit"],

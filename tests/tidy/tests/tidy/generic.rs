@@ -10,11 +10,12 @@ use quorumscope_tidy::{files, has_name, read, root, sources};
 use std::collections::BTreeSet;
 
 /// All code but the systems, their list, and the facade with its deprecated paths.
-const GENERIC: [&str; 9] = [
+const GENERIC: [&str; 10] = [
     "cli",
     "core/bft",
     "core/course",
     "core/engine",
+    "core/explain",
     "core/exploration",
     "core/export",
     "core/sandbox",

@@ -6,10 +6,11 @@ use quorumscope_tidy::{Source, has_name, read, sources};
 use std::collections::BTreeSet;
 
 /// The crates of the core that programs link.
-const CORE: [&str; 7] = [
+const CORE: [&str; 8] = [
     "core/src",
     "core/bft",
     "core/engine",
+    "core/explain",
     "core/exploration",
     "core/systems",
     "core/export",
@@ -37,7 +38,6 @@ const ENGINE: &[&[&str]] = &[
     &["analysis"],
     &["declarations"],
     &["outcome"],
-    &["report"],
 ];
 
 /// The same for the page's model, whose registry is `hooks`.
@@ -228,7 +228,7 @@ fn a_protocol_knows_nothing_of_what_runs_it() {
 #[test]
 fn a_reason_is_measured_compared_and_worded_in_that_order() {
     let step = |name: &str, words: &[&str]| {
-        let folder = format!("core/engine/src/outcome/{name}");
+        let folder = format!("core/explain/src/outcome/{name}");
         forbid(&[&folder, &format!("{folder}.rs")], &[], words);
     };
     step("measure", &["::compare", "::word"]);
@@ -316,6 +316,7 @@ fn what_needs_no_browser_uses_none() {
 fn placeholders_and_reserved_keys_have_one_module_each() {
     let folders = [
         "core/engine",
+        "core/explain",
         "core/exploration",
         "core/systems",
         "core/export",

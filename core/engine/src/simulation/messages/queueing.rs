@@ -315,7 +315,8 @@ impl dyn World {
     }
 
     /// Like [`Usage::utilization`], for the time in which a message waited for this device anywhere.
-    pub(crate) fn contention(&self, device: Device) -> f64 {
+    #[doc(hidden)]
+    pub fn contention(&self, device: Device) -> f64 {
         let share = |it: &Queues| it.utilization(device, None, self.now());
         self.queues().map_or(0.0, share)
     }

@@ -6,9 +6,9 @@ mod uniform;
 
 use quorumscope_broadcast::SYSTEM;
 use quorumscope_broadcast::flaw::REMOVABLE;
-use quorumscope_engine::report::report;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::{World, open};
+use quorumscope_explain::report::report;
 use quorumscope_testkit::assertions::{
     assert_counterparts, assert_flaw_detected, assert_presets, metric, sent,
 };

@@ -6,8 +6,8 @@ mod random;
 mod stage;
 mod values;
 
-use quorumscope_engine::outcome::{self, OutcomeKind};
 use quorumscope_engine::world::World;
+use quorumscope_explain::outcome::{self, OutcomeKind};
 use quorumscope_gossip::SYSTEM;
 use quorumscope_testkit::assertions::assert_presets;
 use quorumscope_testkit::channels::{preset, rejected_field, verdict_letters, with};

@@ -13,10 +13,10 @@ mod rules;
 mod stage;
 
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::outcome;
 use quorumscope_engine::registry::presets::find;
 use quorumscope_engine::trace::EventKind;
 use quorumscope_engine::world::{World, open};
+use quorumscope_explain::outcome;
 use quorumscope_testkit::{finish, read};
 use serde_json::{Value, json};
 

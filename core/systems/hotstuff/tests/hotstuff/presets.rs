@@ -2,8 +2,8 @@
 
 use crate::{applications, assert_outcome, log, preset, recorded};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::outcome;
 use quorumscope_engine::world::World;
+use quorumscope_explain::outcome;
 use quorumscope_hotstuff::SYSTEM;
 use quorumscope_testkit::assertions::{assert_counterparts, assert_presets, guarantee, metric};
 use quorumscope_testkit::broken;

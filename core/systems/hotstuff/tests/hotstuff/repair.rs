@@ -1,6 +1,6 @@
 //! What timeouts do not repair.
 
-use quorumscope_engine::outcome;
+use quorumscope_explain::outcome;
 use quorumscope_testkit::{read, run};
 use serde_json::json;
 

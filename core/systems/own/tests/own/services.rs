@@ -3,8 +3,8 @@
 use super::document;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::report::report;
 use quorumscope_engine::world::open;
+use quorumscope_explain::report::report;
 use quorumscope_exploration::search::{Coverage, Search, Trial};
 use quorumscope_testkit::inspect::{advance, card, labels, state};
 use quorumscope_testkit::{broken, finish, read, report_on, run};

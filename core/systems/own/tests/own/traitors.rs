@@ -2,9 +2,9 @@
 
 use crate::search::{CORRECT, ECHO, PRIMARY, SET};
 use quorumscope_engine::analysis::no_effect;
-use quorumscope_engine::outcome::{OutcomeKind, kind_of};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::World;
+use quorumscope_explain::outcome::{OutcomeKind, kind_of};
 use quorumscope_exploration::search::{Coverage, FaultClass, Search, Trial};
 use quorumscope_own::{SPEC, errors, full_console};
 use quorumscope_testkit::channels::preset;

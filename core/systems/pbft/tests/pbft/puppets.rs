@@ -4,9 +4,9 @@
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::fault::FaultInjection;
 use quorumscope_engine::model::protocol::{NodeId, value_name};
-use quorumscope_engine::report::report;
 use quorumscope_engine::scenario::{Scenario, action_from_value};
 use quorumscope_engine::world::{World, open};
+use quorumscope_explain::report::report;
 use serde_json::json;
 
 const PUPPET: &str = r#"{ "nodes": 3, "latency": { "model": "constant", "ms": 1 },

@@ -1,8 +1,8 @@
 //! Published bugs and exam questions, with their expected results.
 
 use super::{run, scenario, with};
-use quorumscope_engine::report::report;
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_explain::report::report;
 use quorumscope_testkit::assertions::{guarantee, metric, sent};
 use quorumscope_testkit::broken;
 use serde_json::{Value, json};

@@ -5,8 +5,8 @@ mod random;
 mod stage;
 
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::report::report;
 use quorumscope_engine::world::World;
+use quorumscope_explain::report::report;
 use quorumscope_snapshot::SYSTEM;
 use quorumscope_snapshot::flaw::REMOVABLE;
 use quorumscope_testkit::assertions::{

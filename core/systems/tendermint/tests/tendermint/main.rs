@@ -72,7 +72,7 @@ fn users(world: &dyn World, name: &str) -> Vec<u16> {
 
 /// A field of each validator's state at a time.
 fn state_at(document: &Value, ms: u64, field: &str) -> Value {
-    let report = quorumscope_engine::report::report(&*at(document, ms));
+    let report = quorumscope_explain::report::report(&*at(document, ms));
     states(&report, &["validators"], field)
 }
 

@@ -1,0 +1,87 @@
+//! What a run was asked to do, and how much of it is done.
+
+use crate::analysis::requests::{Requests, unissued};
+use crate::check::common_properties::PROGRESS;
+use crate::check::property::{PropertyStatus, Witness};
+use crate::outcome::explainer::{Backlog, Explainer};
+use crate::t;
+use crate::text::template::{Fields, say};
+use crate::world::World;
+
+/// Whether an ended run has work left.
+pub fn is_unfinished(world: &dyn World, explainer: &Explainer) -> bool {
+    Backlog::of(Some(explainer)).remains(world)
+}
+
+/// The violation of the property `progress`, if there is one.
+pub fn late_response(world: &dyn World) -> Option<&Witness> {
+    let mut all = world.properties().iter();
+    all.find(|it| it.promise.name == PROGRESS.name)?
+        .witnesses
+        .first()
+}
+
+/// The property that the nodes reach their decision, if the system has it.
+pub fn termination(world: &dyn World) -> Option<&PropertyStatus> {
+    let mut all = world.properties().iter();
+    all.find(|it| it.promise.name == "termination")
+}
+
+/// Whether the time limit came before the nodes had decided.
+pub fn is_undecided(world: &dyn World) -> bool {
+    world.now() >= world.scenario().until && termination(world).is_some_and(|it| !it.judged)
+}
+
+/// The requests that count. Those of a program include probes, and may fail by design.
+pub fn requests(world: &dyn World) -> Requests {
+    match world.scenario().spec.is_programmable() {
+        true => Requests::default(),
+        false => Requests::of(world),
+    }
+}
+
+/// [`requests`] without those that were never issued, and so could not fail.
+pub fn issued(world: &dyn World) -> Requests {
+    let mut all = requests(world);
+    all.asked = all.asked.saturating_sub(unissued(world));
+    all
+}
+
+/// How many requests got a response, as a sentence; `None` if there are no requests.
+pub fn answered(world: &dyn World) -> Option<String> {
+    let Requests {
+        answered: count,
+        asked,
+        ..
+    } = requests(world);
+    (asked > 0).then(|| {
+        t!(
+            "{count} of {asked:# request|# requests} got a response.",
+            count,
+            asked
+        )
+    })
+}
+
+/// The system's own account of why it makes no progress now, as a sentence.
+pub fn alert(world: &dyn World) -> Option<String> {
+    let what = world.visuals().headline().alert?.full;
+    Some(t!("{What}.", what = what.trim_end_matches('.')))
+}
+
+/// The result that the stage states at rest, as a sentence.
+pub fn conclusion(world: &dyn World) -> String {
+    let own = world.visuals().conclusion().map(|it| sentence(world, it));
+    let count = world.stats().total_sent();
+    (own.or_else(|| answered(world)))
+        .unwrap_or_else(|| t!("The nodes sent {count:# message|# messages}.", count))
+}
+
+/// A clause as a sentence. A node's name keeps its case.
+pub fn sentence(world: &dyn World, clause: String) -> String {
+    say(
+        "{What}.",
+        &Fields::new(&world.scenario().cast).text("what", clause),
+    )
+    .text
+}

@@ -1,0 +1,308 @@
+//! The outcome of a run with its reason: not only whether the properties held, but why.
+//!
+//! Three steps run one way. `measure` makes a record of a run. `compare` makes more records, of
+//! replays that are longer, have longer timeouts, or lack a fault or a setting. `word` tells what the
+//! records hold. Replays have a budget in events, so the result is the same on every machine.
+
+mod compare;
+mod deciding;
+mod measure;
+#[doc(hidden)]
+pub mod story;
+#[doc(hidden)]
+pub mod time_limit;
+mod word;
+
+pub use compare::factors::Cause;
+#[doc(hidden)]
+pub use compare::factors::without;
+use compare::{Evidence, diagnosis};
+#[doc(hidden)]
+pub use deciding::deciding_event;
+use explainer::{Backlog, Explainer, Reason};
+use figure::Figure;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::check::common_properties::PROGRESS;
+use quorumscope_engine::check::property::{Property, Witness};
+use quorumscope_engine::model::protocol::NodeId;
+#[doc(hidden)]
+pub use quorumscope_engine::outcome::{explainer, figure, replay, slices, timeouts, trials};
+use quorumscope_engine::registry::deferred;
+use quorumscope_engine::registry::linked::registry;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::text;
+use quorumscope_engine::world::{World, open};
+use serde_json::{Value, json};
+use trials::Trials;
+
+/// What became of a run. The kinds are in order of severity, the worst first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[non_exhaustive]
+pub enum OutcomeKind {
+    /// A property other than `progress` is violated.
+    Violated,
+    /// Work is left, too few correct nodes can communicate, and more time does not help.
+    NoQuorum,
+    /// Longer timeouts keep a correct leader from being replaced, or let the run finish.
+    TimeoutTooShort,
+    /// Work is left at the time limit, and more time helps.
+    OutOfTime,
+    /// Work is left, and nothing is pending, or a longer replay does not finish it either.
+    Stuck,
+    /// Clients gave up on requests.
+    RequestsFailed,
+    /// Work waited while there was no quorum, and was finished afterwards.
+    Recovered,
+    /// There are faults, but none had an effect on the work.
+    NotAttacked,
+    /// No property is violated, but theory does not guarantee that, or a check was not possible.
+    Unguaranteed,
+    /// Faults acted, and a rule or a quorum stopped them.
+    Tolerated,
+    /// There was no fault.
+    Normal,
+}
+
+impl OutcomeKind {
+    /// All kinds, the worst first.
+    pub const ALL: &[Self] = &[
+        Self::Violated,
+        Self::NoQuorum,
+        Self::TimeoutTooShort,
+        Self::OutOfTime,
+        Self::Stuck,
+        Self::RequestsFailed,
+        Self::Recovered,
+        Self::NotAttacked,
+        Self::Unguaranteed,
+        Self::Tolerated,
+        Self::Normal,
+    ];
+
+    /// Whether something went wrong.
+    fn is_failure(self) -> bool {
+        self <= Self::Recovered
+    }
+
+    /// Its name in reports.
+    #[must_use]
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Violated => "violated",
+            Self::NoQuorum => "no-quorum",
+            Self::TimeoutTooShort => "timeout-too-short",
+            Self::OutOfTime => "out-of-time",
+            Self::Stuck => "stuck",
+            Self::RequestsFailed => "requests-failed",
+            Self::Recovered => "recovered",
+            Self::NotAttacked => "not-attacked",
+            Self::Unguaranteed => "unguaranteed",
+            Self::Tolerated => "tolerated",
+            Self::Normal => "normal",
+        }
+    }
+
+    /// Its title, in English.
+    #[must_use]
+    pub const fn title(self) -> &'static str {
+        match self {
+            Self::Violated => text!("Safety violated"),
+            Self::NoQuorum => text!("No quorum"),
+            Self::TimeoutTooShort => text!("Timeout too short"),
+            Self::OutOfTime => text!("Out of time"),
+            Self::Stuck => text!("Stuck"),
+            Self::RequestsFailed => text!("Requests failed"),
+            Self::Recovered => text!("Recovered after an outage"),
+            Self::NotAttacked => text!("Faults had no effect"),
+            Self::Unguaranteed => text!("Held, but not guaranteed"),
+            Self::Tolerated => text!("Faults tolerated"),
+            Self::Normal => text!("No fault"),
+        }
+    }
+}
+
+/// The outcome of a run, and its reason.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Outcome {
+    kind: OutcomeKind,
+    title: &'static str,
+    reason: Reason,
+    brief: String,
+    causes: Vec<Cause>,
+    remedy: Vec<Cause>,
+    is_checked: bool,
+    is_confirmed: bool,
+    bottleneck: Option<Value>,
+}
+
+impl Outcome {
+    /// The faults and settings without which the failure that is told is gone, later or smaller.
+    #[must_use]
+    pub fn causes(&self) -> &[Cause] {
+        &self.causes
+    }
+
+    /// False if the replays exceeded their budget. Then no cause is named.
+    #[must_use]
+    pub const fn is_confirmed(&self) -> bool {
+        self.is_confirmed
+    }
+
+    /// False if no property was checked, or not the one that the run is about.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn is_checked(&self) -> bool {
+        self.is_checked
+    }
+
+    /// The inputs [`without`] which the first replay of its reason was made.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn remedy(&self) -> &[Cause] {
+        &self.remedy
+    }
+
+    /// Its title, in English. Outside consensus, a violated property may be one of liveness.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn title(&self) -> &'static str {
+        self.title
+    }
+
+    /// The first two sentences, for a small frame.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn brief(&self) -> &str {
+        &self.brief
+    }
+
+    /// Its kind.
+    #[must_use]
+    pub const fn kind(&self) -> OutcomeKind {
+        self.kind
+    }
+
+    /// What happened and why, in a few sentences.
+    #[must_use]
+    pub fn says(&self) -> String {
+        word::joined(&self.sentences())
+    }
+
+    /// What happened, and why. The second is empty if there is nothing to explain.
+    #[must_use]
+    pub fn sentences(&self) -> [&str; 2] {
+        [&self.reason.fact, &self.reason.cause]
+    }
+
+    /// For a violation of agreement, the voters for each of the two conflicting values.
+    #[must_use]
+    pub const fn quorums(&self) -> Option<&[Vec<NodeId>; 2]> {
+        self.reason.quorums.as_ref()
+    }
+
+    /// The picture of the reason.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn figure(&self) -> Option<&Figure> {
+        self.reason.figure.as_ref()
+    }
+
+    /// The field `outcome` of a report.
+    pub(crate) fn to_value(&self) -> Value {
+        let causes = Value::from_iter(self.causes.iter().map(Cause::to_value));
+        let mut value = json!({ "kind": self.kind.name(), "says": self.says(),
+            "causes": causes, "confirmed": self.is_confirmed });
+        if let Some(bottleneck) = &self.bottleneck {
+            value["bottleneck"] = bottleneck.clone();
+        }
+        if let Some(quorums) = self.quorums() {
+            value["quorums"] = json!(quorums);
+        }
+        value
+    }
+}
+
+fn explainer(scenario: &Scenario) -> &'static Explainer {
+    let own = deferred::lookup(registry().explainers, scenario.spec.name, |it| it.explainer);
+    own.flatten().unwrap_or(&Explainer::GENERAL)
+}
+
+/// The outcome of a run. `None` if the run has neither ended nor violated a property.
+#[must_use]
+pub fn of(world: &dyn World) -> Option<Outcome> {
+    slices::finish(explain(world))
+}
+
+/// The outcome of a scenario's run at an instant, in [`slices`].
+#[doc(hidden)]
+pub async fn explain_at(scenario: &Scenario, at: Time) -> Option<Outcome> {
+    let world = Trials::with_budget(u64::MAX)
+        .run_until(scenario, at, &|_| false)
+        .await?;
+    explain(&*world).await
+}
+
+/// [`of`], in [`slices`].
+#[doc(hidden)]
+pub async fn explain(world: &dyn World) -> Option<Outcome> {
+    let evidence = match gravest_violation(world) {
+        Some(violation) => Evidence::of_violation(world, violation).await,
+        None if world.ended() => Evidence::of_end(world).await,
+        None => return None,
+    };
+    Some(word::outcome(&evidence))
+}
+
+/// Only the kind of an ended run's outcome, which is cheaper than [`of`].
+#[must_use]
+pub fn kind_of(world: &dyn World) -> OutcomeKind {
+    slices::finish(kind_within(world, &Trials::of(world)))
+}
+
+/// [`kind_of`], in [`slices`] and with a given budget.
+#[doc(hidden)]
+pub async fn kind_within(world: &dyn World, trials: &Trials) -> OutcomeKind {
+    match gravest_violation(world) {
+        Some(_) => OutcomeKind::Violated,
+        None => diagnosis::diagnose(world, explainer(world.scenario()), trials)
+            .await
+            .1
+            .kind(),
+    }
+}
+
+/// Whether an ended run has work left.
+#[doc(hidden)]
+#[must_use]
+pub fn is_unfinished(world: &dyn World) -> bool {
+    let (all, system) = (registry().backlogs, world.scenario().spec.name);
+    let own = deferred::lookup(all, system, |it| Backlog::of(it.explainer));
+    own.unwrap_or(Backlog::of(None)).remains(world)
+}
+
+/// The first violation of each property other than `progress`, in reverse order of the properties.
+fn violations(world: &dyn World) -> impl Iterator<Item = (&'static Property, &Witness)> {
+    let all = world.properties().iter().rev();
+    let others = all.filter(|it| it.promise.name != PROGRESS.name);
+    others.filter_map(|it| Some((it.promise, it.witnesses.first()?)))
+}
+
+/// The most severe of those; of equally severe ones, that listed first.
+fn gravest_violation(world: &dyn World) -> Option<(&'static Property, &Witness)> {
+    violations(world).max_by_key(|(property, _)| property.gravity)
+}
+
+/// The whole run of a scenario, unless it takes more than `max_steps`.
+#[doc(hidden)]
+#[must_use]
+pub fn finished(scenario: &Scenario, max_steps: u64) -> Option<Box<dyn World>> {
+    let mut world = open(scenario);
+    world.run_until(Time::NEVER, max_steps).then_some(world)
+}
+
+/// The severity and the time of the violation that a run's outcome explains, if there is one.
+#[doc(hidden)]
+#[must_use]
+pub fn violation(world: &dyn World) -> Option<(u8, Time)> {
+    gravest_violation(world).map(|(property, witness)| (property.gravity, witness.at))
+}

@@ -1,0 +1,173 @@
+//! Compares a run with replays of changed scenarios, and gathers the evidence for its reason.
+
+pub(super) mod bottleneck;
+pub(super) mod causes;
+pub(super) mod diagnosis;
+pub(super) mod factors;
+mod patience;
+pub(super) mod reaction;
+pub(super) mod sequel;
+
+use super::explainer::{Explainer, Reason};
+use super::measure::wait::{self, Wait};
+use super::measure::{Record, violated_at, work};
+use super::trials::Trials;
+use super::{OutcomeKind, explainer};
+use bottleneck::Bottleneck;
+use causes::{Contrast, Inquiry};
+use diagnosis::Finding;
+use quorumscope_engine::analysis::operations::Operations;
+use quorumscope_engine::analysis::requests::Requests;
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::check::property::{Property, Witness};
+use quorumscope_engine::world::World;
+use std::cell::OnceCell;
+
+/// All that a reason may state.
+pub(crate) struct Evidence {
+    pub(super) explainer: &'static Explainer,
+    pub(super) run: Record,
+    pub(super) finding: Finding,
+    /// The replays that went better.
+    pub(super) contrasts: Vec<Contrast>,
+    pub(super) is_confirmed: bool,
+    pub(super) seen: Seen,
+}
+
+/// What the events of the run show, as far as its finding calls for it.
+#[derive(Default)]
+pub(crate) struct Seen {
+    /// The system's own reason.
+    pub(super) own: Option<Reason>,
+    /// The witness of the violated property, which may be `progress`, in a sentence.
+    pub(super) witness: Option<String>,
+    /// What the work waits for, in a sentence of the system.
+    pub(super) awaited: Option<String>,
+    pub(super) reaction: Option<reaction::Reaction>,
+    /// What the slowest request waited for.
+    pub(super) wait: Option<Wait>,
+    /// A round trip, and the name of the timeout that is shorter.
+    pub(super) short_timeout: Option<(Span, &'static str)>,
+    pub(super) bottleneck: Option<Bottleneck>,
+    /// After a violation, the requests of the whole run.
+    pub(super) aftermath: Option<Requests>,
+}
+
+impl Evidence {
+    async fn new(
+        world: &dyn World,
+        run: Record,
+        finding: Finding,
+        seen: Seen,
+        trials: &Trials,
+    ) -> Self {
+        let (scenario, explainer) = (world.scenario(), explainer(world.scenario()));
+        // A cost that is too dear to measure leaves nothing unconfirmed.
+        let spare = Trials::of(world);
+        let inquiry = Inquiry {
+            scenario,
+            run: &run,
+            finding: &finding,
+            broken: OnceCell::new(),
+            explainer,
+            trials: if finding.kind().is_failure() {
+                trials
+            } else {
+                &spare
+            },
+        };
+        let contrasts = inquiry.contrasts().await;
+        Self {
+            explainer,
+            run,
+            finding,
+            contrasts,
+            is_confirmed: !trials.is_exceeded(),
+            seen,
+        }
+    }
+
+    /// That for a violation. It is taken from the run up to that instant, so it stays the same
+    /// however far the run has been played.
+    pub(super) async fn of_violation(
+        world: &dyn World,
+        (property, witness): (&'static Property, &Witness),
+    ) -> Self {
+        let (scenario, explainer) = (world.scenario(), explainer(world.scenario()));
+        let past = Trials::of_one_run()
+            .run_until(scenario, witness.at, &|_| false)
+            .await;
+        // Some properties are evaluated only at the end.
+        let past = past.filter(|it| violated_at(it.properties(), property) == Some(witness.at));
+        let world = past.as_deref().unwrap_or(world);
+        let (run, trials) = (Record::of(world, explainer), Trials::of(world));
+        let mut seen = Seen {
+            witness: Some(told(world, witness)),
+            ..Seen::default()
+        };
+        if trials.afford(world) {
+            seen.own = (explainer.violated)(world, property, witness).await;
+        }
+        if !explainer.is_consensus && run.requests.asked > 0 {
+            let whole = Trials::of_one_run().run(scenario).await;
+            seen.aftermath = whole.map(|it| work::issued(&*it));
+        }
+        Self::new(
+            world,
+            run,
+            Finding::Violated(property, witness.at),
+            seen,
+            &trials,
+        )
+        .await
+    }
+
+    /// That for an ended run, apart from any violation.
+    pub(super) async fn of_end(world: &dyn World) -> Self {
+        let (scenario, explainer) = (world.scenario(), explainer(world.scenario()));
+        // The second budget is for replays that only add detail.
+        let (trials, spare) = (Trials::of(world), Trials::of(world));
+        let (run, finding) = diagnosis::diagnose(world, explainer, &trials).await;
+        let (kind, mut seen) = (finding.kind(), Seen::default());
+        seen.bottleneck = bottleneck::of(world, &run).await;
+        if let (Finding::RequestsFailed, Some(first)) = (&finding, run.requests.first_failure) {
+            let past = trials.run_until(scenario, Time(first.0.saturating_sub(1)), &|_| false);
+            seen.awaited = past.await.and_then(|it| work::alert(&*it));
+        } else if run.is_unfinished {
+            seen.awaited = (explainer.awaited)(world);
+            seen.witness = work::late_response(world).map(|it| told(world, it));
+        } else if !kind.is_failure() && explainer.is_consensus {
+            let budget = if kind == OutcomeKind::Normal {
+                &spare
+            } else {
+                &trials
+            };
+            if budget.afford(world) {
+                seen.own = (explainer.held)(world).await;
+            }
+        } else if !kind.is_failure() && run.acted().count() > 0 && !scenario.spec.is_programmable()
+        {
+            seen.reaction = reaction::to(world, &factors::actions(&run.faults), Time::ZERO).await;
+            seen.reaction.take_if(|it| it.is_attack);
+        }
+        let mut all = Self::new(world, run, finding, seen, &trials).await;
+        if let (Some(slowest), [_, ..]) = (all.run.requests.slowest, &all.contrasts[..])
+            && !kind.is_failure()
+            && all.run.leaders.failover.is_none()
+            && all.seen.reaction.is_none()
+        {
+            all.seen.wait = wait::longest(world, slowest).await;
+        }
+        if explainer.timeouts.is_empty()
+            && matches!(kind, OutcomeKind::RequestsFailed | OutcomeKind::Stuck)
+        {
+            all.seen.short_timeout =
+                patience::short_timeout(world, explainer, &all.contrasts).await;
+        }
+        all
+    }
+}
+
+fn told(world: &dyn World, witness: &Witness) -> String {
+    work::sentence(world, Operations::of(world).witness(witness))
+}

@@ -1,0 +1,117 @@
+//! What limits the throughput of a run: a processor, an uplink, the clients or the protocol's rounds.
+//!
+//! A saturated device is measured. That the clients are the limit is tested by a replay in which
+//! they have more requests in flight.
+
+use crate::outcome::measure::Record;
+use crate::outcome::trials::Trials;
+use quorumscope_engine::analysis::load::{
+    busiest, has_steady_period, overload, overloaded, throughput,
+};
+use quorumscope_engine::base::time::Span;
+use quorumscope_engine::fault::Family;
+use quorumscope_engine::model::knob;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::workload::{ARRIVALS, CONCURRENCY, REQUESTS, has_sizes};
+use quorumscope_engine::world::{Device, World, issued_requests};
+
+/// From this utilization on, a device is saturated.
+const SATURATED: f64 = 0.85;
+/// If messages queue somewhere for this share of the time, the queues outweigh the network.
+const CONTENDED: f64 = 0.5;
+/// With twice the requests in flight, clients that are the bottleneck gain this factor.
+const CLIENT_GAIN: f64 = 1.3;
+
+/// What limits the throughput.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) enum Limit {
+    Saturated(Device),
+    /// A queue has grown after the measured period.
+    Overloaded(Device),
+    Client,
+    Contended(Device),
+    Rounds,
+    Unknown,
+}
+
+/// The limit on throughput, with its measurements.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Bottleneck {
+    pub(crate) limit: Limit,
+    /// The saturated server, if one is.
+    pub(crate) node: Option<NodeId>,
+    /// The share of the time in which the device works, or messages queue.
+    pub(crate) share: f64,
+    pub(crate) overload: Option<String>,
+}
+
+/// The bottleneck of an ended run whose messages have a cost, or whose clients are under load.
+pub(super) async fn of(world: &dyn World, run: &Record) -> Option<Bottleneck> {
+    let devices = Device::ALL
+        .into_iter()
+        .filter_map(|it| Some((it, busiest(world, it)?)));
+    let top = devices.max_by(|one, other| one.1.1.utilization.total_cmp(&other.1.1.utilization));
+    let found = |limit, node, share| {
+        Some(Bottleneck {
+            limit,
+            node,
+            share,
+            overload: overload(world),
+        })
+    };
+    if let Some((device, (node, usage))) = top.filter(|it| it.1.1.utilization >= SATURATED) {
+        return found(Limit::Saturated(device), Some(node), usage.utilization);
+    }
+    if let Some((device, (node, _))) = overloaded(world) {
+        return found(Limit::Overloaded(device), Some(node), 0.0);
+    }
+    let contended = Device::ALL.map(|it| (it, world.contention(it)));
+    let (device, share) = contended[usize::from(contended[1].1 > contended[0].1)];
+    // Other systems have limits that are not measured here, such as their own work.
+    let top = top.filter(|_| has_sizes(run.setup.spec.workload));
+    match is_client_bound(world, run).await {
+        Some(true) => found(Limit::Client, None, 0.0),
+        _ if share >= CONTENDED => found(Limit::Contended(device), None, share),
+        Some(false) => found(Limit::Rounds, None, 0.0),
+        None => found(Limit::Unknown, None, top?.1.1.utilization),
+    }
+}
+
+/// Whether more requests in flight raise the throughput. `None` if the clients are not under load,
+/// faults or the start-up would blur the answer, or the replay is too long.
+async fn is_client_bound(world: &dyn World, run: &Record) -> Option<bool> {
+    let scenario = world.scenario();
+    let concurrency = scenario.workload.number(CONCURRENCY.name)?;
+    let is_closed = scenario.workload.name(ARRIVALS.name) == Some("closed");
+    let is_loaded = match is_closed {
+        true => (scenario.has_message_costs() || concurrency > 1) && has_steady_period(world),
+        false => waits_at_clients(world),
+    };
+    let has_faults = run
+        .acted()
+        .any(|it| it.action.fault.family != Family::Control);
+    let requests = scenario.workload.number(REQUESTS.name)?;
+    if !is_loaded || has_faults && (is_closed || !run.is_unfinished) {
+        return None;
+    }
+    let before = throughput(world)?;
+    let mut wider = scenario.clone();
+    let mut set = |name, value| wider.workload.0.insert(name, knob::Value::Number(value));
+    set(CONCURRENCY.name, 2 * concurrency);
+    set(REQUESTS.name, 2 * requests);
+    // An open loop gains no more than it offers, so it is asked whether its queues are gone.
+    let trial = Trials::of(world).run(&wider).await?;
+    Some(throughput(&*trial)? >= CLIENT_GAIN * before || !is_closed && !waits_at_clients(&*trial))
+}
+
+/// Whether the answered requests spent most of their time at their clients, before they were sent.
+fn waits_at_clients(world: &dyn World) -> bool {
+    let (mut waiting, mut sent) = (Span::ZERO, Span::ZERO);
+    for request in issued_requests(world) {
+        if let Some((end, _)) = request.answered {
+            let start = request.sent_after(&world.event_log().asked[request.op.client.index()]);
+            (waiting, sent) = (waiting + start.since(request.at), sent + end.since(start));
+        }
+    }
+    waiting > sent
+}

@@ -1,0 +1,228 @@
+//! Decides which kind of outcome a run without a violation has.
+
+use super::causes::exceeds;
+use super::factors::{actions, without};
+use super::patience::are_timeouts_to_blame;
+use super::sequel::{Sequel, sequel};
+use crate::outcome::OutcomeKind;
+use crate::outcome::explainer::Explainer;
+use crate::outcome::measure::{Record, work};
+use crate::outcome::trials::Trials;
+use quorumscope_engine::analysis::no_effect;
+use quorumscope_engine::analysis::verdict::verdicts;
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::check::assumptions::FaultAssumptions;
+use quorumscope_engine::check::common_properties::PROGRESS;
+use quorumscope_engine::check::property::{Property, PropertyStatus};
+use quorumscope_engine::fault::Family;
+use quorumscope_engine::model::programmable;
+use quorumscope_engine::network::latency::Latency;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::trace::event_log::RequestRecord;
+use quorumscope_engine::world::{World, issued_requests};
+
+/// A kind of outcome, with what the record of its run does not hold.
+pub(crate) enum Finding {
+    Violated(&'static Property, Time),
+    NoQuorum(Sequel),
+    TimeoutTooShort,
+    OutOfTime(Sequel),
+    Stuck(Sequel),
+    RequestsFailed,
+    Recovered,
+    /// The index of the script's first fault, and the warning about it.
+    NotAttacked(usize, String),
+    /// All faults came after the work was done.
+    TooLate,
+    /// The property that theory does not guarantee; without one, the bound is exceeded.
+    Unguaranteed(Option<&'static Property>),
+    /// Nothing shows that the run went well: the property that would, and why it went unchecked.
+    Unchecked(Option<(&'static Property, String)>),
+    Tolerated,
+    Normal,
+}
+
+impl Finding {
+    pub(crate) const fn kind(&self) -> OutcomeKind {
+        match self {
+            Self::Violated(..) => OutcomeKind::Violated,
+            Self::NoQuorum(_) => OutcomeKind::NoQuorum,
+            Self::TimeoutTooShort => OutcomeKind::TimeoutTooShort,
+            Self::OutOfTime(_) => OutcomeKind::OutOfTime,
+            Self::Stuck(_) => OutcomeKind::Stuck,
+            Self::RequestsFailed => OutcomeKind::RequestsFailed,
+            Self::Recovered => OutcomeKind::Recovered,
+            Self::NotAttacked(..) | Self::TooLate => OutcomeKind::NotAttacked,
+            Self::Unguaranteed(_) | Self::Unchecked(_) => OutcomeKind::Unguaranteed,
+            Self::Tolerated => OutcomeKind::Tolerated,
+            Self::Normal => OutcomeKind::Normal,
+        }
+    }
+}
+
+pub(crate) async fn diagnose(
+    world: &dyn World,
+    explainer: &Explainer,
+    trials: &Trials,
+) -> (Record, Finding) {
+    let mut run = Record::of(world, explainer);
+    let sequel = match run.is_unfinished {
+        true => Some(sequel(world, explainer, trials).await),
+        false => None,
+    };
+    if let Some(sequel) = sequel.filter(|it| it.is_stuck() || *it == Sequel::Unknown)
+        && run.lacks_quorum()
+    {
+        return (run, Finding::NoQuorum(sequel));
+    }
+    run.add_history(world, explainer, trials).await;
+    if let Some(outage) = &run.voters.outage
+        && sequel.is_none()
+        && run.requests.asked > 0
+        && is_unfelt(world, &run, outage.to).await
+    {
+        run.voters.outage = None;
+    }
+    // Longer timeouts would also outlast an outage.
+    let has_recovered = sequel.is_none() && run.voters.outage.is_some();
+    if !has_recovered && are_timeouts_to_blame(world, explainer, (&run, sequel), trials).await {
+        return (run, Finding::TimeoutTooShort);
+    }
+    let finding = match sequel {
+        Some(it) if it.is_stuck() || run.setup.spec.is_programmable() => Finding::Stuck(it),
+        _ if run.requests.failed > 0 => Finding::RequestsFailed,
+        Some(it) => Finding::OutOfTime(it),
+        None if has_recovered => Finding::Recovered,
+        None => match finished(world, explainer, &run, trials).await {
+            good @ (Finding::Tolerated | Finding::Normal) if !explainer.is_consensus => {
+                unchecked(world, &run).await.unwrap_or(good)
+            }
+            other => other,
+        },
+    };
+    (run, finding)
+}
+
+/// The run without its faults.
+async fn calm(world: &dyn World, run: &Record) -> Option<Box<dyn World>> {
+    let mut scenario = without(world.scenario(), &actions(&run.faults))?;
+    scenario.script.retain(|it| it.fault.name != "heal");
+    Trials::of(world).run(&scenario).await
+}
+
+/// Whether each request that was open at an instant took no longer than it does without faults.
+async fn is_unfelt(world: &dyn World, run: &Record, at: Time) -> bool {
+    let Some(calm) = calm(world, run).await else {
+        return false;
+    };
+    let latency = |it: &RequestRecord| Some(it.answered?.0.since(it.at).0);
+    let mut open = issued_requests(world)
+        .filter(|it| it.at <= at && it.answered.is_none_or(|end| end.0 >= at));
+    open.all(|request| {
+        let mut usual = calm.event_log().asked[request.op.client.index()].iter();
+        let usual = usual.find(|it| it.op.number == request.op.number);
+        latency(request)
+            .zip(usual.and_then(latency))
+            .is_some_and(|(own, usual)| !exceeds(own, usual))
+    })
+}
+
+/// The finding if no responses show that the work was done, and the property that would show it went
+/// unchecked: one of a program's workload, or one of the final state that is checked without faults.
+async fn unchecked(world: &dyn World, run: &Record) -> Option<Finding> {
+    let own = run.properties.iter().take(run.setup.spec.promises.len());
+    let mut open = own.enumerate().filter(|(_, it)| {
+        run.requests.asked == 0 && !it.judged && it.promise.name != PROGRESS.name
+    });
+    let (index, status) = if run.setup.spec.is_programmable() {
+        // A high latency prevents a check, but the workload still asks for it.
+        let prompt = Scenario {
+            latency: Latency::Constant(Span::ZERO),
+            ..run.setup.clone()
+        };
+        open.find(|it| programmable::applies(&prompt, it.1.promise))?
+    } else {
+        let mut open = open.filter(|it| it.1.promise.is_state_based()).peekable();
+        open.peek().and(run.acted().next())?;
+        let calm = calm(world, run).await?;
+        open.find(|it| calm.properties()[it.0].judged)?
+    };
+    let why = verdicts(world)[index].status.reason()?.into();
+    Some(Finding::Unchecked(Some((status.promise, why))))
+}
+
+/// The finding for a run that has done its work without trouble.
+async fn finished(
+    world: &dyn World,
+    explainer: &Explainer,
+    run: &Record,
+    trials: &Trials,
+) -> Finding {
+    let Some(first) = run
+        .acted()
+        .find(|it| it.action.fault.family != Family::Control)
+    else {
+        let mut script = world.scenario().script.iter();
+        let idle = script.position(|it| it.fault.family != Family::Control);
+        let idle = idle.and_then(|it| {
+            Some(Finding::NotAttacked(
+                it,
+                no_effect::warning(world, it as u32)?,
+            ))
+        });
+        return idle
+            .or_else(|| unguaranteed(run, explainer, false))
+            .unwrap_or(Finding::Normal);
+    };
+    if run.leaders.failover.is_none()
+        && (explainer.is_consensus || work::termination(world).is_some())
+        && is_done_before(world, explainer, first.action.at, trials).await
+    {
+        return Finding::TooLate;
+    }
+    let has_evidence = run.requests.answered > 0 || run.properties.iter().any(|it| it.judged);
+    unguaranteed(run, explainer, true).unwrap_or(if has_evidence && !run.voters.is_partial {
+        Finding::Tolerated
+    } else {
+        Finding::Unchecked(None)
+    })
+}
+
+/// Whether all work is done before an instant.
+async fn is_done_before(
+    world: &dyn World,
+    explainer: &Explainer,
+    at: Time,
+    trials: &Trials,
+) -> bool {
+    let mut later = world.scenario().script.iter().filter(|it| it.at >= at);
+    let has_input = later.any(|it| it.fault.family == Family::Control && it.fault.name != "heal");
+    if at == Time::ZERO || has_input || work::requests(world).last_response >= Some(at) {
+        return false;
+    }
+    let (mut scenario, end) = (world.scenario().clone(), Time(at.0 - 1));
+    // Termination is judged only when a run ends.
+    if work::termination(world).is_some() {
+        scenario.until = end;
+    }
+    let past = trials.run_until(&scenario, end, &|_| false).await;
+    past.is_some_and(|it| {
+        !work::is_unfinished(&*it, explainer)
+            && work::termination(&*it).is_none_or(PropertyStatus::is_satisfied)
+            && (explainer.achieved)(&*it) == (explainer.achieved)(world)
+    })
+}
+
+/// The finding if theory does not guarantee the system's most severe property, or its bound is exceeded.
+/// A property that not even the default scenario guarantees comes last, and counts only after a fault.
+fn unguaranteed(run: &Record, explainer: &Explainer, has_faults: bool) -> Option<Finding> {
+    let spec = run.setup.spec;
+    let default = FaultAssumptions::with_byzantine(&Scenario::of(spec), 0);
+    let own = run.properties.iter().take(spec.promises.len()).rev();
+    let checked = own.filter(|it| it.judged || explainer.is_consensus);
+    let ranked = checked.map(|it| (default.guarantee(it.promise).is_guaranteed(), it.promise));
+    let (is_usual, gravest) = ranked.max_by_key(|(is_usual, it)| (*is_usual, it.gravity))?;
+    let is_void = (is_usual || has_faults) && !run.assumptions.guarantee(gravest).is_guaranteed();
+    (is_void || run.exceeded_bound().is_some())
+        .then_some(Finding::Unguaranteed(is_void.then_some(gravest)))
+}

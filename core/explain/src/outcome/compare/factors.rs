@@ -1,0 +1,191 @@
+//! The inputs of a scenario that can be the cause of an outcome, and the scenario without them.
+
+use super::diagnosis::Finding;
+use crate::outcome::measure::{Fault, Record};
+use quorumscope_engine::base::time::Span;
+use quorumscope_engine::fault::FaultInjection;
+use quorumscope_engine::model::removable;
+use quorumscope_engine::model::workload::{CONCURRENCY, RATE, REQUEST_BYTES};
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::scenario::resize::resized;
+use quorumscope_engine::scenario::top_level::{self, FieldType, Purpose};
+use serde_json::{Value, json};
+
+/// More actions of one type than this are dropped only together.
+const MAX_SEPARATE: usize = 6;
+
+/// An input without which the failure of a run is gone, later or smaller, as a replay has shown.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Cause {
+    /// The action at this index of the script.
+    Action(usize),
+    /// The field at this path of the scenario, such as `latency` or `settings.w`.
+    Setting(String),
+}
+
+impl Cause {
+    /// Its entry in a report.
+    pub(crate) fn to_value(&self) -> Value {
+        match self {
+            Self::Action(index) => json!({ "action": index }),
+            Self::Setting(path) => json!({ "setting": path }),
+        }
+    }
+
+    /// Its action in a scenario, if it is one.
+    #[must_use]
+    pub fn action<'a>(&self, scenario: &'a Scenario) -> Option<&'a FaultInjection> {
+        match self {
+            Self::Action(index) => scenario.script.get(*index),
+            Self::Setting(_) => None,
+        }
+    }
+}
+
+/// Inputs that are dropped together, such as a crash and its restart.
+pub(crate) type Factor = Vec<Cause>;
+
+/// The script actions of some faults.
+pub(crate) fn actions<'a>(faults: impl IntoIterator<Item = &'a Fault>) -> Factor {
+    let indices = faults.into_iter().flat_map(|it| &it.indices);
+    indices.map(|it| Cause::Action(*it)).collect()
+}
+
+/// Whether a fault is one of these causes.
+pub(crate) fn is_among(fault: &Fault, causes: &[Cause]) -> bool {
+    causes.contains(&Cause::Action(fault.indices[0]))
+}
+
+/// The faults that had no effect. A traitor counts towards f all the same, and at a violation, a
+/// fault may still be to act.
+pub(crate) fn idle(run: &Record, finding: &Finding) -> Factor {
+    let all = (run.faults.iter()).filter(|_| !matches!(finding, Finding::Violated(..)));
+    actions(all.filter(|it| !it.has_acted && !it.is_traitor()))
+}
+
+/// The faults that acted. Those that differ only in their node are one factor.
+pub(crate) fn faults(run: &Record) -> Vec<Factor> {
+    let mut groups: Vec<Vec<&Fault>> = Vec::new();
+    for fault in run.acted() {
+        let is_of_type = |it: &Fault| it.action.fault.name == fault.action.fault.name;
+        let are_many = run
+            .acted()
+            .filter(|it| is_of_type(it))
+            .nth(MAX_SEPARATE)
+            .is_some();
+        match groups
+            .iter_mut()
+            .find(|it| are_many && is_of_type(it[0]) || it[0].is_like(fault))
+        {
+            Some(group) => group.push(fault),
+            None => groups.push(vec![fault]),
+        }
+    }
+    // Traitors and lost state say more than the links that set the scene.
+    let (grave, others): (Vec<_>, Vec<_>) = groups
+        .into_iter()
+        .partition(|it| it[0].is_traitor() || it[0].has_lost_state);
+    grave.into_iter().chain(others).map(actions).collect()
+}
+
+/// The settings that differ from their defaults. If the failure `needs_faults`, they are only those
+/// that decide how many faults are tolerated. Of the workload only the load counts: the rest is the task.
+pub(crate) fn settings(run: &Record, finding: &Finding, needs_faults: bool) -> Vec<Factor> {
+    let (setup, document) = (&run.setup, run.setup.canonical());
+    let fields = top_level::ALL.iter().filter(|it| {
+        it.purpose == Purpose::SetUp
+            && it.value_type != FieldType::Section
+            && document.get(it.name).is_some()
+    });
+    let mut paths = Vec::from_iter(fields.map(|it| String::from(it.name)));
+    for section in ["cast", "settings", "workload"] {
+        let fields = document[section].as_object().into_iter().flatten();
+        paths.extend(fields.map(|(name, _)| format!("{section}.{name}")));
+    }
+    let of_bound = run.bound.as_ref().map_or("", |it| it.setting);
+    paths.retain(|path| match (role_at(setup, path), path.split_once('.')) {
+        (Some(0), _) if run.exceeded_bound().is_some() => {
+            setup.cast.count(0) < setup.spec.roles[0].usual
+        }
+        // In a cluster of another size, the faults would strike elsewhere.
+        (Some(_), _) if run.acted().count() > 0 => false,
+        (_, Some(("settings", name))) if [of_bound, removable::SETTING].contains(&name) => true,
+        (_, Some(("workload", name)))
+            if ![RATE.name, REQUEST_BYTES.name, CONCURRENCY.name].contains(&name) =>
+        {
+            false
+        }
+        // A timeout is short only in relation to the latency.
+        _ if path == "latency" && matches!(finding, Finding::TimeoutTooShort) => true,
+        _ => !needs_faults || path == "quorum",
+    });
+    Vec::from_iter(paths.into_iter().map(|it| vec![Cause::Setting(it)]))
+}
+
+/// The scenario in which these actions never begin, if dropping them would renumber a random fault.
+/// Its draws depend on its index, so it would then strike other messages.
+pub(crate) fn postponed(scenario: &Scenario, causes: &[Cause]) -> Option<Scenario> {
+    let (mut changed, mut has_gap, mut is_redrawn) = (scenario.unannotated(), false, false);
+    for (index, action) in changed.script.iter_mut().enumerate() {
+        action.unbind();
+        if causes.contains(&Cause::Action(index)) {
+            (action.at, action.until, has_gap) = (scenario.until + Span(1), None, true);
+        } else {
+            let is_random = action.args.number("per_mille").is_some_and(|it| it < 1000);
+            is_redrawn |= has_gap && (is_random || action.fault.name == "wear");
+        }
+    }
+    is_redrawn.then_some(changed)
+}
+
+/// The index of the role whose size a path sets.
+pub(crate) fn role_at(scenario: &Scenario, path: &str) -> Option<usize> {
+    match path.strip_prefix("cast.") {
+        Some(plural) => scenario
+            .spec
+            .roles
+            .iter()
+            .position(|it| it.plural == plural),
+        None => top_level::find(path)?.role(scenario.spec),
+    }
+}
+
+/// The scenario without these actions, and with these settings at their defaults. `None` if it lacks
+/// one of them, or would be invalid.
+#[must_use]
+pub fn without(scenario: &Scenario, causes: &[Cause]) -> Option<Scenario> {
+    let mut changed = scenario.unannotated();
+    let mut script = Vec::from_iter(scenario.script.iter().map(Some));
+    let mut paths = Vec::new();
+    for cause in causes {
+        match cause {
+            Cause::Action(index) => *script.get_mut(*index)? = None,
+            Cause::Setting(path) => paths.push(path.as_str()),
+        }
+    }
+    changed.script = script
+        .into_iter()
+        .flatten()
+        .map(FaultInjection::unbound)
+        .collect();
+    for role in paths.iter().filter_map(|it| role_at(scenario, it)) {
+        let membership = changed.cast.with(role, scenario.spec.roles[role].usual);
+        let (default_size, lost) = resized(&changed, membership, &[]);
+        changed = lost.is_empty().then_some(default_size)?;
+    }
+    let mut document = changed.canonical();
+    for path in paths
+        .into_iter()
+        .filter(|it| role_at(scenario, it).is_none())
+    {
+        let (section, name) = match path.split_once('.') {
+            Some((section, name)) => (document.get_mut(section)?, name),
+            None => (&mut document, path),
+        };
+        section.as_object_mut()?.remove(name)?;
+    }
+    Scenario::from_value(&document)
+        .ok()
+        .filter(|it| it.spec.name == scenario.spec.name)
+}

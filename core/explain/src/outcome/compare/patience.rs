@@ -1,0 +1,137 @@
+//! Whether timeouts are to blame, by replays with longer ones.
+
+use super::causes::Contrast;
+use super::factors::Cause;
+use super::sequel::Sequel;
+use crate::outcome::explainer::Explainer;
+use crate::outcome::measure::{Record, leaders, work};
+use crate::outcome::timeouts::{fitting_factor, headroom, scaled};
+use crate::outcome::trials::{Trials, longer};
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::fault::{Family, FaultInjection};
+use quorumscope_engine::model::knob::{Parameter, Value};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::world::World;
+
+/// A timeout of this many round trips is long enough for any one operation.
+const AMPLE_TRIPS: u64 = 8;
+
+/// Whether longer timeouts prevent the replacement of correct leaders, or let the run finish.
+pub(super) async fn are_timeouts_to_blame(
+    world: &dyn World,
+    explainer: &Explainer,
+    (run, sequel): (&Record, Option<Sequel>),
+    trials: &Trials,
+) -> bool {
+    let (scenario, timeouts, before) = (world.scenario(), explainer.timeouts, run.leaders.needless);
+    let is_tight = headroom(scenario, timeouts).is_some_and(|it| it < 1000);
+    let fitting = fitting_factor(scenario, timeouts);
+    let is_evidence = |trial: &dyn World| {
+        let (replay, known) = (Record::of(trial, explainer), run.broken(explainer));
+        // A fault that strikes only during a needless change of leader goes with that change.
+        let may_lose = is_tight || before > 0 && replay.acted().count() > 0;
+        (may_lose || !run.loses_in(&replay, |_| true))
+            && replay.untargeted() <= run.untargeted()
+            && replay.broken(explainer).iter().all(|it| known.contains(it))
+    };
+    match sequel {
+        _ if timeouts.is_empty() => return false,
+        _ if before > 0 => {}
+        Some(Sequel::Stalls(_) | Sequel::Advances(_)) => {}
+        Some(_) if is_tight => {
+            let patient = aligned(world, explainer, scaled(scenario, timeouts, fitting)).await;
+            let trial = trials.run(&patient).await;
+            return trial
+                .is_some_and(|it| !work::is_unfinished(&*it, explainer) && is_evidence(&*it));
+        }
+        _ => return false,
+    }
+    // If the latency alone is no reason, one trial might be spared by chance.
+    let factors: &[u64] = if is_tight { &[2] } else { &[4, 16] };
+    for factor in factors.iter().map(|it| it * fitting) {
+        let patient = longer(&scaled(scenario, timeouts, factor), factor);
+        let trial = trials.run(&aligned(world, explainer, patient).await).await;
+        let Some(trial) = trial.filter(|it| is_evidence(&**it)) else {
+            return false;
+        };
+        let needless = leaders::history(&*trial, explainer, trials).await.needless;
+        let has_fewer = needless == 0 || is_tight && 2 * needless < before;
+        let must_finish = before == 0 || sequel.is_some_and(Sequel::is_stuck);
+        if !has_fewer || must_finish && work::is_unfinished(&*trial, explainer) {
+            return false;
+        }
+    }
+    !trials.is_exceeded()
+}
+
+/// Longer timeouts postpone the first election, so the script's later actions move with it.
+async fn aligned(world: &dyn World, explainer: &Explainer, mut patient: Scenario) -> Scenario {
+    if patient.script.is_empty() || explainer.first_round.is_none() || explainer.collects_votes {
+        return patient;
+    }
+    let trials = Trials::of(world);
+    let Some(old) = first_election(world.scenario(), &trials).await else {
+        return patient;
+    };
+    let mut beginning = patient.clone();
+    beginning.script.retain(|it| it.at <= old);
+    let new = first_election(&beginning, &trials).await;
+    let delay = new.map_or(Span::ZERO, |it| it.max(old).since(old));
+    for action in &mut patient.script {
+        let moved = |at: Time| if at > old { at + delay } else { at };
+        (action.at, action.until) = (moved(action.at), action.until.map(moved));
+    }
+    patient
+}
+
+async fn first_election(scenario: &Scenario, trials: &Trials) -> Option<Time> {
+    let has_leader =
+        |it: &dyn World| (0..it.scenario().servers()).any(|node| it.sketch(NodeId(node)).leads);
+    Some(trials.run_to_first(scenario, has_leader).await?.now())
+}
+
+/// If slow messages are a cause in a system that declares no timeouts: the round trip, and a shorter
+/// timeout that makes the run fail even when all others are ample.
+pub(super) async fn short_timeout(
+    world: &dyn World,
+    explainer: &Explainer,
+    contrasts: &[Contrast],
+) -> Option<(Span, &'static str)> {
+    let (scenario, trials) = (world.scenario(), Trials::of(world));
+    // The round trip below has one extra delay, so it would understate that of several.
+    let may_delay =
+        |it: &&FaultInjection| matches!(it.fault.family, Family::Timing | Family::Byzantine);
+    if scenario.script.iter().filter(may_delay).count() > 1 {
+        return None;
+    }
+    let delays = contrasts
+        .iter()
+        .flat_map(|it| &it.removed)
+        .filter_map(|it| match it {
+            Cause::Setting(path) => (path == "latency").then_some(Span::ZERO),
+            Cause::Action(_) => it.action(scenario)?.args.span("extra_ms"),
+        });
+    let trip = delays.max()? + scenario.latency.upper_bound()?.times(2);
+    let timeout = |it: &Parameter| {
+        let span = scenario.settings.span(it.name)?;
+        let is_timeout = it.name.ends_with("timeout_ms");
+        (is_timeout && span > Span::ZERO).then_some((it.name, span))
+    };
+    let all = Vec::from_iter(scenario.spec.knobs.iter().filter_map(timeout));
+    let succeeds = async |kept: &str| {
+        let mut patient = longer(scenario, AMPLE_TRIPS);
+        for (name, span) in all.iter().filter(|it| it.0 != kept) {
+            let ample = trip.max(*span).times(AMPLE_TRIPS).min(Span::MAX);
+            patient.settings.0.insert(name, Value::Span(ample));
+        }
+        let trial = trials.run(&patient).await?;
+        Some(work::requests(&*trial).failed == 0 && !work::is_unfinished(&*trial, explainer))
+    };
+    for (name, _) in all.iter().filter(|it| it.1 < trip) {
+        if !succeeds(name).await? {
+            return succeeds("").await?.then_some((trip, name));
+        }
+    }
+    None
+}

@@ -1,0 +1,59 @@
+//! Whether more time helps an unfinished run.
+
+use crate::outcome::explainer::Explainer;
+use crate::outcome::measure::work::is_unfinished;
+use crate::outcome::time_limit::{COARSE, Search};
+use crate::outcome::trials::Trials;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::world::World;
+
+/// A longer replay with more events than this is not extended again.
+const MAX_EXTENDED_EVENTS: u64 = 40_000;
+
+/// What a later time limit does for an unfinished run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Sequel {
+    /// Nothing: no message or timer is pending.
+    Idle,
+    /// With this limit, it finishes.
+    Finishes(Time),
+    /// At this limit, it is unfinished, and responses still arrive.
+    Advances(Time),
+    /// At this limit, it is unfinished, and responses have ceased.
+    Stalls(Time),
+    /// It was not tried.
+    Unknown,
+}
+
+impl Sequel {
+    /// The limit with which the run finishes, if one was found.
+    pub(crate) const fn finishing_limit(self) -> Option<Time> {
+        match self {
+            Self::Finishes(limit) => Some(limit),
+            _ => None,
+        }
+    }
+
+    /// Whether more time is known not to have helped.
+    pub(crate) const fn is_stuck(self) -> bool {
+        matches!(self, Self::Idle | Self::Stalls(_))
+    }
+}
+
+/// Replays an unfinished run with later and later time limits.
+pub(crate) async fn sequel(world: &dyn World, explainer: &Explainer, trials: &Trials) -> Sequel {
+    let scenario = world.scenario();
+    if world.now() < scenario.until {
+        return Sequel::Idle;
+    }
+    // The clients of a program give up, so no later response could count.
+    if scenario.spec.is_programmable() {
+        return Sequel::Unknown;
+    }
+    let search = Search {
+        factors: COARSE,
+        max_events: MAX_EXTENDED_EVENTS,
+        is_finished: &|it| !is_unfinished(it, explainer),
+    };
+    search.run(scenario, trials).await
+}

@@ -1,0 +1,180 @@
+//! The deciding event of a run: the instant at which its outcome can be seen.
+
+use super::compare::diagnosis::Finding;
+use super::compare::factors::{Cause, actions, without};
+use super::compare::{Evidence, reaction};
+use super::measure::violated_at;
+use super::replay::{replay, until};
+use super::story::{Beat, Part, Story};
+use super::trials::Trials;
+use super::word::{self, clause, joined};
+use super::{Outcome, OutcomeKind, explainer, violations};
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::check::property::{Property, Witness};
+use quorumscope_engine::fault::Family;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::t;
+use quorumscope_engine::trace::{Event, EventKind};
+use quorumscope_engine::world::{World, issued_requests};
+
+/// The events that a run, and the one without the last action, may take together.
+const BUDGET: u64 = 1_000_000;
+
+/// The deciding event of a run, and the outcome that it shows. With `action`, it is the event that
+/// this entry of the script leads to. `None` if the run is too long, or if consensus was violated
+/// before that action. Where one of the run's `stories` tells that event, it is its last beat.
+pub async fn deciding_event(
+    scenario: &Scenario,
+    action: Option<usize>,
+    stories: &[Story],
+) -> Option<(Time, Outcome)> {
+    let trials = Trials::with_budget(BUDGET);
+    let (world, explainer) = (&*trials.run(scenario).await?, explainer(scenario));
+    let added = Vec::from_iter(action.map(Cause::Action));
+    let since = added
+        .first()
+        .and_then(|it| it.action(scenario))
+        .map_or(Time::ZERO, |it| it.at);
+    // What the run violates without the action is not its doing.
+    let before =
+        match without(scenario, &added).filter(|_| action.is_some() && !explainer.is_consensus) {
+            Some(earlier) => Some(trials.run(&earlier).await?),
+            None => None,
+        };
+    let is_old = |(property, witness): &(&Property, &Witness)| {
+        witness.at < since
+            || before
+                .as_ref()
+                .is_some_and(|it| violated_at(it.properties(), property).is_some())
+    };
+    let old = violations(world)
+        .filter(is_old)
+        .max_by_key(|(property, _)| property.gravity);
+    if old.is_some() && explainer.is_consensus {
+        return None;
+    }
+    let new = violations(world).filter(|it| !is_old(it));
+    if let Some(gravest) = new.max_by_key(|(property, _)| property.gravity) {
+        let outcome = word::outcome(&Evidence::of_violation(world, gravest).await);
+        // Work that stands still for good is found out only when the run ends.
+        let is_found_late = gravest.0.is_state_based() || gravest.1.at >= world.now();
+        let stall = story_of(stories, action, Time::ZERO)
+            .filter(|it| it.has(Part::NoRecovery) && is_found_late && stories.last() == Some(it));
+        return Some((
+            stall.map_or(gravest.1.at, Story::end).min(gravest.1.at),
+            outcome,
+        ));
+    }
+    let mut evidence = Evidence::of_end(world).await;
+    let changes = match action {
+        Some(_) => added,
+        None => actions(evidence.run.acted()),
+    };
+    let at = instant(world, &evidence, (changes, since))
+        .await
+        .unwrap_or(world.now());
+    let at = story_of(stories, action, at).map_or(at, Story::end);
+    // The stage counts only up to that event.
+    if evidence.run.requests.last_response > Some(at) {
+        let what = clause(&evidence.run.achieved);
+        evidence.run.achieved = t!("In the whole run, {what}", what);
+    }
+    let mut outcome = word::outcome(&evidence);
+    if let Some((property, _)) = old {
+        let title = scenario.spec.property_title(property.name);
+        let also = t!("“{title}” is violated with or without this action.", title);
+        outcome.reason.cause = joined(&[&outcome.reason.cause, &also]);
+    }
+    Some((at, outcome))
+}
+
+/// The story that begins with an action, or else the one that is under way at an instant. If a
+/// later fault cuts it short, it is the story in which it ends.
+fn story_of(stories: &[Story], action: Option<usize>, at: Time) -> Option<&Story> {
+    let first = match action {
+        Some(index) => {
+            // A fault that was just ended has two stories, and that of its repair is the news.
+            stories.iter().rposition(|it| it.actions.contains(&index))
+        }
+        None => stories.iter().rposition(|it| it.start() <= at),
+    }?;
+    let story = stories[first..].iter().find(|it| it.ending.is_some())?;
+    // A traitor's attack is told by the phases, unless it has led to a timeout by then.
+    let has_timeout = |it: &Beat| it.part == Part::Detection && it.during.start <= at;
+    let is_told = !story.is_attack || story.beats.iter().any(has_timeout);
+    (is_told && (action.is_some() || at <= story.end())).then_some(story)
+}
+
+/// When an outcome other than a violation shows, after the actions `changes`; `None` if it does only
+/// at the end.
+async fn instant(
+    world: &dyn World,
+    Evidence {
+        run,
+        finding,
+        explainer,
+        seen,
+        ..
+    }: &Evidence,
+    (mut changes, since): (Vec<Cause>, Time),
+) -> Option<Time> {
+    let scenario = world.scenario();
+    let starts = changes
+        .iter()
+        .filter_map(|it| Some(it.action(scenario)?.at));
+    let from = starts.max().unwrap_or(since);
+    // A traitor's first move is no reaction of the system.
+    changes.retain(|it| {
+        it.action(scenario)
+            .is_some_and(|it| it.fault.family != Family::Byzantine)
+    });
+    // The first response from an instant on, to a request that was issued from another on.
+    let served = |issued: Time, answered: Time| {
+        let requests = issued_requests(world).filter(|it| it.at >= issued);
+        let responses = requests.filter_map(|it| Some(it.answered?.0));
+        responses.filter(|at| *at >= answered).min()
+    };
+    // When the run took the turn that its reason tells.
+    let turn = match finding {
+        Finding::TimeoutTooShort => run.leaders.first_needless.as_ref().map(|it| it.timer.1),
+        Finding::Recovered => run.voters.outage.as_ref().map(|it| it.to),
+        _ => run
+            .leaders
+            .failover
+            .filter(|_| seen.own.is_none())
+            .map(|it| it.at),
+    };
+    let failures = issued_requests(world).filter_map(|it| Some(it.failed?.0));
+    match (finding.kind(), turn.filter(|at| *at >= since)) {
+        (OutcomeKind::TimeoutTooShort, Some(timeout)) => Some(timeout),
+        (OutcomeKind::RequestsFailed, _) => failures.filter(|at| *at >= since).min(),
+        (kind, _) if kind < OutcomeKind::RequestsFailed => {
+            first_timeout(
+                world,
+                run.requests.last_response.map_or(from, |at| at.max(from)),
+            )
+            .await
+        }
+        (_, Some(turn)) => served(Time::ZERO, turn),
+        _ if explainer.is_consensus => served(from, from),
+        _ if changes.is_empty() || scenario.spec.is_programmable() => None,
+        _ => (reaction::to(world, &changes, since).await.map(|it| it.to))
+            .or_else(|| served(from, from)),
+    }
+}
+
+/// When a timer that signals trouble first expires at a correct node, from an instant on.
+async fn first_timeout(world: &dyn World, from: Time) -> Option<Time> {
+    let (alarms, mut found) = (world.scenario().spec.alarms, None);
+    replay(world, &mut |past, events| {
+        let expires = |it: &&Event| {
+            matches!(it.what, EventKind::TimerFired { timer } if alarms.contains(&timer))
+                && it.at >= from
+                && past.node_status(it.node).honest
+        };
+        found = events.iter().find(expires).map(|it| it.at);
+        until(found.is_some())
+    })
+    .await;
+    found
+}

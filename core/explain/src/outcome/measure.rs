@@ -1,0 +1,198 @@
+//! Measures a run: one record of what it did. Replays are measured in the same way.
+
+pub(super) mod leaders;
+pub(super) mod voters;
+pub(super) mod wait;
+
+use super::explainer::Explainer;
+use super::figure::Roll;
+use super::trials::Trials;
+use leaders::Leaders;
+use quorumscope_engine::analysis::requests::Requests;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::check::assumptions::FaultAssumptions;
+use quorumscope_engine::check::common_properties::PROGRESS;
+use quorumscope_engine::check::property::{Guarantee, Property, PropertyStatus};
+use quorumscope_engine::declarations::overview::Bound;
+use quorumscope_engine::fault::{Family, FaultInjection};
+use quorumscope_engine::model::protocol::NodeId;
+pub(super) use quorumscope_engine::outcome::work;
+use quorumscope_engine::registry::deferred;
+use quorumscope_engine::registry::linked::registry;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::world::World;
+use voters::Voters;
+
+/// What a run did.
+pub(crate) struct Record {
+    /// Its scenario without the script, for names and settings.
+    pub(super) setup: Scenario,
+    pub(super) end: Time,
+    /// The result, in a sentence of its system.
+    pub(super) achieved: String,
+    pub(super) requests: Requests,
+    pub(super) issued: Requests,
+    pub(super) is_unfinished: bool,
+    /// The correct, running nodes that wait for work to finish.
+    pub(super) waiting: Vec<NodeId>,
+    pub(super) properties: Vec<PropertyStatus>,
+    pub(super) assumptions: FaultAssumptions,
+    pub(super) bound: Option<Bound>,
+    /// The faults that have begun, in that order.
+    pub(super) faults: Vec<Fault>,
+    /// The voters at the end, as a waiting node sees them.
+    pub(super) roll: Option<Roll>,
+    /// These two take a replay: see [`Record::add_history`].
+    pub(super) voters: Voters,
+    pub(super) leaders: Leaders,
+}
+
+/// A fault, or a command that disturbs a system as a fault does.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Fault {
+    /// Its index in the script, and those of the actions that continue it, such as a restart.
+    pub(super) indices: Vec<usize>,
+    /// Its `until` is when it really ended.
+    pub(super) action: FaultInjection,
+    pub(super) has_acted: bool,
+    pub(super) has_lost_state: bool,
+}
+
+impl Fault {
+    /// Whether two faults differ only in their node.
+    pub(super) fn is_like(&self, other: &Self) -> bool {
+        let shared = |it: &Self| {
+            let mut action = it.action.clone();
+            action.args.0.remove("node");
+            (action, it.has_lost_state)
+        };
+        self.action.at == other.action.at && shared(self) == shared(other)
+    }
+
+    pub(super) fn is_traitor(&self) -> bool {
+        self.action.fault.name == "corrupt"
+    }
+}
+
+impl Record {
+    pub(super) fn of(world: &dyn World, explainer: &Explainer) -> Self {
+        let (scenario, waiting) = (world.scenario(), (explainer.waiting)(world));
+        let bound = deferred::lookup(registry().bounds, scenario.spec.name, |it| {
+            it.overview.bound
+        });
+        let mut setup = scenario.clone();
+        setup.script.clear();
+        Self {
+            setup,
+            end: world.now(),
+            achieved: (explainer.achieved)(world),
+            requests: work::requests(world),
+            issued: work::issued(world),
+            is_unfinished: work::is_unfinished(world, explainer),
+            properties: world.properties().to_vec(),
+            assumptions: FaultAssumptions::of(world),
+            bound: bound.and_then(|it| it(scenario)),
+            faults: faults(world),
+            roll: voters::roll_for(world, explainer, &waiting),
+            waiting,
+            voters: Voters::default(),
+            leaders: Leaders::default(),
+        }
+    }
+
+    /// Adds the voters and the leaders over time.
+    pub(super) async fn add_history(
+        &mut self,
+        world: &dyn World,
+        explainer: &Explainer,
+        trials: &Trials,
+    ) {
+        self.voters = voters::history(world, explainer, self, trials).await;
+        self.leaders = leaders::history(world, explainer, trials).await;
+    }
+
+    /// The faults that had an effect.
+    pub(super) fn acted(&self) -> impl Iterator<Item = &Fault> {
+        self.faults.iter().filter(|it| it.has_acted)
+    }
+
+    /// Whether a fault acted and its counterpart in a replay did not. The replay has the same script.
+    pub(super) fn loses_in(&self, replay: &Self, matters: impl Fn(&Fault) -> bool) -> bool {
+        let acts = |index| replay.acted().any(|it| it.indices.contains(&index));
+        self.acted().any(|it| matters(it) && !acts(it.indices[0]))
+    }
+
+    /// How many faults had a target such as `leader` that named nobody.
+    pub(super) fn untargeted(&self) -> usize {
+        self.faults
+            .iter()
+            .filter(|it| !it.action.is_resolved())
+            .count()
+    }
+
+    /// The violated properties, apart from `progress` and those that a system gives up by design,
+    /// as a cache does with fresh reads.
+    pub(super) fn broken(&self, explainer: &Explainer) -> Vec<&'static str> {
+        let violated = self.properties.iter().filter(|it| !it.holds());
+        let counts = |it: &&Property| {
+            let is_given_up = matches!(self.assumptions.guarantee(it), Guarantee::Never(_));
+            it.name != PROGRESS.name && (explainer.is_consensus || !is_given_up)
+        };
+        violated
+            .map(|it| it.promise)
+            .filter(counts)
+            .map(|it| it.name)
+            .collect()
+    }
+
+    /// Whether work waits at the end, and too few correct voters answer.
+    pub(super) fn lacks_quorum(&self) -> bool {
+        !self.waiting.is_empty() && self.roll.as_ref().is_some_and(Roll::is_short)
+    }
+
+    pub(super) fn exceeded_bound(&self) -> Option<&Bound> {
+        self.bound.as_ref().filter(|it| !it.holds)
+    }
+}
+
+/// When a property was first violated.
+pub(super) fn violated_at(all: &[PropertyStatus], property: &Property) -> Option<Time> {
+    let status = all.iter().find(|it| it.promise.name == property.name)?;
+    Some(status.witnesses.first()?.at)
+}
+
+pub(super) fn faults(world: &dyn World) -> Vec<Fault> {
+    let mut faults: Vec<Fault> = Vec::new();
+    for begun in world.begun_actions() {
+        let (action, name) = (begun.action, begun.action.fault.name);
+        let has_lost_state = action
+            .args
+            .name("keeps")
+            .is_some_and(|it| it != "everything");
+        let is_continued = |it: &&mut Fault| match (it.action.fault.name, name) {
+            ("crash", "restart") => {
+                let is_same = it.action.args.node("node") == action.args.node("node");
+                is_same && it.has_acted && it.action.until.is_none()
+            }
+            pair => pair == ("corrupt", "dictate"),
+        };
+        if let Some(earlier) = faults.iter_mut().rfind(is_continued) {
+            earlier.indices.push(begun.index);
+            earlier.has_lost_state = has_lost_state;
+            earlier.action.until = (name == "restart").then_some(action.at);
+        } else if action.fault.family != Family::Control
+            || matches!(name, "surge" | "members" | "hand-over")
+        {
+            faults.push(Fault {
+                indices: vec![begun.index],
+                action: FaultInjection {
+                    until: begun.ended,
+                    ..action.clone()
+                },
+                has_acted: begun.has_acted,
+                has_lost_state,
+            });
+        }
+    }
+    faults
+}

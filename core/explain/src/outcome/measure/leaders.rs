@@ -1,0 +1,333 @@
+//! The history of a run's leaders: who was replaced, and whether a fault explains it.
+
+use super::voters::roll_for;
+use crate::outcome::explainer::{Explainer, Leadership, is_working};
+use crate::outcome::replay::{replay, until};
+use crate::outcome::trials::Trials;
+use quorumscope_engine::analysis::voters::roll;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::protocol::{Claim, NodeId};
+use quorumscope_engine::shared::stage::Connectivity;
+use quorumscope_engine::trace::{Event, EventKind};
+use quorumscope_engine::world::{InFlight, World};
+
+/// The leader changes of a run.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Leaders {
+    /// How often a correct, reachable leader was replaced after a timeout.
+    pub(crate) needless: u32,
+    /// The timeout that began the first such change.
+    pub(crate) first_needless: Option<Suspicion>,
+    /// The first replacement of a faulty leader since the last fault that one followed.
+    pub(crate) failover: Option<Failover>,
+    /// Each round after the first leader's, with the time at which a correct node first turned to it.
+    pub(crate) rounds: Vec<(u32, Time)>,
+    /// For each working server, when it will give up its round, if the replay has reached the end of the run.
+    pub(crate) deadlines: Vec<Option<Time>>,
+}
+
+/// A node's timeout while its leader worked.
+#[derive(Clone, Debug)]
+pub(crate) struct Suspicion {
+    pub(crate) node: NodeId,
+    pub(crate) leader: NodeId,
+    /// When the node's timer was set, and when it expired.
+    pub(crate) timer: (Time, Time),
+    /// The messages that were then on their way to it, or else between any nodes.
+    pub(crate) late: Vec<InFlight>,
+}
+
+/// The replacement of a faulty leader.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Failover {
+    pub(crate) old: NodeId,
+    pub(crate) new: NodeId,
+    pub(crate) round: u32,
+    pub(crate) at: Time,
+}
+
+/// The state of the replay.
+struct Reader<'a> {
+    explainer: &'a Explainer,
+    /// When each fault that acted began.
+    onsets: Vec<Time>,
+    leaders: Leaders,
+    /// The latest slot that a correct node has begun, if each counts its rounds anew.
+    slot: u64,
+    /// The latest round that a correct node has entered, and its leader.
+    current: Option<(u32, NodeId)>,
+    /// The first timeout that asked for each later round.
+    suspicions: Vec<(u32, Suspicion)>,
+    /// The failed leader that has no working successor yet.
+    failed: Option<NodeId>,
+    /// When the current leader came back from a crash or an isolation, unless it has served a request
+    /// since; [`Time::NEVER`] while it is away.
+    returned: Option<Time>,
+    /// The latest round that a node has asked for because it was cut off from the leader.
+    stray_round: u32,
+    /// For each node, until when it was last cut off from the leader; [`Time::NEVER`] while it is.
+    cut_off: Vec<Time>,
+    /// Whether such a round has made the current leader step down. Timeouts then replace nobody.
+    is_deposed: bool,
+    /// For each node, when each of its timers was last set.
+    timers: Vec<Vec<(&'static str, Time)>>,
+    /// For each node, when its last expired timer was set, and when it expired.
+    expired: Vec<Option<(Time, Time)>>,
+}
+
+/// Replays the run as far as its leaders change.
+pub(crate) async fn history(world: &dyn World, explainer: &Explainer, trials: &Trials) -> Leaders {
+    let servers = (0..world.scenario().servers()).map(NodeId);
+    let correct = servers.filter(|node| world.node_status(*node).honest);
+    let last = match explainer.slots {
+        Some(slots) => (slots.highest_round)(world),
+        None => correct.map(|node| world.sketch(node).round).max(),
+    };
+    let (Some(first), Some(last)) = (explainer.first_round, last) else {
+        return Leaders::default();
+    };
+    if last <= first || !trials.afford(world) {
+        return Leaders::default();
+    }
+    let acted = super::faults(world).into_iter().filter(|it| it.has_acted);
+    let mut reader = Reader {
+        explainer,
+        onsets: acted.map(|it| it.action.at).collect(),
+        leaders: Leaders {
+            deadlines: vec![None; world.nodes()],
+            ..Leaders::default()
+        },
+        slot: 0,
+        current: None,
+        suspicions: Vec::new(),
+        failed: None,
+        returned: None,
+        stray_round: 0,
+        cut_off: vec![Time::ZERO; world.nodes()],
+        is_deposed: false,
+        timers: vec![Vec::new(); world.nodes()],
+        expired: vec![None; world.nodes()],
+    };
+    let mut is_first_step = true;
+    replay(world, &mut |past, events| {
+        if std::mem::take(&mut is_first_step) {
+            let mut servers = (0..past.scenario().servers()).map(NodeId);
+            let leader = servers.find(|node| past.sketch(*node).leads);
+            reader.current = leader.map(|node| (past.sketch(node).round, node));
+        }
+        reader.read(past, events);
+        let is_last = reader.current.is_some_and(|(round, _)| round >= last);
+        until(is_last && explainer.slots.is_none())
+    })
+    .await;
+    for (node, deadline) in (0..).map(NodeId).zip(&mut reader.leaders.deadlines) {
+        deadline.take_if(|_| node.0 >= world.scenario().servers() || !is_working(world, node));
+    }
+    reader.leaders
+}
+
+impl Reader<'_> {
+    fn read(&mut self, past: &dyn World, events: &[Event]) {
+        // A script action can make a timer expire at once.
+        let is_scripted = (events.iter()).any(|it| matches!(it.what, EventKind::Ordered(_)));
+        for event in events {
+            let timers = &mut self.timers[event.node.index()];
+            let is_alarm = |timer| past.scenario().spec.alarms.first() == Some(&timer);
+            let deadline = &mut self.leaders.deadlines[event.node.index()];
+            match event.what {
+                EventKind::TimerCancelled { timer } if is_alarm(timer) => *deadline = None,
+                // A deadline that only yields to a message of its instant is still the same timer.
+                EventKind::TimerSet { until, .. } if until == event.at => {}
+                EventKind::TimerSet { timer, until } => {
+                    *deadline = is_alarm(timer).then_some(until).or(*deadline);
+                    timers.retain(|(name, _)| *name != timer);
+                    timers.push((timer, event.at));
+                }
+                EventKind::TimerFired { timer } => {
+                    let set = timers.iter().find(|(name, _)| *name == timer);
+                    let set = set.filter(|_| !is_scripted);
+                    self.expired[event.node.index()] = set.map(|(_, set)| (*set, event.at));
+                }
+                _ => {}
+            }
+            if let Some(leadership) = (self.explainer.leadership)(past, event)
+                && past.node_status(event.node).honest
+            {
+                let before = self.current;
+                self.follow(past, event, leadership);
+                if self.current != before {
+                    (self.returned, self.is_deposed) = (None, false);
+                    for until in self.cut_off.iter_mut().filter(|it| **it == Time::NEVER) {
+                        *until = Time::ZERO;
+                    }
+                    self.note_absence(past);
+                }
+            }
+            self.watch_leader(past, event);
+        }
+    }
+
+    /// A leader that is back when its successor takes over was still replaced for its absence.
+    fn watch_leader(&mut self, past: &dyn World, event: &Event) {
+        match event.what {
+            EventKind::Ordered(index) => {
+                let action = &past.scenario().script[index as usize];
+                let leader = self.current.map(|it| it.1);
+                if action.fault.name == "restart" && action.args.node("node") == leader {
+                    self.returned = Some(event.at);
+                }
+                self.note_absence(past);
+            }
+            EventKind::Lifted(_) | EventKind::WornOut | EventKind::Repaired => {
+                self.note_absence(past);
+            }
+            EventKind::Delivered(_)
+                if self.suspicions.is_empty() && !self.explainer.collects_votes =>
+            {
+                self.is_deposed |= self.current.is_some_and(|(round, leader)| {
+                    event.node == leader
+                        && self.stray_round > round
+                        && past.sketch(leader).round > round
+                });
+            }
+            EventKind::Claimed(Claim::Answered { op, .. }) => {
+                let mut requests = past.event_log().asked[op.client.index()].iter().rev();
+                self.returned.take_if(|back| {
+                    requests
+                        .find(|it| it.op.number == op.number)
+                        .is_some_and(|it| it.at >= *back)
+                });
+            }
+            _ => {}
+        }
+    }
+
+    fn note_absence(&mut self, past: &dyn World) {
+        let network = Connectivity::of(past);
+        for (node, until) in (0..).map(NodeId).zip(&mut self.cut_off) {
+            let is_cut_off = self
+                .current
+                .is_some_and(|it| !network.connected(node, it.1));
+            *until = if is_cut_off {
+                Time::NEVER
+            } else {
+                past.now().min(*until)
+            };
+        }
+        let others_can = || roll_for(past, self.explainer, &[]).is_some_and(|it| !it.is_short());
+        let is_away =
+            |(_, leader)| !is_working(past, leader) || !self.can_lead(past, leader) && others_can();
+        self.returned = if self.current.is_some_and(is_away) {
+            Some(Time::NEVER)
+        } else {
+            self.returned.min(Some(past.now()))
+        };
+    }
+
+    fn follow(&mut self, past: &dyn World, event: &Event, leadership: Leadership) {
+        let slot = self.explainer.slots.map_or(0, |it| (it.of)(event));
+        match leadership {
+            Leadership::Entered(round, leader) if slot > self.slot => {
+                (self.slot, self.current) = (slot, Some((round, leader)));
+                (self.failed, self.stray_round) = (None, 0);
+                self.suspicions.clear();
+                self.leaders.rounds.clear();
+            }
+            _ if slot != self.slot => {}
+            Leadership::TimedOut(round) => self.time_out(past, event, round),
+            Leadership::Entered(round, leader) => self.enter(past, round, leader),
+            Leadership::Rotated(round, leader) => self.rotate(round, leader),
+        }
+    }
+
+    fn note_round(&mut self, round: u32, at: Time) {
+        if self.leaders.rounds.last().is_none_or(|last| last.0 < round) {
+            self.leaders.rounds.push((round, at));
+        }
+    }
+
+    fn time_out(&mut self, past: &dyn World, event: &Event, round: u32) {
+        self.note_round(round, event.at);
+        if self.suspicions.iter().any(|it| it.0 == round) {
+            return;
+        }
+        let node = event.node;
+        let (Some((_, leader)), Some(timer)) = (self.current, self.expired[node.index()]) else {
+            return;
+        };
+        if self.cut_off[node.index()] > timer.0 || !Connectivity::of(past).connected(node, leader) {
+            self.stray_round = self.stray_round.max(round);
+            return;
+        }
+        if self.is_deposed || !self.can_lead(past, leader) {
+            return;
+        }
+        let mut late = Vec::new();
+        past.in_flight(&mut |it| {
+            if it.lost.is_none() && it.lands < Time::NEVER && it.transit.sent < event.at {
+                late.push(it);
+            }
+        });
+        if late.iter().any(|it| it.transit.to == node) {
+            late.retain(|it| it.transit.to == node);
+        }
+        let suspicion = Suspicion {
+            node,
+            leader,
+            timer,
+            late,
+        };
+        self.suspicions.push((round, suspicion));
+    }
+
+    /// Follows a regular change of leader, which no earlier timeout has caused.
+    fn rotate(&mut self, round: u32, leader: NodeId) {
+        if self.current.is_none_or(|(current, _)| current < round) {
+            self.current = Some((round, leader));
+            self.suspicions.retain(|it| it.0 > round);
+        }
+    }
+
+    fn enter(&mut self, past: &dyn World, round: u32, new: NodeId) {
+        if self.current.is_some_and(|(current, _)| round <= current) {
+            return;
+        }
+        let at = past.now();
+        self.note_round(round, at);
+        let suspicion = self.suspicions.iter().find(|it| it.0 <= round);
+        let suspicion = suspicion.map(|it| it.1.clone());
+        self.suspicions.retain(|it| it.0 > round);
+        let Some((_, old)) = self.current.replace((round, new)) else {
+            return;
+        };
+        if self.returned.is_none() && self.can_lead(past, old) {
+            self.leaders.needless += u32::from(suspicion.is_some());
+            self.leaders.first_needless = self.leaders.first_needless.take().or(suspicion);
+        } else if !is_working(past, old) || self.can_lead(past, new) {
+            self.failed.get_or_insert(old);
+        }
+        if let Some(old) = self
+            .failed
+            .take_if(|_| is_working(past, new))
+            .filter(|it| *it != new)
+        {
+            let is_outdated =
+                |known: Failover| self.onsets.iter().any(|it| known.at < *it && *it <= at);
+            if self.leaders.failover.is_none_or(is_outdated) {
+                self.leaders.failover = Some(Failover {
+                    old,
+                    new,
+                    round,
+                    at,
+                });
+            }
+        }
+    }
+
+    /// Whether a leader is correct, up, and connected to a quorum of correct voters.
+    fn can_lead(&self, past: &dyn World, leader: NodeId) -> bool {
+        let groups = (self.explainer.electorates)(past);
+        let mut rolls = groups.iter().map(|group| roll(past, leader, group));
+        is_working(past, leader) && rolls.all(|it| !it.is_short())
+    }
+}

@@ -1,0 +1,113 @@
+//! The voters of a run over time.
+
+use super::Record;
+use crate::outcome::explainer::Explainer;
+use crate::outcome::replay::{replay, until};
+use crate::outcome::trials::{LONGEST_RUN, Trials};
+use quorumscope_engine::analysis::voters::{Roll, best_roll};
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::trace::EventKind::{Lifted, Ordered, Repaired, WornOut};
+use quorumscope_engine::world::{World, issued_requests};
+
+/// How many voters answered in the course of a run.
+#[derive(Default)]
+pub(crate) struct Voters {
+    /// The roll with the fewest correct voters to spare.
+    pub(crate) worst: Option<Roll>,
+    /// The longest outage that has ended, of those for whose end work had to wait.
+    pub(crate) outage: Option<Outage>,
+    /// The intervals without a quorum that have ended, whether or not work waited.
+    pub(crate) shortages: Vec<(Time, Time)>,
+    /// Whether a fault ended too late for a replay to reach it.
+    pub(crate) is_partial: bool,
+}
+
+/// An interval without a quorum.
+pub(crate) struct Outage {
+    pub(crate) from: Time,
+    pub(crate) to: Time,
+    /// The voters at its start.
+    pub(crate) roll: Roll,
+}
+
+/// The roll of the first asker that lacks a quorum, or else of the first.
+pub(crate) fn roll_for(
+    world: &dyn World,
+    explainer: &Explainer,
+    askers: &[NodeId],
+) -> Option<Roll> {
+    let roll = |asker| {
+        best_roll(
+            world,
+            (explainer.electorates)(world),
+            asker,
+            explainer.collects_votes,
+        )
+    };
+    let mut rolls = askers.iter().filter_map(|it| roll(Some(*it)));
+    rolls
+        .find(Roll::is_short)
+        .or_else(|| roll(askers.first().copied()))
+}
+
+/// Replays a run up to the last end of a fault. From then on, voters can only be lost.
+pub(super) async fn history(
+    world: &dyn World,
+    explainer: &Explainer,
+    record: &Record,
+    trials: &Trials,
+) -> Voters {
+    let mut found = Voters {
+        worst: record.roll.clone(),
+        ..Voters::default()
+    };
+    let ends = record.acted().filter_map(|it| match it.action.fault.name {
+        "wear" => Some(record.end),
+        _ => it.action.until,
+    });
+    let Some(last) = ends.max().filter(|_| record.roll.is_some()) else {
+        return found;
+    };
+    let spare = |it: &Roll| it.answering() as i64 - it.needed as i64;
+    let (setup, mut current, mut before) = (&record.setup, None::<(Time, Roll)>, None);
+    let past = replay(world, &mut |past, events| {
+        let to = past.now();
+        // Of several changes at one instant, only the last counts.
+        if let Some((_, roll)) = before.take_if(|(at, _)| *at < to) {
+            found.worst = found.worst.take().into_iter().chain(roll).min_by_key(spare);
+        }
+        let has_changed = events
+            .iter()
+            .any(|it| matches!(it.what, Ordered(_) | Lifted(_) | WornOut | Repaired));
+        // Who waits is known only once the nodes have started.
+        if has_changed || to == Time::ZERO {
+            let waiting = (explainer.waiting)(past);
+            let mut clients = (setup.servers()..setup.total_nodes()).map(NodeId);
+            let asker = clients.find(|it| past.node_status(*it).up);
+            let roll = roll_for(
+                past,
+                explainer,
+                asker.or(waiting.first().copied()).as_slice(),
+            );
+            before = Some((to, roll.clone()));
+            if let Some(roll) = roll.filter(Roll::is_short) {
+                current = current.take().filter(|it| it.0 < to).or(Some((to, roll)));
+            } else if let Some((from, roll)) = current.take() {
+                // Traitors are not counted, although their votes may have kept the work going.
+                let has_waited = !waiting.is_empty()
+                    && !issued_requests(past).any(|it| it.at >= from && it.answered.is_some());
+                found.shortages.push((from, to));
+                let longest = found.outage.as_ref().map(|it| it.to.since(it.from));
+                if has_waited && to.since(from) > longest.unwrap_or_default() {
+                    found.outage = Some(Outage { from, to, roll });
+                }
+            }
+        }
+        found.is_partial = past.events() > LONGEST_RUN;
+        until(to > last || found.is_partial)
+    })
+    .await;
+    trials.afford(&*past);
+    found
+}

@@ -1,0 +1,181 @@
+//! The story of each failure in a run: what failed, who waits for what, who notices, and what
+//! repairs it.
+//!
+//! A story begins where faults begin or end, and lasts until the next one. `watch` replays the run
+//! and notes the events for which the system has a [`Cue`]. It does the same for the run without
+//! any fault, so that a timeout that comes anyway is blamed on nothing, and a response is late by a
+//! measured time. `plot` puts the remaining events in order, and `ending` says what became of the
+//! work. A beat that the run lacks is never made up: its absence is told instead.
+
+mod ending;
+mod plot;
+mod watch;
+mod words;
+
+use super::compare::factors::{Cause, without};
+use super::explainer;
+use super::slices::pause;
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::declarations::cue::Cue;
+use quorumscope_engine::fault::FaultInjection;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::registry::deferred;
+use quorumscope_engine::registry::linked::registry;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::world::open;
+use quorumscope_engine::{t, text};
+use std::ops::Range;
+
+/// Each story examines all faults that are in effect, so a script's stories take quadratic time.
+const MAX_STORIES: usize = 200;
+
+/// What a beat does in its story.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Part {
+    /// Something fails.
+    Fault,
+    /// A node returns, or a fault ends.
+    Return,
+    /// Nodes wait for something that the fault withholds.
+    Wait,
+    /// A node notices.
+    Detection,
+    /// Something is repaired, or the work that waited is done.
+    Recovery,
+    /// Nobody has to wait.
+    Masked,
+    /// The work ends without any timeout or repair.
+    Result,
+    /// The work fails or stands still.
+    NoRecovery,
+}
+
+impl Part {
+    /// Its title, in English.
+    #[must_use]
+    pub const fn title(self) -> &'static str {
+        match self {
+            Self::Fault => text!("beat" | "Fault"),
+            Self::Return => text!("beat" | "Repair"),
+            Self::Wait => text!("beat" | "Wait"),
+            Self::Detection => text!("beat" | "Detection"),
+            Self::Recovery => text!("beat" | "Recovery"),
+            Self::Masked => text!("beat" | "Masked"),
+            Self::Result => text!("beat" | "Result"),
+            Self::NoRecovery => text!("beat" | "No recovery"),
+        }
+    }
+}
+
+/// One step of a story.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Beat {
+    /// What it does.
+    pub part: Part,
+    /// When the stage shows it. The beats of a run do not overlap.
+    pub during: Range<Time>,
+    /// What happens, in one or two sentences.
+    pub says: String,
+    /// The nodes that it is about.
+    pub nodes: Vec<NodeId>,
+}
+
+impl Beat {
+    /// Its title and its sentences.
+    #[must_use]
+    pub fn caption(&self) -> String {
+        format!("{}: {}", t(self.part.title()), self.says)
+    }
+}
+
+/// What became of the work that a fault concerned.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Ending {
+    /// No work was left, or it has no time to compare.
+    Idle,
+    /// It was done in its usual time.
+    OnTime,
+    /// It was done this much later than without faults.
+    Late(Span),
+    /// A client gave up, or used a fallback.
+    Failed,
+    /// Too few voters are left.
+    NoQuorum,
+    /// It stands still for another reason.
+    Blocked,
+}
+
+/// The beats that follow the faults, or the repairs, of one instant.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Story {
+    /// The script actions that begin or end at its start, by index.
+    pub actions: Vec<usize>,
+    /// Whether those only make nodes Byzantine.
+    pub is_attack: bool,
+    /// Its beats, in order. The first is a fault or a repair.
+    pub beats: Vec<Beat>,
+    /// How it ends; `None` if the next story begins first.
+    pub ending: Option<Ending>,
+    /// The means of its recovery, in the system's words and in English.
+    pub means: Option<&'static str>,
+    /// Whether a timeout blamed a node that was still running.
+    pub has_false_suspicion: bool,
+}
+
+impl Story {
+    /// When its first beat begins.
+    #[must_use]
+    pub fn start(&self) -> Time {
+        self.beats.first().map_or(Time::NEVER, |it| it.during.start)
+    }
+
+    /// When its last beat begins, which is where playback rests.
+    #[must_use]
+    pub fn end(&self) -> Time {
+        self.beats.last().map_or(Time::ZERO, |it| it.during.start)
+    }
+
+    /// Whether one of its beats has this part.
+    #[must_use]
+    pub fn has(&self, part: Part) -> bool {
+        self.beats.iter().any(|it| it.part == part)
+    }
+}
+
+/// Whether the run of a scenario can have a story.
+#[must_use]
+pub fn is_possible(scenario: &Scenario) -> bool {
+    scenario.script.iter().any(FaultInjection::is_failure)
+}
+
+/// The stories of a scenario's run, in [`slices`](super::slices). A very long run or script has
+/// those of its beginning.
+pub async fn of(scenario: &Scenario) -> Vec<Story> {
+    let faults = scenario.script.iter().enumerate();
+    let faults = faults.filter(|(_, it)| it.is_failure());
+    let faults = Vec::from_iter(faults.map(|(index, _)| Cause::Action(index)));
+    let Some(calm) = without(scenario, &faults).filter(|_| !faults.is_empty()) else {
+        return Vec::new();
+    };
+    let (explainer, cues) = (explainer(scenario), cues(scenario));
+    let run = watch::run(scenario, explainer, cues).await;
+    let calm = watch::run(&calm, explainer, cues).await;
+    let plots = (0..run.onsets.len()).filter_map(|it| plot::Plot::new([&run, &calm], it, cues));
+    let (mut world, mut stories) = (open(scenario), Vec::new());
+    for plot in plots.take(MAX_STORIES) {
+        let state = plot.state(&mut *world, explainer).await;
+        stories.push(plot.tell(&state));
+        pause().await;
+    }
+    stories
+}
+
+/// The words of a scenario's system.
+#[must_use]
+pub fn cues(scenario: &Scenario) -> &'static [Cue] {
+    deferred::lookup(registry().cues, scenario.spec.name, |it| it.cues).unwrap_or_default()
+}

@@ -1,0 +1,437 @@
+//! What became of the work that a fault concerned, measured against the run without faults.
+
+use super::plot::{Plot, Wave};
+use super::watch::Seen;
+use super::{Beat, Ending, Part, words};
+use crate::outcome::explainer::{Explainer, is_working};
+use crate::outcome::measure::{voters, work};
+use crate::outcome::slices::pause;
+use crate::outcome::trials::SLICE;
+use quorumscope_engine::analysis::voters::Roll;
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::declarations::cue::{Role, Sign};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::trace::event_log::RequestRecord;
+use quorumscope_engine::world::{World, issued_requests};
+use std::ops::Range;
+
+/// Work is late from this many message delays on. Less is what a changed quorum or cache does.
+const LATE_DELAYS: u64 = 2;
+
+/// The run when a story has had all its time.
+pub(super) struct State {
+    /// That instant.
+    at: Time,
+    roll: Option<Roll>,
+    /// The system's own reason for a stall.
+    alert: Option<String>,
+    /// Whether a running node waits for work to finish.
+    is_waiting: bool,
+    /// The result, in the system's words, after the last decision or else at that instant.
+    conclusion: String,
+    pub(super) working: Vec<NodeId>,
+}
+
+/// The end of a story's work.
+pub(super) struct Finale {
+    pub(super) ending: Option<Ending>,
+    /// When the work was done or given up; [`Time::NEVER`] if it was neither.
+    pub(super) done: Time,
+    /// When clients were served again, which is later if that work failed.
+    pub(super) served: Time,
+    /// The request that it is about.
+    request: Option<RequestRecord>,
+}
+
+/// When a request got its response, or its client gave up.
+pub(super) fn end_of(request: &RequestRecord) -> Option<Time> {
+    (request.answered.map(|it| it.0)).or(request.failed.map(|it| it.0))
+}
+
+/// The last decision of a run in a span of time, at another node than `except`.
+fn last_decision(seen: &Seen, (from, to): (Time, Time), except: &[NodeId]) -> Option<Time> {
+    let mut all = seen.decisions.iter().rev();
+    let found = all.find(|(at, node)| (from..to).contains(at) && !except.contains(node));
+    found.map(|it| it.0)
+}
+
+/// Sorts beats and the `closing` one by their starts. A wait that lies mostly after that beat begins
+/// there, or else the beat would be told only when the wait is over.
+fn in_order(beats: Vec<Beat>, closing: Beat) -> Vec<Beat> {
+    let (at, mut sorted) = (closing.during.start, Vec::with_capacity(beats.len() + 1));
+    for mut beat in beats.into_iter().chain([closing]) {
+        let Range { start, end } = beat.during;
+        if beat.during.contains(&at) && end.since(at) > at.since(start) {
+            beat.during.start = at + Span(1);
+        }
+        let place = sorted.partition_point(|it: &Beat| it.during.start <= beat.during.start);
+        sorted.insert(place, beat);
+    }
+    sorted
+}
+
+async fn advance(world: &mut dyn World, to: Time) {
+    while !world.run_until(to, SLICE) {
+        pause().await;
+    }
+}
+
+impl Plot<'_> {
+    /// Advances a replay of the run to the end of this story, and returns its state there.
+    pub(super) async fn state(&self, world: &mut dyn World, explainer: &Explainer) -> State {
+        let mut conclusion = None;
+        if let Some(at) = last_decision(self.run, (self.onset.at, self.next), &[]) {
+            advance(world, at).await;
+            conclusion = Some(work::conclusion(world));
+        }
+        let at = Time(self.next.0 - 1).min(self.run.world.now());
+        advance(world, at).await;
+        let (world, cast) = (&*world, &self.scenario().cast);
+        let waiting = (explainer.waiting)(world);
+        let mut clients = (cast.servers()..cast.total()).map(NodeId);
+        let asker = (waiting.first().copied()).or(clients.find(|it| is_working(world, *it)));
+        let nodes = (0..cast.total()).map(NodeId);
+        State {
+            at,
+            roll: voters::roll_for(world, explainer, asker.as_slice()),
+            alert: work::alert(world),
+            is_waiting: !waiting.is_empty(),
+            conclusion: conclusion.unwrap_or_else(|| work::conclusion(world)),
+            working: nodes.filter(|it| is_working(world, *it)).collect(),
+        }
+    }
+
+    /// Whether the run is over at the end of this story.
+    fn is_final(&self) -> bool {
+        self.next == Time::NEVER && self.run.world.ended()
+    }
+
+    fn detections(&self) -> impl Iterator<Item = &Wave<'_>> {
+        let waves = self.waves.iter();
+        waves.filter(|it| it.cue.role == Role::Detection)
+    }
+
+    /// The latency of a request without faults, or else that of the last one that is answered then.
+    fn usual_latency(&self, request: &RequestRecord) -> Option<Span> {
+        let all = self
+            .calm
+            .world
+            .event_log()
+            .asked
+            .get(request.op.client.index())?;
+        let mut earlier = all.iter().take(request.op.number as usize).rev();
+        earlier.find_map(|it| Some(end_of(it)?.since(it.at)))
+    }
+
+    /// By how much a request is late at its end, or else `now`; `None` if it is not.
+    fn lateness(&self, request: &RequestRecord, now: Time) -> Option<Span> {
+        let latency = end_of(request).unwrap_or(now).min(now).since(request.at);
+        let late = Span(latency.0.saturating_sub(self.usual_latency(request)?.0));
+        (late > self.delay.times(LATE_DELAYS)).then_some(late)
+    }
+
+    /// Whether a request has failed, and does not without faults.
+    fn has_failed(&self, request: &RequestRecord, now: Time) -> bool {
+        let all = &self.calm.world.event_log().asked[request.op.client.index()];
+        let usual = all.get(request.op.number as usize - 1);
+        request.failed.is_some_and(|it| it.0 <= now) && usual.is_none_or(|it| it.failed.is_none())
+    }
+
+    /// The request that suffers from the faults: the one that the first timeout was for, or else the
+    /// first. Without such a request, it is the first that shows that nobody waits.
+    fn request(&self, state: &State) -> Option<RequestRecord> {
+        let all = issued_requests(&*self.run.world).filter(|it| {
+            it.at <= state.at
+                && end_of(it).is_none_or(|at| at >= self.onset.at)
+                && state.working.contains(&it.op.client)
+        });
+        let all = Vec::from_iter(all);
+        let timeout = self.detections().next().map(|it| it.first);
+        let rank = |it: &&&RequestRecord| {
+            let is_awaited = timeout.is_some_and(|timeout| {
+                timeout.node == it.op.client
+                    && it.at < timeout.at
+                    && end_of(it).is_none_or(|at| at >= timeout.at)
+            });
+            (!is_awaited, it.at)
+        };
+        let suffers = |it: &&&RequestRecord| {
+            (!self.is_repair() || it.at < self.onset.at)
+                && (self.has_failed(it, state.at) || self.lateness(it, state.at).is_some())
+        };
+        let victim = all.iter().filter(suffers).min_by_key(rank).map(|it| **it);
+        // A request that fails after a repair was lost to the fault before it.
+        if victim.is_some_and(|it| !self.is_repair() || it.failed.is_none()) {
+            return victim;
+        }
+        let answered = all.iter().filter_map(|it| Some((it.answered?.0, **it)));
+        let answered = answered.filter(|it| it.0 <= state.at);
+        // One that was under way may have passed the faulty node already.
+        let witness = answered.min_by_key(|(end, it)| (it.at < self.onset.at, *end));
+        witness.map(|it| it.1).or(victim)
+    }
+
+    /// Why work that waits at the end of the story stands still, if the run shows that it does.
+    fn stall(&self, state: &State) -> Option<Ending> {
+        // Before the next story, only a timeout that comes again in vain is evidence.
+        let has_repeated = || {
+            let mut later = self.detections().map(|it| it.first);
+            let first = later.next();
+            first.is_some_and(|first| later.any(|it| it.cue == first.cue))
+                && self.waves.iter().all(|it| it.cue.role != Role::Recovery)
+                && self.own_words(Role::Blocked, state).is_some()
+        };
+        if state.roll.as_ref().is_some_and(Roll::is_short) {
+            Some(Ending::NoQuorum)
+        } else {
+            (self.is_final() || has_repeated()).then_some(Ending::Blocked)
+        }
+    }
+
+    pub(super) fn finale(&self, state: &State) -> Finale {
+        let (mut done, mut request) = (Time::NEVER, None);
+        let ending = if self.scenario().spec.is_programmable() {
+            Some(Ending::Idle)
+        } else if self.scenario().clients() == 0 {
+            self.decided(state, &mut done)
+        } else if let Some(found) = self.request(state) {
+            request = Some(found);
+            done = end_of(&found).filter(|at| *at <= state.at).unwrap_or(done);
+            match self.lateness(&found, state.at) {
+                _ if done == Time::NEVER => self.stall(state),
+                _ if found.failed.is_some() => Some(Ending::Failed),
+                Some(late) => Some(Ending::Late(late)),
+                _ => Some(Ending::OnTime),
+            }
+        } else if state.roll.as_ref().is_some_and(Roll::is_short) {
+            Some(Ending::NoQuorum)
+        } else {
+            self.is_final().then_some(Ending::Idle)
+        };
+        let later = issued_requests(&*self.run.world).filter(|it| it.at >= done);
+        let responses = later.filter_map(|it| Some(it.answered?.0));
+        Finale {
+            served: match ending {
+                Some(Ending::Failed) => responses.min().unwrap_or(Time::NEVER),
+                _ => done,
+            },
+            ending,
+            done,
+            request,
+        }
+    }
+
+    /// The ending in a system without clients, whose work is its nodes' decisions.
+    fn decided(&self, state: &State, done: &mut Time) -> Option<Ending> {
+        let span = (self.onset.at, self.next);
+        if state.is_waiting || state.alert.is_some() {
+            return self.stall(state);
+        }
+        let Some(at) = last_decision(self.run, span, &[]) else {
+            return self.is_final().then_some(Ending::Idle);
+        };
+        *done = at;
+        let usual = last_decision(self.calm, (Time::ZERO, Time::NEVER), &self.subjects);
+        // A decision that only the faults have made necessary is late from their beginning.
+        let late = at.since(usual.unwrap_or_default().max(self.onset.at));
+        let decides = |seen: &Seen, node: &NodeId| seen.decisions.iter().any(|it| it.1 == *node);
+        let is_left_out = |it: &NodeId| decides(self.calm, it) && !decides(self.run, it);
+        Some(if late <= self.delay.times(LATE_DELAYS) {
+            Ending::OnTime
+        } else if state.working.iter().any(is_left_out) {
+            Ending::Idle
+        } else {
+            Ending::Late(late)
+        })
+    }
+
+    /// The system's sentence for a story in which its subjects are masked, or block the work.
+    fn own_words(&self, role: Role, state: &State) -> Option<String> {
+        let scenario = self.scenario();
+        let is_slow = |it: &usize| matches!(scenario.script[*it].fault.name, "slow" | "weaken");
+        let mut actions = self.onset.changes.iter().filter_map(|it| it.action);
+        let is_repair = self.is_repair();
+        if is_repair || role == Role::Blocked && actions.any(|it| is_slow(&it)) && !state.is_waiting
+        {
+            return None;
+        }
+        let sign = Sign::Absent(scenario.cast.role_index(*self.subjects.first()?));
+        let mut cues = self.cues.iter();
+        let cue = cues.find(|it| (it.sign, it.role) == (sign, role))?;
+        Some(words::about(scenario, cue.says, &self.subjects))
+    }
+
+    /// The beats that close the story, in order.
+    pub(super) fn closing(&self, finale: &Finale, state: &State, told: &[Wave<'_>]) -> Vec<Beat> {
+        let mut beats = self.catching_up(state);
+        let is_reacting = told.iter().any(|it| it.first.at <= finale.done);
+        let (world, request) = (&*self.run.world, finale.request.as_ref());
+        let (mut at, subjects) = (finale.done, &self.subjects[..]);
+        let is_repair = self.is_repair();
+        let (part, says) = match finale.ending {
+            Some(Ending::OnTime | Ending::Idle) if !beats.is_empty() => return beats,
+            Some(Ending::Idle) if !told.is_empty() && at == Time::NEVER => return beats,
+            None => return beats,
+            Some(Ending::Idle) if self.scenario().clients() > 0 => {
+                at = self.onset.at;
+                (Part::Result, words::idle(world))
+            }
+            Some(Ending::Idle) => {
+                at = at.min(state.at);
+                (Part::Result, state.conclusion.clone())
+            }
+            Some(Ending::OnTime) if !is_repair && self.spares_others(told, finale) => {
+                self.masking(state, request, is_reacting)
+            }
+            Some(ending @ (Ending::OnTime | Ending::Late(_) | Ending::Failed)) => {
+                if let (Ending::Late(late), false) = (ending, is_reacting) {
+                    beats.extend(self.holdup(finale, late));
+                }
+                let has_given_up = request.is_some_and(|it| matches!(it.failed, Some((_, false))));
+                let recovers = |it: &Wave<'_>| it.cue.role == Role::Recovery && it.first.at > at;
+                let part = if has_given_up && told.iter().any(recovers) {
+                    Part::Result
+                } else if has_given_up {
+                    Part::NoRecovery
+                } else if is_reacting || is_repair && ending != Ending::OnTime {
+                    Part::Recovery
+                } else {
+                    Part::Result
+                };
+                let is_extra =
+                    last_decision(self.calm, (self.onset.at, Time::NEVER), subjects).is_none();
+                (
+                    part,
+                    words::done(world, request, ending, (&state.conclusion, is_extra)),
+                )
+            }
+            Some(ending) => {
+                at = self.stall_time(finale, told).min(state.at);
+                let roll = state.roll.as_ref().filter(|_| ending == Ending::NoQuorum);
+                let own = || self.own_words(Role::Blocked, state);
+                let says = (roll.map(|it| words::no_quorum(self.scenario(), it)))
+                    .or_else(own)
+                    .unwrap_or_else(|| words::stalled(world, request, state.alert.as_deref()));
+                (Part::NoRecovery, says)
+            }
+        };
+        let nodes = request.map_or(subjects.to_vec(), |it| vec![it.op.client]);
+        let closing = Beat {
+            part,
+            during: at..at,
+            says,
+            nodes,
+        };
+        in_order(beats, closing)
+    }
+
+    /// The closing beat of work that is done on time: its part and its sentences.
+    fn masking(
+        &self,
+        state: &State,
+        request: Option<&RequestRecord>,
+        is_reacting: bool,
+    ) -> (Part, String) {
+        let (world, is_whole) = (&*self.run.world, !self.loses_some());
+        let roll = state.roll.as_ref().filter(|_| is_whole);
+        let own = self.own_words(Role::Masked, state).filter(|_| is_whole);
+        let witness = request.filter(|_| !is_reacting);
+        match own.or_else(|| words::masked(world, &self.subjects, roll, witness)) {
+            Some(says) => (Part::Masked, says),
+            None if is_reacting => {
+                let conclusion = (state.conclusion.as_str(), false);
+                (
+                    Part::Result,
+                    words::done(world, request, Ending::OnTime, conclusion),
+                )
+            }
+            None => (Part::Result, words::no_timeout(&state.conclusion)),
+        }
+    }
+
+    /// Whether only the faulty nodes themselves have timed out before the work was done.
+    fn spares_others(&self, told: &[Wave<'_>], finale: &Finale) -> bool {
+        let mut before = told.iter().filter(|it| it.first.at <= finale.done);
+        before.all(|it| it.nodes.iter().all(|node| self.subjects.contains(node)))
+    }
+
+    /// Whether the fault leaves its node neither reachable nor absent.
+    fn loses_some(&self) -> bool {
+        let mut actions = self.onset.changes.iter().filter_map(|it| it.action);
+        actions.any(|it| {
+            let action = &self.scenario().script[it];
+            !matches!(
+                action.fault.name,
+                "crash" | "silence" | "isolate" | "partition" | "slow"
+            ) || ["to", "kinds", "per_mille"]
+                .iter()
+                .any(|it| action.args.0.contains_key(it))
+        })
+    }
+
+    /// When a stall shows: once the last timeout that is told has gone unanswered, or else once the
+    /// work is overdue.
+    fn stall_time(&self, finale: &Finale, told: &[Wave<'_>]) -> Time {
+        let due = |it: RequestRecord| it.at + self.usual_latency(&it).unwrap_or_default();
+        let usual = last_decision(self.calm, (self.onset.at, self.next), &[]);
+        let last = told.last().map(|it| it.first.at);
+        let since = last
+            .or(finale.request.map(due))
+            .or(usual.filter(|_| self.is_brief()));
+        let decided = last_decision(self.run, (self.onset.at, self.next), &[]);
+        let since = since.max(decided).unwrap_or_default().max(self.onset.at);
+        since + self.delay.times(LATE_DELAYS)
+    }
+
+    /// Whether the run without faults ends by itself, with one round of decisions.
+    fn is_brief(&self) -> bool {
+        self.calm.decisions.len() <= self.calm.world.nodes()
+    }
+
+    /// The wait for a slow node: the longest span for which it has kept something of the late work.
+    fn holdup(&self, finale: &Finale, late: Span) -> Option<Beat> {
+        let from = (finale.request).map_or(self.onset.at, |it| it.at.max(self.onset.at));
+        let within = self.run.holdups.iter().rev().filter(|(node, span)| {
+            self.subjects.contains(node) && from < span.end && span.end <= finale.done
+        });
+        let (node, span) = within.max_by_key(|(_, it)| it.end.since(it.start))?;
+        let held = span.end.since(span.start).min(late);
+        Some(Beat {
+            part: Part::Wait,
+            during: Time(span.end.0 - held.0)..span.end,
+            says: words::held_up(self.scenario(), *node),
+            nodes: vec![*node],
+        })
+    }
+
+    /// The beat in which a node that has returned gets what it missed, or fails to.
+    fn catching_up(&self, state: &State) -> Vec<Beat> {
+        let Some((node, caught_up)) = self.onset.laggard else {
+            return Vec::new();
+        };
+        let scenario = self.scenario();
+        let beat = |part, during, says| Beat {
+            part,
+            during,
+            says,
+            nodes: vec![node],
+        };
+        let at = self.onset.at;
+        let first = self.waves.first().map(|it| it.first.at);
+        let until = (first.into_iter().chain(caught_up).min()).unwrap_or(at + self.delay.times(2));
+        let mut beats = vec![beat(Part::Wait, at..until, words::behind(scenario, node))];
+        match caught_up {
+            Some(at) => beats.push(beat(
+                Part::Recovery,
+                at..at,
+                words::caught_up(scenario, node),
+            )),
+            None if self.is_final() && !state.is_waiting => {
+                let says = words::stays_behind(scenario, node);
+                beats.push(beat(Part::NoRecovery, until..until, says));
+            }
+            None => {}
+        }
+        beats
+    }
+}

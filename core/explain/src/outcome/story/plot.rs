@@ -1,0 +1,377 @@
+//! Chooses the events that one story tells, and gives each beat its time.
+
+use super::ending::State;
+use super::watch::{self, Mark, Onset, Seen};
+use super::{Beat, Ending, Part, Story, words};
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::declarations::cue::{Cue, Role, Sign};
+use quorumscope_engine::fault::Family;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::world::issued_requests;
+use std::ops::Range;
+
+/// A story tells at most this many events, apart from waits, its fault and its ending.
+const MAX_WAVES: usize = 6;
+/// A response follows from a retry if it comes within this many message delays.
+const RESPONSE_DELAYS: u64 = 10;
+
+/// The marks of one cue that come together, such as the timeouts of all backups.
+pub(super) struct Wave<'a> {
+    pub(super) cue: &'a Cue,
+    pub(super) first: &'a Mark,
+    pub(super) nodes: Vec<NodeId>,
+    /// Whether the story has told this cue already.
+    pub(super) is_again: bool,
+}
+
+/// One story in the making.
+pub(super) struct Plot<'a> {
+    pub(super) run: &'a Seen,
+    /// The run without any fault.
+    pub(super) calm: &'a Seen,
+    pub(super) cues: &'a [Cue],
+    pub(super) onset: &'a Onset,
+    /// When the next story begins.
+    pub(super) next: Time,
+    pub(super) delay: Span,
+    /// The nodes that fail or return.
+    pub(super) subjects: Vec<NodeId>,
+    /// Every wave that the faults have caused.
+    pub(super) waves: Vec<Wave<'a>>,
+}
+
+impl<'a> Plot<'a> {
+    /// The story of an onset. Of random crashes and repairs, only the first of each has one.
+    pub(super) fn new([run, calm]: [&'a Seen; 2], index: usize, cues: &'a [Cue]) -> Option<Self> {
+        let (onset, scenario) = (&run.onsets[index], run.world.scenario());
+        let random = |it: &Onset| {
+            let first = it.changes.first().filter(|it| it.action.is_none());
+            first.map(|it| it.is_repair)
+        };
+        let earlier = &run.onsets[..index];
+        if random(onset).is_some() && earlier.iter().any(|it| random(it) == random(onset)) {
+            return None;
+        }
+        let mut plot = Self {
+            run,
+            calm,
+            cues,
+            onset,
+            next: run.onsets.get(index + 1).map_or(Time::NEVER, |it| it.at),
+            delay: watch::delay(scenario),
+            subjects: words::subjects(scenario, &onset.changes),
+            waves: Vec::new(),
+        };
+        plot.waves = plot.find_waves();
+        Some(plot)
+    }
+
+    pub(super) fn scenario(&self) -> &'a Scenario {
+        self.run.world.scenario()
+    }
+
+    /// Whether it begins with repairs alone.
+    pub(super) fn is_repair(&self) -> bool {
+        self.onset.changes.iter().all(|it| it.is_repair)
+    }
+
+    /// The marks of a run while this story lasts.
+    fn marks(&self, seen: &'a Seen) -> &'a [Mark] {
+        let index = |time| seen.marks.partition_point(|it| it.at < time);
+        &seen.marks[index(self.onset.at)..index(self.next)]
+    }
+
+    /// A cue is the faults' doing if it comes more often than without them.
+    fn find_waves(&self) -> Vec<Wave<'a>> {
+        let (marks, usual) = (self.marks(self.run), self.marks(self.calm));
+        let is_caused = Vec::from_iter((0..self.cues.len()).map(|cue| {
+            let count = |marks: &[Mark]| marks.iter().filter(|it| it.cue == cue).count();
+            count(marks) > count(usual)
+        }));
+        let is_usual = |mark: &Mark| {
+            let later = &usual[usual.partition_point(|it| it.at < mark.at)..];
+            let mut instant = later.iter().take_while(|it| it.at == mark.at);
+            instant.any(|it| (it.cue, it.node) == (mark.cue, mark.node))
+        };
+        let mut waves: Vec<Wave<'a>> = Vec::new();
+        for mark in marks.iter().filter(|it| is_caused[it.cue] && !is_usual(it)) {
+            let recent = waves.iter_mut().rev();
+            let mut recent = recent.take_while(|it| mark.at.since(it.first.at) < self.delay);
+            match recent.find(|it| (it.first.cue, it.first.other) == (mark.cue, mark.other)) {
+                Some(wave) if wave.nodes.contains(&mark.node) => {}
+                Some(wave) => {
+                    let place = wave.nodes.partition_point(|it| *it < mark.node);
+                    wave.nodes.insert(place, mark.node);
+                }
+                None => waves.push(Wave {
+                    cue: &self.cues[mark.cue],
+                    first: mark,
+                    nodes: vec![mark.node],
+                    is_again: false,
+                }),
+            }
+        }
+        waves
+    }
+
+    /// The waves to tell. Each cue is told once, and a client's retry once more if it gets the
+    /// response after a recovery. After the work is `done`, only a suspicion of the subjects counts,
+    /// with the repairs that it begins.
+    fn told(&self, done: Time, ending: Option<Ending>) -> Vec<Wave<'a>> {
+        let has_major = |role| {
+            let mut waves = self.waves.iter().take_while(|it| it.first.at <= done);
+            waves.any(|it| it.cue.role == role && !it.cue.is_minor)
+        };
+        let (has_detection, has_repair) = (has_major(Role::Detection), has_major(Role::Recovery));
+        let is_stalled = matches!(ending, Some(Ending::NoQuorum | Ending::Blocked));
+        let mut told: Vec<Wave<'a>> = Vec::new();
+        for (index, wave) in self.waves.iter().enumerate() {
+            let (
+                Mark {
+                    at, node, other, ..
+                },
+                cue,
+            ) = (wave.first, wave.cue);
+            let times = told
+                .iter()
+                .filter(|it| it.first.cue == wave.first.cue)
+                .count();
+            let has_recovered = has_recovery(&told);
+            let follows = told
+                .last()
+                .is_some_and(|it| at.since(it.first.at) < self.delay);
+            let is_told = match cue.role {
+                // Without a quorum, the first timeout shows that nothing helps.
+                _ if ending == Some(Ending::NoQuorum) => {
+                    told.is_empty()
+                        && cue.role == Role::Detection
+                        && !(cue.is_minor && has_detection)
+                }
+                Role::Detection if *at > done => {
+                    times == 0 && other.is_some_and(|it| self.subjects.contains(&it))
+                }
+                Role::Detection if has_recovered && self.scenario().cast.is_client(*node) => {
+                    self.leads_to(index, done)
+                }
+                Role::Detection if times == 0 => !(cue.is_minor && has_detection),
+                Role::Detection => {
+                    times == 1 && !is_stalled && !has_recovered && !cue.again.is_empty()
+                }
+                _ if times > 0 => false,
+                Role::Setback => *at <= done && !is_stalled && self.is_setback(index),
+                _ if cue.is_minor
+                    && !is_stalled
+                    && self.onset.laggard.is_some_and(|it| it.1 >= Some(*at)) =>
+                {
+                    true
+                }
+                _ if cue.is_minor => !has_repair && self.leads_to(index, done),
+                _ => *at <= done || follows || self.is_repair() && other.is_some(),
+            };
+            if is_told && told.len() < MAX_WAVES {
+                told.push(Wave {
+                    nodes: wave.nodes.clone(),
+                    is_again: times > 0 && !has_recovered,
+                    ..*wave
+                });
+            }
+        }
+        told
+    }
+
+    /// Whether a wave is the last at its node before the work is done, and shortly before that.
+    fn leads_to(&self, index: usize, done: Time) -> bool {
+        let mark = self.waves[index].first;
+        let mut later = self.waves[index + 1..].iter().map(|it| it.first);
+        (mark.at..=mark.at + self.delay.times(RESPONSE_DELAYS)).contains(&done)
+            && !later.any(|it| it.at <= done && it.node == mark.node)
+    }
+
+    /// Whether a server times out after a wave, before anything is repaired.
+    fn is_setback(&self, index: usize) -> bool {
+        let mut later = self.waves[index..].iter().filter(|it| {
+            it.cue.role != Role::Setback && !self.scenario().cast.is_client(it.first.node)
+        });
+        later
+            .next()
+            .is_some_and(|it| it.cue.role == Role::Detection)
+    }
+
+    /// Since when the node of a detection has waited.
+    fn waited_since(&self, wave: &Wave<'_>) -> Option<Time> {
+        let Mark { node, at, .. } = *wave.first;
+        if wave.cue.sign == Sign::Suspects {
+            return Some(self.onset.at);
+        }
+        let (set, _) = wave.first.timer.as_ref()?;
+        // A client may keep the deadlines of all its requests on one timer.
+        let open = issued_requests(&*self.run.world).filter(|it| {
+            it.op.client == node
+                && it.at < at
+                && super::ending::end_of(it).is_none_or(|it| it >= at)
+        });
+        Some(open.map(|it| it.at).min().unwrap_or(*set))
+    }
+
+    pub(super) fn tell(&self, state: &State) -> Story {
+        let (scenario, changes) = (self.scenario(), &self.onset.changes);
+        let finale = self.finale(state);
+        let told = self.told(finale.served, finale.ending);
+        let mut beats = Beats {
+            all: Vec::new(),
+            delay: self.delay,
+        };
+        let part = if self.is_repair() {
+            Part::Return
+        } else {
+            Part::Fault
+        };
+        let says = words::onset(scenario, self.onset);
+        beats.add(part, self.onset.at, says, &self.subjects);
+        let mut closing = self.closing(&finale, state, &told).into_iter().peekable();
+        for (index, wave) in told.iter().enumerate() {
+            while let Some(beat) = closing.next_if(|it| it.during.start < wave.first.at) {
+                beats.insert(beat);
+            }
+            self.add_wave(&mut beats, wave, has_recovery(&told[..index]));
+        }
+        let ends_on_wave = closing.peek().is_none();
+        closing.for_each(|it| beats.insert(it));
+        let suspect = self.living_suspect(&told, state);
+        let last = beats.all.last_mut().filter(|_| finale.ending.is_some());
+        if let Some(last) = last.filter(|it| !matches!(it.part, Part::Fault | Part::Return)) {
+            let wave = told.last().filter(|_| ends_on_wave && !self.is_repair());
+            let note = suspect.or_else(|| Some(words::took(wave?.first.at.since(self.onset.at))));
+            last.says.extend(note.map(|it| format!(" {it}")));
+        }
+        let actions = Vec::from_iter(changes.iter().filter_map(|it| it.action));
+        let is_attack = |it: &usize| scenario.script[*it].fault.family == Family::Byzantine;
+        let means = |role| {
+            let mut waves = told.iter().filter(|it| it.cue.role == role);
+            waves.find_map(|it| Some(it.cue.means).filter(|it| !it.is_empty()))
+        };
+        Story {
+            is_attack: !actions.is_empty() && actions.iter().all(is_attack),
+            actions,
+            beats: beats.until(self.next),
+            ending: finale.ending,
+            means: means(Role::Recovery).or_else(|| means(Role::Detection)),
+            has_false_suspicion: self.living_suspect(&told, state).is_some(),
+        }
+    }
+
+    fn add_wave(&self, beats: &mut Beats, wave: &Wave<'_>, has_recovered: bool) {
+        let (world, at) = (&*self.run.world, wave.first.at);
+        if let Some(since) = self
+            .waited_since(wave)
+            .filter(|_| !wave.cue.waits.is_empty())
+        {
+            let mut who = (wave.first.timer.as_ref()).map_or(Vec::new(), |it| it.1.clone());
+            if who.len() < wave.nodes.len() {
+                who.clone_from(&wave.nodes);
+            }
+            // The message that starts a wait is seen first.
+            beats.insert(Beat {
+                part: Part::Wait,
+                during: since + self.delay..at,
+                says: words::cue(world, wave.cue.waits, wave.first, &who),
+                nodes: who,
+            });
+        }
+        let is_retry = has_recovered && self.scenario().cast.is_client(wave.first.node);
+        let part = match wave.cue.role {
+            Role::Detection if !is_retry => Part::Detection,
+            Role::Setback => Part::NoRecovery,
+            _ => Part::Recovery,
+        };
+        let template = if wave.is_again {
+            wave.cue.again
+        } else {
+            wave.cue.says
+        };
+        let says = words::cue(world, template, wave.first, &wave.nodes);
+        beats.add(part, at, says, &wave.nodes);
+    }
+
+    /// The sentence that a node on which another has timed out was running all the time.
+    fn living_suspect(&self, told: &[Wave<'_>], state: &State) -> Option<String> {
+        let [node] = self.subjects[..] else {
+            return None;
+        };
+        let blames = |it: &Wave<'_>| {
+            it.cue.role == Role::Detection
+                && !it.nodes.contains(&node)
+                && it.first.other.is_none_or(|other| other == node)
+        };
+        let change = self.onset.changes.iter().find(|it| !it.is_repair)?;
+        let action = &self.scenario().script[change.action?];
+        (state.working.contains(&node) && told.iter().any(blames))
+            .then(|| words::was_alive(self.scenario(), action, node))?
+    }
+}
+
+fn has_recovery(waves: &[Wave<'_>]) -> bool {
+    waves
+        .iter()
+        .any(|it| it.cue.role == Role::Recovery && !it.cue.is_minor)
+}
+
+/// Beats in order, each of which lasts long enough to be seen.
+struct Beats {
+    all: Vec<Beat>,
+    delay: Span,
+}
+
+impl Beats {
+    fn add(&mut self, part: Part, at: Time, says: String, nodes: &[NodeId]) {
+        self.insert(Beat {
+            part,
+            during: at..at,
+            says,
+            nodes: nodes.to_vec(),
+        });
+    }
+
+    /// Adds a beat after the others. A wait keeps its end, and is left out if it has no room.
+    fn insert(&mut self, mut beat: Beat) {
+        let (is_wait, turn) = (beat.part == Part::Wait, Span(self.delay.0 / 4));
+        let Range { mut start, mut end } = beat.during;
+        if let Some(last) = self.all.last() {
+            let room = end.since(last.during.start);
+            let lead = if is_wait {
+                // The messages of the last beat arrive first, unless the wait is as short as that.
+                start = start.min(Time(end.0 - room.min(self.delay).0 / 2));
+                self.delay.min(Span(room.0 / 2))
+            } else {
+                turn
+            };
+            start = start.max(last.during.start + lead);
+            if last.part == Part::Wait {
+                start = start.max(last.during.end);
+            }
+        }
+        if !is_wait {
+            end = start + self.delay;
+        } else if end.since(start) < turn {
+            return;
+        }
+        // A short gap would only make another caption flicker.
+        if let Some(last) = self.all.last_mut()
+            && start.since(last.during.end) < self.delay
+        {
+            last.during.end = start;
+        }
+        beat.during = start..end;
+        self.all.push(beat);
+    }
+
+    /// The beats that begin before an instant, cut short there.
+    fn until(mut self, end: Time) -> Vec<Beat> {
+        self.all.retain(|it| it.during.start < end);
+        for beat in &mut self.all {
+            beat.during.end = beat.during.end.min(end);
+        }
+        self.all
+    }
+}

@@ -1,0 +1,359 @@
+//! Replays a run, and notes the few events that a story can tell.
+
+use crate::outcome::explainer::{Explainer, Leadership, claimed_leadership, is_working};
+use crate::outcome::replay::{replay_from_start, until};
+use crate::outcome::trials;
+use quorumscope_engine::analysis::staleness;
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::declarations::cue::{Cue, Role, Sign};
+use quorumscope_engine::fault::FaultInjection;
+use quorumscope_engine::model::protocol::{Claim, Label, NodeId};
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::trace::{Event, EventKind};
+use quorumscope_engine::world::World;
+use std::ops::Range;
+
+/// The events that one replay may take.
+const MAX_EVENTS: u64 = 2_000_000;
+/// How many marks, and how many holdups, are kept.
+const MAX_NOTES: usize = 50_000;
+
+/// What a replay has seen.
+pub(super) struct Seen {
+    /// The run, as far as it was replayed.
+    pub(super) world: Box<dyn World>,
+    pub(super) onsets: Vec<Onset>,
+    pub(super) marks: Vec<Mark>,
+    /// The spans for which a slow node has kept a message or a piece of work.
+    pub(super) holdups: Vec<(NodeId, Range<Time>)>,
+    /// When a correct node reached a final stage, such as a decision.
+    pub(super) decisions: Vec<(Time, NodeId)>,
+}
+
+/// The faults that begin or end at one instant.
+pub(super) struct Onset {
+    pub(super) at: Time,
+    pub(super) changes: Vec<Change>,
+    /// The server that led just before.
+    pub(super) leader: Option<NodeId>,
+    /// The node that has returned with a shorter log than others, and when it caught up.
+    pub(super) laggard: Option<(NodeId, Option<Time>)>,
+}
+
+/// The beginning or the end of one fault.
+#[derive(Clone, Copy)]
+pub(super) struct Change {
+    /// Its script action; `None` for a random crash or its repair.
+    pub(super) action: Option<usize>,
+    /// Whether that action ends.
+    pub(super) is_lifted: bool,
+    pub(super) is_repair: bool,
+    /// The node of its event.
+    pub(super) node: NodeId,
+}
+
+/// An event that has a cue.
+pub(super) struct Mark {
+    /// The index of the cue.
+    pub(super) cue: usize,
+    pub(super) at: Time,
+    pub(super) node: NodeId,
+    /// The node that it suspects or trusts.
+    pub(super) other: Option<NodeId>,
+    pub(super) label: Label,
+    /// When the timer was set whose expiry has led to it, and all who ran that timer.
+    pub(super) timer: Option<(Time, Vec<NodeId>)>,
+}
+
+struct Watcher<'a> {
+    explainer: &'a Explainer,
+    cues: &'a [Cue],
+    onsets: Vec<Onset>,
+    marks: Vec<Mark>,
+    holdups: Vec<(NodeId, Range<Time>)>,
+    decisions: Vec<(Time, NodeId)>,
+    /// For each node, its running timers, and when each was set.
+    timers: Vec<Vec<(&'static str, Time)>>,
+    /// For each node, whether it is down.
+    down: Vec<bool>,
+    /// Who suspects whom.
+    suspected: Vec<(NodeId, NodeId)>,
+    /// The nodes that a fault has slowed down so far.
+    slow: Vec<NodeId>,
+    /// Whether a node has timed out since a leader last took office.
+    seeks_leader: bool,
+}
+
+pub(super) async fn run(scenario: &Scenario, explainer: &Explainer, cues: &[Cue]) -> Seen {
+    let mut watcher = Watcher {
+        explainer,
+        cues,
+        onsets: Vec::new(),
+        marks: Vec::new(),
+        holdups: Vec::new(),
+        decisions: Vec::new(),
+        timers: Vec::new(),
+        down: Vec::new(),
+        suspected: Vec::new(),
+        slow: Vec::new(),
+        seeks_leader: false,
+    };
+    let limit = MAX_EVENTS / trials::event_cost(scenario);
+    let world = replay_from_start(scenario, limit, &mut |past, events| {
+        watcher.read(past, events);
+        until(watcher.marks.len() > MAX_NOTES)
+    })
+    .await;
+    Seen {
+        world,
+        onsets: watcher.onsets,
+        marks: watcher.marks,
+        holdups: watcher.holdups,
+        decisions: watcher.decisions,
+    }
+}
+
+fn lags(world: &dyn World, node: NodeId) -> bool {
+    staleness::lags(world, node, world.now()) == Some(true)
+}
+
+impl Watcher<'_> {
+    fn read(&mut self, past: &dyn World, events: &[Event]) {
+        self.timers.resize(past.nodes(), Vec::new());
+        self.down.resize(past.nodes(), false);
+        // The timer that this step handles, and when it was set.
+        let mut expired = None;
+        for event in events {
+            let (node, timers) = (event.node, &mut self.timers[event.node.index()]);
+            let mut stop = |timer| {
+                let place = timers.iter().position(|it| it.0 == timer)?;
+                Some(timers.swap_remove(place))
+            };
+            match &event.what {
+                // A deadline that only yields to a message of its instant is still the same timer.
+                EventKind::TimerSet { timer, until } if *until == event.at => {
+                    timers.extend(expired.filter(|(name, _)| name == timer));
+                }
+                EventKind::TimerSet { timer, .. } => {
+                    stop(*timer);
+                    timers.push((timer, event.at));
+                }
+                EventKind::TimerCancelled { timer } => drop(stop(*timer)),
+                EventKind::TimerFired { timer } => expired = stop(*timer),
+                EventKind::Delivered(it) => self.hold_up(it.from, it.sent..event.at),
+                EventKind::WorkDone { .. } => {
+                    let begun = past.event_log().event(event.cause);
+                    let begun = begun.map_or(event.at, |it| it.at);
+                    self.hold_up(node, self.busy_since(node, begun)..event.at);
+                }
+                EventKind::Ordered(_)
+                | EventKind::Lifted(_)
+                | EventKind::WornOut
+                | EventKind::Repaired => self.note_change(past, event),
+                EventKind::Claimed(claim) => self.note_progress(past, event, claim),
+                _ => {}
+            }
+            let may_have_cue = match event.what {
+                EventKind::Because(..) | EventKind::Claimed(_) => true,
+                EventKind::Sent { .. } => expired.is_some() && past.scenario().cast.is_client(node),
+                _ => false,
+            };
+            if may_have_cue && past.node_status(node).honest {
+                self.mark(past, event, expired);
+            }
+        }
+    }
+
+    fn hold_up(&mut self, node: NodeId, span: Range<Time>) {
+        if self.slow.contains(&node) && self.holdups.len() < MAX_NOTES {
+            self.holdups.push((node, span));
+        }
+    }
+
+    /// When the work began that a slow node continues at an instant. A task may run in slices.
+    fn busy_since(&self, node: NodeId, at: Time) -> Time {
+        if !self.slow.contains(&node) {
+            return at;
+        }
+        let recent = self.holdups.iter().rev().take_while(|it| it.1.end >= at);
+        let before = recent.filter(|it| it.0 == node && it.1.end == at);
+        before.map(|it| it.1.start).min().unwrap_or(at)
+    }
+
+    fn note_change(&mut self, past: &dyn World, event: &Event) {
+        let (action, is_lifted) = match event.what {
+            EventKind::Ordered(index) => (Some(index as usize), false),
+            EventKind::Lifted(index) => (Some(index as usize), true),
+            _ => (None, false),
+        };
+        let fault = action.map(|it| &past.scenario().script[it]);
+        let is_idle = |index: usize| past.event_log().idle.contains_key(&(index as u32));
+        if fault.is_some_and(|it| !it.is_failure() || !it.is_resolved() || it.fault.name == "wear")
+            || action.is_some_and(is_idle)
+        {
+            return;
+        }
+        let node = fault.and_then(|it| it.args.node("node").or(it.args.node("from")));
+        let node = node.unwrap_or(event.node);
+        let (name, is_up) = (fault.map(|it| it.fault.name), past.node_status(node).up);
+        let was_down = std::mem::replace(&mut self.down[node.index()], !is_up);
+        if !is_up || name == Some("restart") {
+            self.timers[node.index()].clear();
+        }
+        if matches!(name, Some("slow" | "weaken")) {
+            self.slow.push(node);
+        }
+        if self.onsets.last().is_none_or(|it| it.at < event.at) {
+            // A crash leaves a node's state as it was, and a deposed leader may not know it yet.
+            let servers = (0..past.scenario().servers()).map(NodeId);
+            let leaders = servers.filter(|it| past.sketch(*it).leads);
+            self.onsets.push(Onset {
+                at: event.at,
+                changes: Vec::new(),
+                leader: leaders.max_by_key(|it| past.sketch(*it).round),
+                laggard: None,
+            });
+        }
+        let Some(onset) = self.onsets.last_mut() else {
+            return;
+        };
+        let is_repair = is_lifted || was_down && is_up;
+        if is_repair || name == Some("restart") {
+            let mut returned = fault
+                .map_or(vec![node], FaultInjection::subjects)
+                .into_iter();
+            let laggard = returned.find(|it| is_working(past, *it) && lags(past, *it));
+            onset.laggard = onset.laggard.or(laggard.map(|it| (it, None)));
+        }
+        // New faults come before repairs, since the story is theirs.
+        let place = onset
+            .changes
+            .partition_point(|it| is_repair || !it.is_repair);
+        onset.changes.insert(
+            place,
+            Change {
+                action,
+                is_lifted,
+                is_repair,
+                node,
+            },
+        );
+    }
+
+    fn note_progress(&mut self, past: &dyn World, event: &Event, claim: &Claim) {
+        let stages = past.scenario().spec.stages;
+        match claim {
+            Claim::Reached { stage, .. }
+                if past.scenario().clients() == 0
+                    && stages.get(usize::from(*stage)).is_some_and(|it| it.firm)
+                    && self.decisions.len() < MAX_NOTES
+                    && past.node_status(event.node).honest =>
+            {
+                self.decisions.push((event.at, event.node));
+            }
+            Claim::Applied { .. } | Claim::TookOver { .. } => {
+                let laggard = self.onsets.last_mut().and_then(|it| it.laggard.as_mut());
+                if let Some((node, caught_up @ None)) = laggard
+                    && *node == event.node
+                    && !lags(past, *node)
+                {
+                    *caught_up = Some(event.at);
+                }
+            }
+            _ => {}
+        }
+    }
+
+    /// The sign of an event, its label, and the other node that it is about.
+    fn sign(&mut self, past: &dyn World, event: &Event) -> Option<(Sign, Label, Option<NodeId>)> {
+        Some(match &event.what {
+            EventKind::Because(rule, label) => (Sign::Rule(rule.name), *label, None),
+            EventKind::Sent { label, .. } => (Sign::Retry, *label, None),
+            EventKind::Claimed(Claim::Reached { stage, label, .. }) => {
+                let stage = past.scenario().spec.stages.get(usize::from(*stage))?;
+                (Sign::Stage(stage.name), *label, None)
+            }
+            EventKind::Claimed(Claim::Suspects { node, on: true }) => {
+                self.suspected.push((event.node, *node));
+                (Sign::Suspects, Label::default(), Some(*node))
+            }
+            // A first registration ends no suspicion.
+            EventKind::Claimed(Claim::Suspects { node, on: false }) => {
+                let pair = (event.node, *node);
+                let place = self.suspected.iter().position(|it| *it == pair)?;
+                self.suspected.swap_remove(place);
+                (Sign::Trusts, Label::default(), Some(*node))
+            }
+            _ => return None,
+        })
+    }
+
+    fn mark(&mut self, past: &dyn World, event: &Event, expired: Option<(&'static str, Time)>) {
+        let cues = self.cues;
+        let find = |sign| cues.iter().position(|it| it.sign == sign);
+        let mut mark = Mark {
+            cue: 0,
+            at: event.at,
+            node: event.node,
+            other: None,
+            label: Label::default(),
+            timer: None,
+        };
+        if let Some((round, leader)) = self.new_leader(past, event) {
+            (mark.node, mark.label.view) = (leader, round);
+            self.marks
+                .extend(find(Sign::Leader).map(|cue| Mark { cue, ..mark }));
+            return;
+        }
+        let Some((sign, label, other)) = self.sign(past, event) else {
+            return;
+        };
+        let Some(cue) = find(sign) else {
+            return;
+        };
+        if cues[cue].role == Role::Detection {
+            self.seeks_leader |= !past.scenario().cast.is_client(event.node);
+            mark.timer = expired.map(|(timer, set)| (set, self.waiters(past, event, timer)));
+        }
+        (mark.cue, mark.label, mark.other) = (cue, label, other);
+        self.marks.push(mark);
+    }
+
+    /// The round and the working leader that an event installs after a timeout.
+    fn new_leader(&mut self, past: &dyn World, event: &Event) -> Option<(u32, NodeId)> {
+        self.seeks_leader.then_some(())?;
+        let leadership = (self.explainer.leadership)(past, event).or(claimed_leadership(event))?;
+        let Leadership::Entered(round, leader) = leadership else {
+            return None;
+        };
+        // Followers of the old leader enter its round too, as after a restart.
+        let is_new = leader == event.node || self.explainer.slots.is_some() || {
+            let own = past.sketch(leader);
+            own.round < round || !own.leads
+        };
+        (is_new && is_working(past, leader)).then_some(())?;
+        self.seeks_leader = false;
+        Some((round, leader))
+    }
+
+    /// The node of an event, and the servers of its role that are running the same timeout.
+    fn waiters(&self, past: &dyn World, event: &Event, timer: &str) -> Vec<NodeId> {
+        let (scenario, node) = (past.scenario(), event.node);
+        let is_shared = scenario.spec.alarms.contains(&timer) && !scenario.cast.is_client(node);
+        // One mark of an instant is enough for that.
+        let is_known = self.marks.last().is_some_and(|it| it.at == event.at);
+        if !is_shared || is_known {
+            return vec![node];
+        }
+        let peers = scenario.cast.nodes_of(scenario.cast.role_index(node));
+        let runs = |it: &NodeId| {
+            self.timers[it.index()].iter().any(|it| it.0 == timer) && is_working(past, *it)
+        };
+        Vec::from_iter(peers.map(NodeId).filter(|it| *it == node || runs(it)))
+    }
+}
+
+/// The usual time between the events of one wave, such as the timeouts of several nodes.
+pub(super) fn delay(scenario: &Scenario) -> Span {
+    scenario.latency.sampled_mean().max(Span(4))
+}

@@ -1,0 +1,257 @@
+//! The sentences of a story that fit every system.
+
+use super::Ending;
+use super::watch::{Change, Mark, Onset};
+use crate::outcome::word::{fields, joined};
+use quorumscope_engine::analysis::operations::Operations;
+use quorumscope_engine::analysis::voters::{Presence, Roll};
+use quorumscope_engine::base::time::Span;
+use quorumscope_engine::fault::{FaultInjection, brief};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::duration;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::t;
+use quorumscope_engine::text::template::{Fields, capital, say};
+use quorumscope_engine::trace::event_log::RequestRecord;
+use quorumscope_engine::world::World;
+
+/// How many nodes a sentence names. It counts more.
+const MAX_NAMED: usize = 2;
+
+fn tell(scenario: &Scenario, template: &str, fields: &Fields<'_>) -> String {
+    say(template, fields).counting(&scenario.cast, MAX_NAMED)
+}
+
+/// The nodes that these changes are about. Of a partition, they are those of its smallest group.
+pub(super) fn subjects(scenario: &Scenario, changes: &[Change]) -> Vec<NodeId> {
+    let mut all = Vec::new();
+    for change in changes {
+        let nodes = match change.action {
+            Some(index) => scenario.script[index].subjects(),
+            None => vec![change.node],
+        };
+        for node in nodes {
+            if let Err(place) = all.binary_search(&node) {
+                all.insert(place, node);
+            }
+        }
+    }
+    all
+}
+
+/// What fails or returns.
+pub(super) fn onset(scenario: &Scenario, onset: &Onset) -> String {
+    let action = |it: &Change| Some(&scenario.script[it.action?]);
+    let are_all = |name| {
+        let is = |it: &Change| action(it).is_some_and(|it| it.fault.name == name);
+        onset.changes.iter().all(is)
+    };
+    let nodes = subjects(scenario, &onset.changes);
+    if are_all("corrupt") {
+        return about(scenario, "{Who} {who:is a traitor|are traitors}.", &nodes);
+    } else if are_all("crash") && nodes.len() > 1 {
+        return about(scenario, "{Who} {who:crashes|crash}.", &nodes);
+    } else if are_all("restart") && nodes.len() > 1 {
+        return about(scenario, "{Who} {who:restarts|restart}.", &nodes);
+    }
+    let sentence = |it: &Change| match action(it) {
+        Some(action) => brief(
+            action,
+            scenario,
+            it.is_lifted,
+            onset.leader.filter(|_| !it.is_repair),
+        ),
+        None if it.is_repair => about(scenario, "{Who} is repaired.", &[it.node]),
+        None => about(scenario, "{Who} crashes at random.", &[it.node]),
+    };
+    let (first, count) = (sentence(&onset.changes[0]), onset.changes.len());
+    match &onset.changes[1..] {
+        [] => first,
+        [second] if sentence(second) == first => first,
+        [second] => joined(&[&first, &sentence(second)]),
+        _ if onset.changes.iter().all(|it| it.is_repair) => {
+            t!("{count} faults end at once.", count)
+        }
+        _ if are_all("slow") => t!("Messages on {count} links are slowed down.", count),
+        _ => t!(
+            "{first} That is one of {count} changes at once.",
+            first,
+            count
+        ),
+    }
+}
+
+/// A sentence about some nodes.
+pub(super) fn about(scenario: &Scenario, template: &str, who: &[NodeId]) -> String {
+    tell(scenario, template, &fields(scenario).nodes("who", who))
+}
+
+/// A cue's sentence for a mark.
+pub(super) fn cue(world: &dyn World, template: &str, mark: &Mark, who: &[NodeId]) -> String {
+    let scenario = world.scenario();
+    let fields = fields(scenario)
+        .nodes("who", who)
+        .nodes("node", mark.other.as_slice())
+        .number("round", mark.label.view)
+        .number("slot", mark.label.sequence);
+    tell(scenario, template, &fields)
+}
+
+pub(super) fn took(span: Span) -> String {
+    t!("That took {time}.", time = duration(span))
+}
+
+/// What was really wrong with a node that others could not tell from a crashed one.
+pub(super) fn was_alive(
+    scenario: &Scenario,
+    action: &FaultInjection,
+    node: NodeId,
+) -> Option<String> {
+    let template = match action.fault.name {
+        "slow" | "weaken" => "{Who} was only slow.",
+        "isolate" | "partition" => "{Who} was only cut off.",
+        "silence" => "{Who} was only silent.",
+        _ => return None,
+    };
+    Some(about(scenario, template, &[node]))
+}
+
+fn request_fields<'a>(world: &'a dyn World, request: &RequestRecord) -> Fields<'a> {
+    fields(world.scenario())
+        .node("client", request.op.client)
+        .text("op", Operations::of(world).name(request.op))
+}
+
+pub(super) fn idle(world: &dyn World) -> String {
+    match world.scenario().spec.is_programmable() {
+        true => t!("What follows is up to the program.").into(),
+        false => t!("No request is open, so nobody waits.").into(),
+    }
+}
+
+/// Why nobody waits for some nodes, if a quorum or a response shows it.
+pub(super) fn masked(
+    world: &dyn World,
+    subjects: &[NodeId],
+    roll: Option<&Roll>,
+    request: Option<&RequestRecord>,
+) -> Option<String> {
+    let scenario = world.scenario();
+    let others = roll.and_then(|roll| {
+        let is_other = |it: &&(NodeId, Presence)| !subjects.contains(&it.0);
+        let others = Vec::from_iter(roll.members.iter().filter(is_other));
+        let count = others.iter().filter(|it| it.1 == Presence::Correct).count();
+        (others.len() < roll.members.len() && count >= roll.needed).then_some(count)
+    });
+    Some(match (others, request) {
+        (Some(count), _) => {
+            let template = "Nobody waits for {who}: the other {count:one is|# are} a quorum.";
+            let fields = fields(scenario).nodes("who", subjects);
+            tell(scenario, template, &fields.number("count", count as u64))
+        }
+        (None, Some(request)) => {
+            let template = if scenario.spec.stores_keys() {
+                "Nobody times out, and {client} completes {op} on time."
+            } else {
+                "Nobody times out, and {op} is answered on time."
+            };
+            say(template, &request_fields(world, request)).text
+        }
+        (None, None) => return None,
+    })
+}
+
+pub(super) fn no_timeout(conclusion: &str) -> String {
+    joined(&[t!("Nobody times out."), conclusion])
+}
+
+/// How a request, or else the run's work, has ended. Work `is_extra` if only the faults have made it
+/// necessary.
+pub(super) fn done(
+    world: &dyn World,
+    request: Option<&RequestRecord>,
+    ending: Ending,
+    (conclusion, is_extra): (&str, bool),
+) -> String {
+    let late = match ending {
+        Ending::Late(late) => Some(duration(late)),
+        _ => None,
+    };
+    let Some(request) = request else {
+        return match (ending, late) {
+            (Ending::Late(span), _) if is_extra => joined(&[conclusion, &took(span)]),
+            (_, Some(time)) => joined(&[conclusion, &t!("That is {time} late.", time)]),
+            (_, None) => conclusion.into(),
+        };
+    };
+    let (template, time) = match request.failed {
+        Some((at, is_fallback)) => (
+            if is_fallback {
+                "{Client} gets only a fallback response for {op}."
+            } else {
+                "{Client} gives up on {op}, after {time}."
+            },
+            Some(duration(at.since(request.at))),
+        ),
+        None if late.is_none() && world.scenario().spec.stores_keys() => {
+            ("{Client} completes {op} on time.", None)
+        }
+        None if late.is_none() => ("{Op} is answered on time.", None),
+        None if world.scenario().spec.extensions().jobs => ("The job is done, {time} late.", late),
+        None if world.scenario().spec.stores_keys() => {
+            ("{Client} completes {op}, {time} late.", late)
+        }
+        None => ("{Op} is answered, {time} late.", late),
+    };
+    say(
+        template,
+        &request_fields(world, request).maybe("time", time),
+    )
+    .text
+}
+
+pub(super) fn no_quorum(scenario: &Scenario, roll: &Roll) -> String {
+    let role = roll.members.first().map_or(NodeId(0), |it| it.0);
+    let fields = Fields::new(&scenario.cast)
+        .text("many", scenario.cast.role(role).nouns())
+        .number("count", roll.answering() as u64)
+        .number("n", roll.members.len() as u64)
+        .number("quorum", roll.needed as u64);
+    let template = "Only {count} of {n} {many} {count:is|are} correct and reachable, and a quorum is {quorum}.";
+    say(template, &fields).text
+}
+
+pub(super) fn stalled(
+    world: &dyn World,
+    request: Option<&RequestRecord>,
+    alert: Option<&str>,
+) -> String {
+    match (request, alert) {
+        (Some(request), _) => {
+            let template = "{Op} stays unanswered for the rest of the run.";
+            say(template, &request_fields(world, request)).text
+        }
+        // The title of the beat already says that the work has stalled.
+        (None, Some(alert)) => capital(alert.split_once(": ").map_or(alert, |it| it.1)),
+        (None, None) => t!("The work stays unfinished for the rest of the run.").into(),
+    }
+}
+
+pub(super) fn held_up(scenario: &Scenario, node: NodeId) -> String {
+    let template = "The work waits for {who}, which is slow. Nobody times out.";
+    about(scenario, template, &[node])
+}
+
+pub(super) fn behind(scenario: &Scenario, node: NodeId) -> String {
+    let template = "{Who} is stale: the others have executed more.";
+    about(scenario, template, &[node])
+}
+
+pub(super) fn caught_up(scenario: &Scenario, node: NodeId) -> String {
+    about(scenario, "{Who} has caught up with the others.", &[node])
+}
+
+pub(super) fn stays_behind(scenario: &Scenario, node: NodeId) -> String {
+    let template = "{Who} stays stale for the rest of the run.";
+    about(scenario, template, &[node])
+}

@@ -1,0 +1,107 @@
+//! The search for a time limit within which a run finishes.
+//!
+//! There is one search: it replays the run with later and later limits. Its users differ in their
+//! factors and budgets, and in what counts as finished. Budgets are in events, so the result does not
+//! depend on the machine.
+
+use super::compare::sequel::Sequel;
+use super::is_unfinished;
+use super::measure::work::requests;
+use super::slices::finish;
+use super::trials::{Trials, longer};
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::world::World;
+
+/// The factors for asking whether more time helps at all.
+pub(super) const COARSE: &[u64] = &[4, 16, 64, 256];
+/// The factors for a limit that is not much later than it needs to be.
+const DOUBLINGS: &[u64] = &[2, 4, 8, 16, 32, 64, 128, 256, 512, 1024, 2048];
+/// A run with more events than this keeps its limit. Every move of a slider pays for the replays.
+const MAX_DOUBLED_EVENTS: u64 = 100_000;
+
+/// How to look for a later limit.
+pub(super) struct Search<'a> {
+    /// The factors by which the limit is extended, in turn.
+    pub(super) factors: &'a [u64],
+    /// A replay with more events than this is not extended again.
+    pub(super) max_events: u64,
+    /// Whether an ended replay has had enough time.
+    pub(super) is_finished: &'a dyn Fn(&dyn World) -> bool,
+}
+
+impl Search<'_> {
+    pub(super) async fn run(&self, scenario: &Scenario, trials: &Trials) -> Sequel {
+        let (mut sequel, mut before) = (Sequel::Unknown, scenario.until);
+        for &factor in self.factors {
+            let Some(trial) = trials.run(&longer(scenario, factor)).await else {
+                break;
+            };
+            let limit = trial.scenario().until;
+            if (self.is_finished)(&*trial) {
+                return Sequel::Finishes(limit);
+            }
+            sequel = if requests(&*trial).last_response > Some(before) && is_cut(&*trial) {
+                Sequel::Advances(limit)
+            } else {
+                Sequel::Stalls(limit)
+            };
+            if trial.events() > self.max_events || !is_cut(&*trial) {
+                break;
+            }
+            before = limit;
+        }
+        sequel
+    }
+}
+
+/// Whether it was the limit that ended a run.
+fn is_cut(world: &dyn World) -> bool {
+    world.now() >= world.scenario().until
+}
+
+/// A later limit within which an unfinished run does all its work, if one is found.
+pub async fn finishing(run: &Scenario) -> Option<Time> {
+    let search = Search {
+        factors: COARSE,
+        max_events: u64::MAX,
+        is_finished: &|it| !is_unfinished(it),
+    };
+    search.run(run, &Trials::default()).await.finishing_limit()
+}
+
+/// The least doubling of a run's limit within which it finishes; its own limit if none is found.
+///
+/// The system's `opening` run shows whether its runs come to rest, and whether they finish at all.
+#[must_use]
+pub fn sufficient(run: &Scenario, opening: &Scenario) -> Time {
+    finish(doubled(run, opening)).unwrap_or(run.until)
+}
+
+/// [`sufficient`], in [`slices`](super::slices); `None` if the run keeps its limit.
+pub async fn doubled(run: &Scenario, opening: &Scenario) -> Option<Time> {
+    // The clients of a program give up, so more time changes nothing for them.
+    if run.spec.is_programmable() {
+        return None;
+    }
+    let world = Trials::with_budget(MAX_DOUBLED_EVENTS).run(run).await?;
+    if !is_cut(&*world) {
+        return None;
+    }
+    // A system with heartbeats never comes to rest: it has finished when its work is done.
+    let opening = Trials::with_budget(MAX_DOUBLED_EVENTS).run(opening).await;
+    let rests = opening.as_deref().is_some_and(|it| !is_cut(it));
+    let is_endless = opening.as_deref().is_some_and(is_unfinished);
+    let had_work = is_unfinished(&*world);
+    if !rests && !had_work {
+        return None;
+    }
+    let search = Search {
+        factors: DOUBLINGS,
+        max_events: MAX_DOUBLED_EVENTS,
+        is_finished: &|it| !is_cut(it) || had_work && !is_endless && !is_unfinished(it),
+    };
+    // The last replay has up to twice the maximum, and those before it as much again.
+    let trials = Trials::with_budget(4 * MAX_DOUBLED_EVENTS);
+    search.run(run, &trials).await.finishing_limit()
+}

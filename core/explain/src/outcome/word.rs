@@ -1,0 +1,102 @@
+//! Words a reason: the measured result, what was seen, and what replays did without each cause.
+//!
+//! It gets only records, and neither a simulation nor the script.
+
+mod bottleneck;
+mod contrasts;
+mod failures;
+mod held;
+mod naming;
+
+use super::compare::Evidence;
+use super::compare::diagnosis::Finding;
+use super::compare::factors::{self, Cause};
+pub(super) use super::explainer::scenario_fields as fields;
+use super::figure::Roll;
+use super::measure::Record;
+use super::{Outcome, OutcomeKind};
+pub(super) use contrasts::clause;
+use quorumscope_engine::check::property::Property;
+use quorumscope_engine::text::template::Fields;
+use quorumscope_engine::{t, text};
+use serde_json::json;
+
+pub(super) fn outcome(evidence: &Evidence) -> Outcome {
+    let Evidence {
+        run, finding, seen, ..
+    } = evidence;
+    let kind = finding.kind();
+    let mut reason = failures::reason(evidence).unwrap_or_else(|| held::reason(evidence));
+    let mut rest = vec![reason.cause, std::mem::take(&mut reason.details)];
+    rest.extend(contrasts::sentences(evidence));
+    rest.extend(seen.aftermath.as_ref().and_then(failures::failed_requests));
+    let bottleneck = seen.bottleneck.as_ref().map(|found| {
+        let (name, says) = bottleneck::told(&run.setup, found);
+        let entry = json!({ "kind": name, "node": found.node, "says": says });
+        // A saturated server that has left work undone is the main reason.
+        let leads =
+            found.node.is_some() && matches!(kind, OutcomeKind::OutOfTime | OutcomeKind::Stuck);
+        rest.insert(if leads { 0 } else { rest.len() }, says);
+        entry
+    });
+    rest.retain(|it| !it.is_empty());
+    reason.cause = rest.join(" ");
+    // What only adds to the wait is no cause of an outage.
+    let has_cure = kind == OutcomeKind::Recovered && evidence.contrasts.iter().any(|it| it.is_cure);
+    let causes = evidence
+        .contrasts
+        .iter()
+        .filter(|it| kind.is_failure() && (it.is_cure || !has_cure));
+    let mut causes = Vec::from_iter(causes.flat_map(|it| it.removed.clone()));
+    // A restart with an intact disk ends a stall, and is no cause of it.
+    for fault in run
+        .faults
+        .iter()
+        .filter(|it| !it.has_lost_state && !it.is_traitor() && kind != OutcomeKind::Violated)
+    {
+        causes
+            .retain(|it| !matches!(it, Cause::Action(index) if fault.indices[1..].contains(index)));
+    }
+    let remedy = evidence.contrasts.first().filter(|_| kind.is_failure());
+    Outcome {
+        kind,
+        title: match finding {
+            Finding::Violated(..) if !evidence.explainer.is_consensus => text!("Property violated"),
+            Finding::Unchecked(_) => text!("Not checked"),
+            _ => kind.title(),
+        },
+        brief: joined(&[&reason.fact, rest.first().map_or("", |it| it)]),
+        reason,
+        causes,
+        remedy: remedy.map_or(Vec::new(), |it| {
+            [&it.removed[..], &factors::idle(run, finding)].concat()
+        }),
+        is_checked: !matches!(finding, Finding::Unchecked(_)),
+        is_confirmed: evidence.is_confirmed,
+        bottleneck,
+    }
+}
+
+/// The sentences that are not empty, as one text.
+pub(super) fn joined(sentences: &[&str]) -> String {
+    let mut sentences = sentences.to_vec();
+    sentences.retain(|it| !it.is_empty());
+    sentences.join(" ")
+}
+
+fn roll_fields<'a>(run: &'a Record, roll: &Roll) -> Fields<'a> {
+    fields(&run.setup)
+        .number("count", roll.answering() as u64)
+        .number("n", roll.members.len() as u64)
+        .number("quorum", roll.needed as u64)
+}
+
+/// Which assumption of a property this run breaks, if any.
+fn not_guaranteed(run: &Record, property: &Property) -> Option<String> {
+    let some = run.setup.spec.property_title(property.name);
+    let lead = t!("“{some}” is not guaranteed here.", some);
+    Some(joined(&[
+        &lead,
+        run.assumptions.guarantee(property).why_not()?,
+    ]))
+}

@@ -1,0 +1,48 @@
+//! The sentence and the report's entry for what limits the throughput.
+
+use super::{fields, joined};
+use crate::outcome::compare::bottleneck::{Bottleneck, Limit};
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::text::template::say;
+use quorumscope_engine::world::Device::{Processor, Uplink};
+
+/// Its name in reports, and its sentences.
+pub(super) fn told(setup: &Scenario, found: &Bottleneck) -> (&'static str, String) {
+    let (name, template) = match found.limit {
+        Limit::Saturated(Processor) => (
+            "processor",
+            "The bottleneck is the processor of {who}: it handles messages {share} % of the time.",
+        ),
+        Limit::Saturated(Uplink) => (
+            "uplink",
+            "The bottleneck is the uplink of {who}: it sends {share} % of the time.",
+        ),
+        Limit::Overloaded(Processor) => ("processor", ""),
+        Limit::Overloaded(Uplink) => ("uplink", ""),
+        Limit::Client => (
+            "client",
+            "The bottleneck is the client, which has at most {count:# request|# requests} in flight: with twice as many, throughput rises.",
+        ),
+        Limit::Contended(Processor) => (
+            "processor",
+            "The bottleneck is processing: no node is busy throughout, but {share} % of the time messages queue for some processor.",
+        ),
+        Limit::Contended(Uplink) => (
+            "uplink",
+            "The bottleneck is bandwidth: no node is busy throughout, but {share} % of the time messages queue for some uplink.",
+        ),
+        Limit::Rounds => (
+            "rounds",
+            "The bottleneck is the latency of the protocol's rounds: no node is saturated, and more requests in flight gain little.",
+        ),
+        Limit::Unknown => (
+            "none",
+            "No processor or uplink is saturated with messages: the busiest works {share} % of the time.",
+        ),
+    };
+    let fields = (fields(setup).nodes("who", found.node.as_slice()))
+        .number("count", u32::from(setup.concurrency()))
+        .number("share", libm::round(found.share * 100.0) as u32);
+    let overload = found.overload.as_deref().unwrap_or_default();
+    (name, joined(&[&say(template, &fields).text, overload]))
+}

@@ -1,0 +1,208 @@
+//! Names faults and settings in the terms in which the user entered them.
+
+use crate::outcome::compare::factors::{Cause, role_at};
+use crate::outcome::measure::Fault;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::fault::Family;
+use quorumscope_engine::model::knob::Value;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::removable;
+use quorumscope_engine::model::stage::duration;
+use quorumscope_engine::network::latency::Latency;
+use quorumscope_engine::scenario::costs;
+use quorumscope_engine::scenario::{Scenario, top_level};
+use quorumscope_engine::t;
+use quorumscope_engine::text::language::decimal;
+use quorumscope_engine::text::template::{Fields, list, say};
+
+/// The most phrases in a sentence.
+const MAX_PHRASES: usize = 3;
+
+pub(super) fn since_start(time: Time) -> String {
+    duration(time.since(Time::ZERO))
+}
+
+/// A phrase for each fault. Those whose phrases differ only in their node share one.
+pub(super) fn faults(setup: &Scenario, faults: &[&Fault]) -> Vec<String> {
+    let mut groups: Vec<(String, &Fault, Vec<NodeId>)> = Vec::new();
+    for each in faults {
+        // A reference that named nobody is left out; the warning about its action says so.
+        let node = each.action.args.fixed_node("node");
+        let shared = fault(setup, each, node.map(|_| NodeId(0)).as_slice());
+        match groups.iter_mut().find(|it| it.0 == shared) {
+            Some((.., nodes)) if node.is_some_and(|it| nodes.contains(&it)) => {}
+            Some((.., nodes)) => nodes.extend(node),
+            None => groups.push((shared, each, Vec::from_iter(node))),
+        }
+    }
+    let mut all = Vec::from_iter(groups.iter().map(|(_, it, nodes)| fault(setup, it, nodes)));
+    if all.len() > MAX_PHRASES {
+        // The last fault is often the one that the user has added to a preset.
+        let left = all.drain(MAX_PHRASES - 2..all.len() - 1).count();
+        all.push(t!("{left} others", left));
+    }
+    all
+}
+
+fn fault(
+    scenario: &Scenario,
+    Fault {
+        action,
+        has_lost_state,
+        ..
+    }: &Fault,
+    nodes: &[NodeId],
+) -> String {
+    let groups = action.args.groups("groups").iter();
+    let smallest = if action.is_resolved() {
+        groups.min_by_key(|it| it.len())
+    } else {
+        None
+    };
+    let receives = action.args.name("direction") == Some("receive");
+    let far_end = if receives { "from" } else { "to" };
+    let node = |end| {
+        let is_peer = end == far_end && action.args.node("peer").is_some();
+        Vec::from_iter(action.args.fixed_node(if is_peer { "peer" } else { end }))
+    };
+    let behaviour = action
+        .args
+        .name("behaviour")
+        .and_then(|it| scenario.spec.behaviour(it));
+    let share = action
+        .args
+        .number("per_mille")
+        .filter(|_| action.fault.name == "omit");
+    let fields = (Fields::new(&scenario.cast).text("fault", action.fault.noun))
+        .maybe(
+            "amount",
+            action
+                .args
+                .span("extra_ms")
+                .map(duration)
+                .or(share.map(percent)),
+        )
+        .nodes("who", nodes)
+        .nodes("others", smallest.map_or(&[], |it| it))
+        .nodes("from", &node("from"))
+        .nodes("to", &node("to"))
+        .maybe("how", behaviour.map(|it| it.title));
+    let template = match behaviour {
+        Some(_) if !nodes.is_empty() => "{who} as {who:a traitor|traitors} (“{how}”)",
+        _ if *has_lost_state => "the crash and loss of state[ of {who}]",
+        _ if smallest.is_some() => "the partition that cuts off {others}",
+        _ if action.args.number("capacity").is_some() => "the limited queue[ at {who}]",
+        _ if action.corrupts_messages() => "the undetected corruption[ at {who}]",
+        _ if action.args.flag("both") && !node("from").is_empty() && !node("to").is_empty() => {
+            "{fault}[ of {amount}] between {from} and {to}"
+        }
+        _ if action.fault.family == Family::Omission => {
+            "{fault}[ of {amount}][ at {who}][ from {from}][ to {to}]"
+        }
+        _ => "{fault}[ of {amount}][ of {who}][ from {from}][ to {to}]",
+    };
+    let (mut some, time) = (say(template, &fields).text, since_start(action.at));
+    let kinds = scenario
+        .spec
+        .kinds
+        .iter()
+        .filter(|it| action.args.names("kinds").contains(&it.name));
+    let kinds = Vec::from_iter(kinds.map(|it| t(it.title)));
+    if !kinds.is_empty() {
+        some = t!("{some} for {kinds}", some, kinds = kinds.join("/"));
+    }
+    match action.until.map(since_start) {
+        Some(end) => t!("{some} ({time} to {end})", some, time, end),
+        None if action.at == Time::ZERO => some,
+        None if action.fault.lasts => t!("{some} since {time}", some, time),
+        None => t!("{some} at {time}", some, time),
+    }
+}
+
+fn percent(per_mille: i64) -> String {
+    format!(
+        "{} %",
+        decimal(per_mille as f64 / 10.0, (per_mille % 10 != 0).into())
+    )
+}
+
+/// The values that some settings have in a replay, against those of the run.
+pub(super) fn settings([run, replay]: [&Scenario; 2], causes: &[Cause]) -> String {
+    list(&Vec::from_iter(causes.iter().filter_map(|it| {
+        let Cause::Setting(path) = it else {
+            return None;
+        };
+        let some = setting(replay, path);
+        Some(value(run, path).map_or_else(
+            || some.clone(),
+            |other| t!("{some} instead of {other}", some, other),
+        ))
+    })))
+}
+
+pub(super) fn setting(setup: &Scenario, path: &str) -> String {
+    let (section, name) = path.split_once('.').unwrap_or(("", path));
+    let parameters = if section == "workload" {
+        setup.spec.workload
+    } else {
+        setup.spec.knobs
+    };
+    let title = parameters
+        .iter()
+        .find(|it| it.name == name)
+        .map(|it| it.title);
+    let title = top_level::find(path).map(|it| it.title).or(title);
+    let title = title.filter(|it| !it.is_empty()).unwrap_or(name);
+    let role = role_at(setup, path).map(|it| &setup.spec.roles[it]);
+    match (name, value(setup, path), role) {
+        (_, Some(count), Some(role)) => format!(
+            "{count} {}",
+            t(if count == "1" {
+                role.noun()
+            } else {
+                role.nouns()
+            })
+        ),
+        ("latency", Some(time), _) => t!("a latency of {time}", time),
+        ("quorum", Some(quorum), _) => t!("a quorum of {quorum}", quorum),
+        (costs::PROCESSING, ..) => t!("no processing time").into(),
+        (costs::BANDWIDTH, ..) => t!("unlimited bandwidth").into(),
+        (removable::SETTING, ..) => t!("the rule in place").into(),
+        (_, Some(some), _) => t!("“{title}” = {some}", title, some),
+        _ => t!("the default of “{title}”", title),
+    }
+}
+
+/// The value of a setting, if it is short.
+fn value(setup: &Scenario, path: &str) -> Option<String> {
+    if let Some(role) = role_at(setup, path) {
+        return Some(setup.cast.count(role).to_string());
+    }
+    let flag = |is_on| String::from(if is_on { t!("on") } else { t!("off") });
+    let Some((section, name)) = path.split_once('.') else {
+        return match (path, &setup.latency) {
+            ("latency", Latency::Constant(span)) => Some(duration(*span)),
+            ("latency", Latency::Uniform { min, max }) => Some(t!(
+                "{time} to {end}",
+                time = duration(*min),
+                end = duration(*max)
+            )),
+            ("quorum", _) => Some(setup.votes().quorum.to_string()),
+            ("fifo", _) => Some(flag(setup.is_fifo())),
+            _ => None,
+        };
+    };
+    let values = if section == "workload" {
+        &setup.workload
+    } else {
+        &setup.settings
+    };
+    Some(match values.0.get(name)? {
+        Value::Span(span) => span.to_string(),
+        Value::Flag(is_on) => flag(*is_on),
+        Value::Name(choice) if name != removable::SETTING => setup.spec.choice_label(name, choice),
+        Value::Number(it) if name.ends_with("per_mille") => percent(*it),
+        Value::Number(it) => it.to_string(),
+        _ => return None,
+    })
+}
