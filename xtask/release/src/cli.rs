@@ -39,7 +39,7 @@ impl Build {
         let (shell, mut folder) = (project::shell()?, project::target());
         let mut build = cmd!(
             shell,
-            "cargo build --release --locked --package quorumscope --features jit"
+            "cargo build --profile archive --locked --package quorumscope --features jit"
         );
         if let Some(target) = &self.target {
             folder.push(target);
@@ -51,7 +51,7 @@ impl Build {
             }
         }
         build.run()?;
-        Ok(folder.join(format!("release/quorumscope{EXE_SUFFIX}")))
+        Ok(folder.join(format!("archive/quorumscope{EXE_SUFFIX}")))
     }
 }
 
