@@ -184,7 +184,15 @@ impl Marker {
         let saved_by = extras.and_then(|it| it.engine);
         let is_older = saved_by.as_ref().is_some_and(|it| it != ENGINE);
         let step = &as_handed_out(step, saved_by.as_deref());
-        let replayed = scenario.as_ref().and_then(|it| self.replay(step, it));
+        let mut replayed = scenario.as_ref().and_then(|it| self.replay(step, it));
+        if replayed == Some(Finding::NotReproduced)
+            && !step.is_lab()
+            && is_before(saved_by.as_deref().unwrap_or(engine), [0, 17])
+        {
+            replayed = scenario
+                .as_ref()
+                .and_then(|it| by_former_fault_model(step, it));
+        }
         let seed = progress.seed(name).filter(|_| step.has_personal_seed());
         let theirs = seed.is_none() || scenario.is_some_and(|it| progress.owns_seed(name, it.seed));
         match replayed {
@@ -256,6 +264,20 @@ impl Marker {
         }
         Some(())
     }
+}
+
+/// Whether a version is earlier than a release.
+pub(crate) fn is_before(version: &str, release: [u32; 2]) -> bool {
+    let numbers = version.split('.').map(|it| it.parse().unwrap_or(u32::MAX));
+    numbers.lt(release)
+}
+
+/// A goal that was reached while a silent node counted as correct keeps its mark.
+fn by_former_fault_model(step: &Rc<Step>, run: &Scenario) -> Option<Finding> {
+    let former = run.clone().with_former_fault_model();
+    Some(finding_of(
+        &Evaluation::of_attempt(step, &former).ok()?.finish(),
+    ))
 }
 
 pub(crate) fn finding_of(result: &Result<Outcome, SourceError>) -> Finding {

@@ -22,12 +22,7 @@ const MENDED_STARTERS: [(&str, &str, [u32; 2]); 1] = [("lab-bracha.program", "po
 pub(crate) fn as_handed_out(step: &Rc<Step>, version: Option<&str>) -> Rc<Step> {
     let mut step = Rc::clone(step);
     for (name, run, mended) in MENDED_STARTERS {
-        let is_older = |it: &str| {
-            it.split('.')
-                .map(|it| it.parse().unwrap_or(u32::MAX))
-                .lt(mended)
-        };
-        if step.name == name && version.is_some_and(is_older) {
+        if step.name == name && version.is_some_and(|it| crate::code::is_before(it, mended)) {
             Rc::make_mut(&mut step).runs.retain(|it| it.name != run);
         }
     }

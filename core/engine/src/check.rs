@@ -2,6 +2,8 @@
 
 pub mod assumptions;
 pub mod common_properties;
+#[doc(hidden)]
+pub mod condition;
 pub mod consistency;
 pub(crate) mod monitor;
 pub mod property;

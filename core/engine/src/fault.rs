@@ -8,6 +8,7 @@
 pub mod actions;
 pub mod behaviours;
 pub mod classes;
+mod kind;
 pub(crate) mod reference;
 mod sentence;
 
@@ -20,6 +21,8 @@ use crate::model::spec::Spec;
 use crate::t;
 
 pub use crate::network::{Network, NodeAction};
+#[doc(hidden)]
+pub use kind::ActionKind;
 pub use reference::{NodeArgument, NodeReference};
 #[doc(hidden)]
 pub use sentence::brief::{brief, first_clause};
@@ -191,17 +194,6 @@ impl FaultInjection {
     pub fn corrupts(&self, node: NodeId) -> Option<&'static str> {
         let behaviour = self.args.name("behaviour")?;
         (self.args.node("node") == Some(node) && self.is_resolved()).then_some(behaviour)
-    }
-
-    /// Whether it is a failure, and not an input, a choice of schedule, a repair, or the error that a clock starts with.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn is_failure(&self) -> bool {
-        match self.fault.name {
-            "drift" | "set-clock" => self.at > Time::ZERO,
-            "dictate" | "time-out" => false,
-            _ => self.fault.family != Family::Control,
-        }
     }
 
     /// The nodes that it is done to. Of a partition, they are those of its smallest group.

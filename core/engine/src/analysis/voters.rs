@@ -2,7 +2,7 @@
 
 use super::requests::{is_working, waiting_clients};
 use crate::base::time::Time;
-use crate::fault::behaviours::SILENT;
+use crate::check::condition::Condition;
 use crate::model::protocol::NodeId;
 use crate::model::stage::Text;
 use crate::shared::stage::Connectivity;
@@ -114,12 +114,13 @@ pub fn best_roll(
     rolls.min_by_key(|it| it.answering() as i64 - it.needed as i64)
 }
 
-/// Whether a node is up and no silent traitor. The votes of a traitor that lies can complete a quorum.
+/// Whether a node is up and not silent. The votes of a traitor that lies can complete a quorum.
 #[must_use]
 pub fn may_vote(world: &dyn World, node: NodeId) -> bool {
-    let status = world.node_status(node);
-    status.up
-        && (status.honest || world.scenario().behaviour_of(node, world.now()) != Some(SILENT.name))
+    matches!(
+        Condition::of(world, node),
+        Condition::Correct | Condition::Lying
+    )
 }
 
 /// Whether no member can collect a quorum, even with the votes of traitors.

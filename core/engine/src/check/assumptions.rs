@@ -9,6 +9,7 @@ pub(crate) use history::effect;
 
 use crate::base::quorum::Quorums;
 use crate::base::time::{Span, Time};
+use crate::check::condition::Condition;
 use crate::check::property::{Guarantee, Property};
 use crate::fault::{Family, FaultInjection};
 use crate::model::knob::{Args, ParameterType};
@@ -119,7 +120,7 @@ impl FaultAssumptions {
             match behaviour {
                 Some(lie) if lie != "silent" => active_byzantine += 1,
                 _ if status.stale => state_loss_nodes.push(node),
-                None if status.up && !status.silent => correct.push(node),
+                _ if Condition::of(world, node) == Condition::Correct => correct.push(node),
                 _ => {}
             }
         }
@@ -155,7 +156,7 @@ impl FaultAssumptions {
                 is_corruption_unbounded(scenario, &acted, now).then_some(UNDETECTED_CORRUPTION)
             }),
         }
-        .with_history(world, &acted)
+        .with_history(world, &acted, &[])
         .amended(world)
     }
 

@@ -118,15 +118,20 @@ impl Monitor {
         }
     }
 
-    /// Notifies the checkers of an environment change.
+    /// Notifies the checkers of an environment change. In `excusing`, silence counts as a crash.
     pub(crate) fn on_environment_change(
         &mut self,
         change: &EnvironmentChange<'_>,
+        excusing: &EnvironmentChange<'_>,
         reach: &dyn Reachability,
     ) {
         self.last_change = change.now;
         for checker in &mut self.checkers {
-            checker.changed(change);
+            checker.changed(if checker.excuses_silence() {
+                excusing
+            } else {
+                change
+            });
             checker.reconnected(reach);
         }
     }

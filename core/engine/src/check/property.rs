@@ -311,6 +311,14 @@ pub trait Checker {
     /// Called when a script action begins or ends, and on a random crash or repair.
     fn changed(&mut self, _change: &EnvironmentChange<'_>) {}
 
+    /// Whether the property binds only correct nodes. A silent server is faulty, so
+    /// [`Self::changed`] then lists it as down, and its silence as no fault of the network. Its
+    /// claims still arrive. A uniform property, such as mutual exclusion, binds every running node.
+    #[doc(hidden)]
+    fn excuses_silence(&self) -> bool {
+        false
+    }
+
     /// Called after [`Self::changed`], with the connections that the change has left.
     #[doc(hidden)]
     fn reconnected(&mut self, _reach: &dyn Reachability) {}

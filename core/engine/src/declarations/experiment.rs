@@ -107,9 +107,7 @@ impl Experiment {
         let Change::Action(action) = self.change else {
             return None;
         };
-        let mut calm = scenario.unannotated();
-        calm.script
-            .retain(|it| !it.is_failure() && !matches!(it.fault.name, "heal" | "dictate"));
+        let mut calm = scenario.baseline();
         if let Some(fields) = (self.calm)() {
             let mut whole = calm.to_value();
             merge(&mut whole, fields);

@@ -23,6 +23,14 @@ impl Network {
             && self.load_spikes.is_empty()
     }
 
+    /// [`Self::quiet`], apart from silent nodes.
+    pub(crate) const fn is_quiet_but_for_silence(&self) -> bool {
+        self.rules.is_empty()
+            && self.partitions.is_empty()
+            && self.has_normal_timing()
+            && self.random_crashes.is_empty()
+    }
+
     /// A group of the first `count` nodes that are all connected, and hear nothing from the rest, as
     /// if those had crashed. If a majority is such a group, it is the one found.
     pub(crate) fn closed_group(&self, count: u16) -> Option<Vec<NodeId>> {

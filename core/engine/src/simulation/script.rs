@@ -3,6 +3,7 @@
 mod binding;
 pub(super) mod byzantine;
 pub(super) mod deviations;
+mod environment;
 pub(super) mod events;
 pub(super) mod puppets;
 pub(super) mod random_crashes;
@@ -10,12 +11,10 @@ mod tamper;
 
 use super::counters::Tag;
 use super::item::Item;
-use super::liveness::Uptimes;
 use super::nodes::timers::Timer;
 use super::nodes::{Nodes, StepInput};
-use super::run::{EQUIVOCATOR, Held, NO_GROUP, Run, State};
+use super::run::{EQUIVOCATOR, Held, NO_GROUP, Run};
 use crate::base::time::{Span, Time};
-use crate::check::property::EnvironmentChange;
 use crate::fault::behaviours::SPLIT_CLIENTS;
 use crate::fault::{FaultInjection, Scope};
 use crate::model::key_value::WrittenValue;
@@ -148,41 +147,6 @@ impl Run {
     const fn did_nothing_since(&self, event: EventId) -> bool {
         let counters = &self.state.counters;
         counters.events == event + 1 || counters.events == event + 2 && counters.last_rule > event
-    }
-
-    /// Tells the checkers which faults are in effect from now on.
-    pub(super) fn notify_checkers(&mut self, nodes: &dyn Nodes) {
-        let is_overloaded = self.is_overloaded();
-        let State {
-            now,
-            nodes: states,
-            network,
-            monitor,
-            last_disturbance,
-            ..
-        } = &mut self.state;
-        let all = || (0..).map(NodeId).zip(states.iter());
-        let honest = states.iter().all(|state| state.byzantine.is_none());
-        let serving = usize::from(self.scenario.servers());
-        let down = all().take(serving).filter(|(_, state)| !state.up);
-        let works = self.scenario.spec.uses.work;
-        let work = all()
-            .filter(|_| works)
-            .map(|(node, _)| nodes.summary(node).work);
-        let change = EnvironmentChange {
-            now: *now,
-            quiet: (honest || self.scenario.spec.is_programmable())
-                && network.quiet()
-                && !is_overloaded,
-            down: &down.map(|(node, _)| node).collect::<Vec<_>>(),
-            work: Span(work.map(|span| span.0).sum()),
-        };
-        let uptimes = Uptimes {
-            nodes: states,
-            network,
-            last_disturbance: *last_disturbance,
-        };
-        monitor.on_environment_change(&change, &uptimes);
     }
 
     /// Ends the faults of one script action.

@@ -34,7 +34,10 @@ pub(super) const STAGING: Staging<Monitor> = Staging {
 /// Each peer has a row, and the last row shows whether the suspicions are correct.
 pub(super) const EXTENSIONS: &Extensions = &Extensions::NONE
     .summary_rows(|card| card.rows.len())
-    .assumptions(crate::spec::allow_for_minimum_delay);
+    .assumptions(|world, faults| {
+        faults.count_silence_as_crash(world);
+        crate::spec::allow_for_minimum_delay(world, faults);
+    });
 
 pub(crate) const OPENING: Opening = Opening {
     preset: Some("crashed-or-slow"),

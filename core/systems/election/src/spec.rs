@@ -55,7 +55,10 @@ pub(super) const EXTENSIONS: &Extensions = &Extensions::NONE
     .actions(&[&ELECT])
     .fifo(|_| true)
     .node_names(settings::node_names)
-    .assumptions(guarantee::note_crash_during_election)
+    .assumptions(|world, faults| {
+        faults.count_silence_as_crash(world);
+        guarantee::note_crash_during_election(world, faults);
+    })
     .illustration(Some(illustrate))
     .value_name(|digest| Some(identifier_in(digest)?.to_string()))
     .mark(|stage, label| match stage {

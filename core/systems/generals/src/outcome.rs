@@ -4,6 +4,7 @@ mod count;
 
 use crate::order::Order;
 use crate::path::Path;
+use crate::spec::faulty::{is_bound, is_faulty};
 use crate::spec::{Algorithm, Tie};
 use crate::{AlgorithmState, General};
 use count::{Count, Counts};
@@ -62,7 +63,7 @@ fn achieved(world: &dyn World) -> String {
     }
     let loyal = generals(world)
         .iter()
-        .filter(|it| world.node_status(it.context.id()).honest);
+        .filter(|it| is_bound(world, it.context.id()));
     let count = loyal.filter(|it| !it.decisions.is_empty()).count();
     t!(
         "{count:# loyal general has|# loyal generals have} decided on an order.",
@@ -144,7 +145,7 @@ fn why_they_agree(
     shown: &[&Count],
     commander: NodeId,
 ) -> &'static str {
-    let is_commander_loyal = world.node_status(commander).honest;
+    let is_commander_loyal = !is_faulty(world, commander);
     let is_within_bound =
         (crate::overview::OVERVIEW.bound)(world.scenario()).is_none_or(|it| it.holds);
     let has_tie = counts.all.iter().any(|it| it.is_tied);
@@ -158,6 +159,9 @@ fn why_they_agree(
             "The commander signed two orders, and the relayed signatures showed that to every loyal lieutenant, so all take the default."
         ),
         Algorithm::Sm if counts.all.iter().any(|it| it.votes.len() != 1) => "",
+        Algorithm::Sm if !is_commander_loyal => t!(
+            "Each loyal lieutenant relays a signed order that is new to him, so all hold the same one."
+        ),
         Algorithm::Sm => t!(
             "An order is valid only with the commander's signature, and no traitor can forge that."
         ),

@@ -9,6 +9,7 @@ mod settings;
 use super::path::{MAX_GENERALS, Path};
 use super::{General, kinds, rules};
 pub(crate) use metrics::CLOSED_FORMS;
+pub(crate) use properties::faulty;
 use quorumscope_engine::model::decision::Decision;
 use quorumscope_engine::model::membership::Role;
 use quorumscope_engine::model::spec::{Choice, Sentences, Spec, Stage, Words};

@@ -13,6 +13,7 @@ pub(super) use cards::principal;
 use super::algorithms::phase_king::{self, Step};
 use super::order::{Msg, Order};
 use super::{Algorithm, General, Setup};
+use crate::spec::faulty;
 use quorumscope_engine::check::property::Witness;
 use quorumscope_engine::declarations::opening::{Opening, Panel};
 use quorumscope_engine::model::extensions::Extensions;
@@ -38,6 +39,7 @@ pub(super) const STAGING: Staging<General> = Staging {
 
 /// A card has a third row only for the vector of interactive consistency.
 pub(super) const EXTENSIONS: &Extensions = &Extensions::NONE
+    .assumptions(faulty::count_faulty)
     .phrases(crate::spec::PHRASES)
     .values(&VALUES)
     .summary_rows(|card| card.rows.len());
@@ -70,7 +72,7 @@ fn settings<'a>(run: &Run<'a>) -> &'a Setup {
 }
 
 fn is_loyal(run: &Run<'_>, node: NodeId) -> bool {
-    run.world.node_status(node).honest
+    faulty::is_bound(run.world, node)
 }
 
 /// The name of an order, or its initial for short.
@@ -147,11 +149,11 @@ fn loyal_decision(run: &Run<'_>) -> Text {
     )
 }
 
-/// Whether this decision goes against the order of a loyal commander who never crashed.
+/// Whether this decision goes against the order of a correct commander.
 fn disobeys(run: &Run<'_>, commander: NodeId, order: Order) -> bool {
-    let (settings, condition) = (settings(run), run.world.node_status(commander));
+    let settings = settings(run);
     let commands = settings.each || settings.starts.is_none();
-    commands && condition.honest && condition.crashes == 0 && order != settings.order_of(commander)
+    commands && !faulty::is_faulty(run.world, commander) && order != settings.order_of(commander)
 }
 
 fn label(run: &Run<'_>, _: &Transit, msg: &Msg) -> MessageLabel {

@@ -51,6 +51,9 @@ pub const SPEC: &Spec = &Spec {
 };
 
 pub(crate) const EXTENSIONS: &Extensions = &Extensions::NONE
+    .assumptions(|world, faults| {
+        faults.count_silence_as_crash(world);
+    })
     .varied_choices(&["op"])
     .conflicting_choices(&["value"])
     .actions(&[&actions::UPDATE, &actions::GOSSIP])

@@ -129,14 +129,39 @@ impl FaultAssumptions {
         guarantee
     }
 
-    /// Adds the history of a run, given the actions that have affected it.
-    pub(super) fn with_history(mut self, world: &dyn World, acted: &[BegunAction<'_>]) -> Self {
+    /// Counts each node that is silent now as crashed, and its silence as no loss by the network.
+    /// Returns whether there is one. For systems whose properties bind only correct nodes.
+    #[doc(hidden)]
+    pub fn count_silence_as_crash(&mut self, world: &dyn World) -> bool {
+        let servers = (0..self.cast.servers()).map(NodeId);
+        let silent = Vec::from_iter(servers.filter(|node| world.node_status(*node).silent));
+        if silent.is_empty() {
+            return false;
+        }
+        let mut others = world.begun_actions();
+        others.retain(|it| it.action.fault.name != "silence" || it.ended.is_some());
+        others.retain(|it| it.has_acted);
+        self.disturbed = others.iter().any(|it| super::disturbs(it.action));
+        let statuses = silent.iter().map(|node| world.node_status(*node));
+        self.gone += statuses.filter(|status| status.up && status.honest).count() as u32;
+        *self = self.clone().with_history(world, &others, &silent);
+        true
+    }
+
+    /// Adds the history of a run, given the actions that have affected it, and the `silent` nodes
+    /// that count as crashed.
+    pub(super) fn with_history(
+        mut self,
+        world: &dyn World,
+        acted: &[BegunAction<'_>],
+        silent: &[NodeId],
+    ) -> Self {
         let scenario = world.scenario();
         let (mut crashed, mut down, mut effects) = (Vec::new(), Vec::new(), Vec::new());
         for node in (0..scenario.total_nodes()).map(NodeId) {
             let status = world.node_status(node);
-            crashed.extend((status.crashes > 0).then_some(node));
-            down.extend((!status.up).then_some(node));
+            crashed.extend((status.crashes > 0 || silent.contains(&node)).then_some(node));
+            down.extend((!status.up || silent.contains(&node)).then_some(node));
             let has_restarted = status.crashes > u32::from(!status.up);
             effects.extend(has_restarted.then_some(FaultEffect::Restart));
         }

@@ -16,6 +16,7 @@ use quorumscope_engine::check::property::{
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::{Scenario, is_fifo};
 use quorumscope_engine::shared::numbers::SequenceSet;
+use quorumscope_engine::world::World;
 use quorumscope_engine::{t, text};
 pub(crate) use reliability::Integrity;
 use reliability::{Completeness, Due};
@@ -36,7 +37,7 @@ const INTEGRITY: Property = Property {
 
 const VALIDITY: Property = Property {
     name: text!("validity"),
-    says: "At the end of the run, the nodes that never crashed have delivered all of each other's broadcasts.",
+    says: "At the end of the run, the nodes that never failed have delivered all of each other's broadcasts.",
     gravity: 2,
     given: valid,
     judge: |scenario| Box::new(Completeness::new(scenario, Due::BroadcastByCorrect)),
@@ -45,7 +46,7 @@ const VALIDITY: Property = Property {
 
 const AGREEMENT: Property = Property {
     name: text!("agreement"),
-    says: "At the end of the run, the nodes that never crashed have delivered the same set of messages.",
+    says: "At the end of the run, the nodes that never failed have delivered the same set of messages.",
     gravity: 3,
     given: |faults| match settings::read(&faults.settings).relays {
         true => valid(faults),
@@ -66,7 +67,7 @@ const AGREEMENT: Property = Property {
 
 const UNIFORM: Property = Property {
     name: "uniform-agreement",
-    says: "At the end of the run, the nodes that never crashed have delivered every message that any node delivered, even one that crashed.",
+    says: "At the end of the run, the nodes that never failed have delivered every message that any node delivered, even one that crashed.",
     source: "Cachin, Guerraoui & Rodrigues, Introduction to Reliable and Secure Distributed Programming, 2011, section 3.4",
     gravity: 4,
     given: |faults| {
@@ -135,6 +136,14 @@ const TOTAL: Property = Property {
     },
     ..INTEGRITY
 };
+
+/// A silent node is faulty. But unlike a crashed one it goes on delivering, so for the properties
+/// that bind all nodes its messages are lost.
+pub(super) fn excuse_silence(world: &dyn World, faults: &mut FaultAssumptions) {
+    if faults.count_silence_as_crash(world) {
+        faults.add_effect(FaultEffect::Loss);
+    }
+}
 
 fn intact(faults: &FaultAssumptions) -> Guarantee {
     match faults.lost {

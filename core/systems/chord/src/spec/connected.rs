@@ -113,6 +113,10 @@ impl Connected {
 }
 
 impl Checker for Connected {
+    fn excuses_silence(&self) -> bool {
+        true
+    }
+
     fn boxed(&self) -> Box<dyn Checker> {
         Box::new(self.clone())
     }
@@ -148,7 +152,7 @@ impl Checker for Connected {
 
     fn changed(&mut self, change: &EnvironmentChange<'_>) {
         self.catch_up(change.now);
-        if self.ring.remove(change.down) | std::mem::take(&mut self.has_restart) {
+        if self.ring.set_absent(change.down) | std::mem::take(&mut self.has_restart) {
             self.check(change.now);
         }
     }

@@ -70,6 +70,10 @@ impl IdealRing {
 }
 
 impl Checker for IdealRing {
+    fn excuses_silence(&self) -> bool {
+        true
+    }
+
     fn boxed(&self) -> Box<dyn Checker> {
         Box::new(self.clone())
     }
@@ -90,7 +94,7 @@ impl Checker for IdealRing {
     }
 
     fn changed(&mut self, change: &EnvironmentChange<'_>) {
-        if self.ring.remove(change.down) || self.is_disturbed || !change.quiet {
+        if self.ring.set_absent(change.down) || self.is_disturbed || !change.quiet {
             self.last_disturbance = change.now;
         }
         self.is_disturbed = !change.quiet;

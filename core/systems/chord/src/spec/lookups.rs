@@ -89,12 +89,16 @@ impl Lookups {
 
     fn on_crash(&mut self, nodes: &[NodeId]) {
         if self.ring.remove(nodes) {
-            nodes.iter().for_each(|node| self.open[node.index()] = 0);
-            let is_lost = |it: &Trail| nodes.contains(&it.request.origin.node);
-            self.latest.take_if(|it| is_lost(it));
-            self.waiting.retain(|it| !is_lost(it));
-            self.on_ring_change(false);
+            self.forget_lookups(nodes);
         }
+    }
+
+    fn forget_lookups(&mut self, nodes: &[NodeId]) {
+        nodes.iter().for_each(|node| self.open[node.index()] = 0);
+        let is_lost = |it: &Trail| nodes.contains(&it.request.origin.node);
+        self.latest.take_if(|it| is_lost(it));
+        self.waiting.retain(|it| !is_lost(it));
+        self.on_ring_change(false);
     }
 
     fn show(&mut self, trail: Trail) {
@@ -146,7 +150,8 @@ impl Lookups {
                 }
             }
             Progress::Ended(request, owner) => {
-                self.open[node.index()] -= 1;
+                // The lookups of a node are forgotten when it falls silent.
+                self.open[node.index()] = self.open[node.index()].saturating_sub(1);
                 self.ended = owner.map(|owner| (request, owner));
                 let is_wrong = owner.is_some_and(|it| self.overlooked(request.key, it).is_some());
                 if let Some(trail) = self.trail(request) {
@@ -158,6 +163,10 @@ impl Lookups {
 }
 
 impl Checker for Lookups {
+    fn excuses_silence(&self) -> bool {
+        true
+    }
+
     fn boxed(&self) -> Box<dyn Checker> {
         Box::new(self.clone())
     }
@@ -182,7 +191,9 @@ impl Checker for Lookups {
     }
 
     fn changed(&mut self, change: &EnvironmentChange<'_>) {
-        self.on_crash(change.down);
+        if self.ring.set_absent(change.down) {
+            self.forget_lookups(change.down);
+        }
     }
 
     fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
@@ -193,6 +204,7 @@ impl Checker for Lookups {
                 self.total_hops += u64::from(hops_in(label));
                 self.max_hops = self.max_hops.max(Some(hops_in(label)));
                 if let Some((Request { key, .. }, named)) = self.ended.take()
+                    && !self.ring.is_absent(context.node)
                     && let Some(owner) = self.overlooked(key, named)
                 {
                     let nodes = [context.node, named.node, owner.node];

@@ -41,6 +41,7 @@ const CORRECT_LOOKUP: Property = Property::builder("correct-lookup")
     .checker(|scenario| Box::new(Lookups::new(scenario)));
 
 pub(crate) fn amend_assumptions(world: &dyn World, faults: &mut FaultAssumptions) {
+    faults.count_silence_as_crash(world);
     let lost_list = world
         .checker::<Connected>()
         .is_some_and(|it| it.has_lost_list);

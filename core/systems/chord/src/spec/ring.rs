@@ -30,6 +30,8 @@ pub(crate) struct Ring {
     pub(crate) live: Circle,
     /// By node number.
     pointers: Vec<Pointers>,
+    /// The nodes that are down or silent. A silent one returns with its pointers.
+    absent: Vec<(NodeId, Pointers)>,
 }
 
 impl Ring {
@@ -47,6 +49,7 @@ impl Ring {
             settings,
             live,
             pointers,
+            absent: Vec::new(),
         }
     }
 
@@ -61,7 +64,10 @@ impl Ring {
     /// Returns whether the node joins by this change.
     pub(crate) fn apply(&mut self, node: NodeId, change: &Change) -> bool {
         let was_live = self.is_live(node);
-        let pointers = &mut self.pointers[node.index()];
+        let pointers = match self.absent.iter_mut().find(|(other, _)| *other == node) {
+            Some((_, kept)) => kept,
+            None => &mut self.pointers[node.index()],
+        };
         match change {
             Change::Successors(list) => pointers.successors.clone_from(list),
             Change::Predecessor(peer) => pointers.predecessor = Some(*peer),
@@ -75,8 +81,35 @@ impl Ring {
         joins
     }
 
-    /// Removes nodes that have crashed or left, and returns whether any was a live member.
+    /// Sets the nodes that are down or silent, and returns whether the members have changed.
+    pub(crate) fn set_absent(&mut self, nodes: &[NodeId]) -> bool {
+        let mut has_changed = false;
+        for (node, kept) in std::mem::take(&mut self.absent) {
+            if nodes.contains(&node) {
+                self.absent.push((node, kept));
+            } else if !kept.successors.is_empty() {
+                self.pointers[node.index()] = kept;
+                self.live.insert(self.settings.peer(node));
+                has_changed = true;
+            }
+        }
+        for &node in nodes {
+            if !self.is_absent(node) {
+                let kept = self.pointers(node).clone();
+                has_changed |= self.remove(&[node]);
+                self.absent.push((node, kept));
+            }
+        }
+        has_changed
+    }
+
+    pub(crate) fn is_absent(&self, node: NodeId) -> bool {
+        self.absent.iter().any(|(other, _)| *other == node)
+    }
+
+    /// Removes nodes that have restarted or left, and returns whether any was a live member.
     pub(crate) fn remove(&mut self, nodes: &[NodeId]) -> bool {
+        self.absent.retain(|(node, _)| !nodes.contains(node));
         let before = self.live.members().len();
         for node in nodes {
             if self.is_live(*node) {

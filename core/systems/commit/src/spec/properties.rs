@@ -262,6 +262,10 @@ impl Termination {
 }
 
 impl Checker for Termination {
+    fn excuses_silence(&self) -> bool {
+        true
+    }
+
     fn boxed(&self) -> Box<dyn Checker> {
         Box::new(self.clone())
     }

@@ -170,7 +170,7 @@ fn accuracy_guarantee(assumptions: &FaultAssumptions) -> Guarantee {
 struct Tracker {
     settings: Rc<Config>,
     max_delay: Option<Span>,
-    /// For each crashed node, the time of its crash.
+    /// For each node that is down or silent, since when.
     down: Vec<Option<Time>>,
     /// For each node, the time of its last start.
     up: Vec<Time>,
@@ -215,6 +215,10 @@ impl Tracker {
         self.only_crashes = false;
     }
 
+    fn are_live(&self, nodes: [NodeId; 2]) -> bool {
+        nodes.iter().all(|node| self.down[node.index()].is_none())
+    }
+
     /// The live, correct nodes.
     fn observers(&self) -> impl Iterator<Item = usize> {
         (0..self.suspected_by.len()).filter(|node| self.down[*node].is_none() && self.honest[*node])
@@ -238,7 +242,9 @@ impl Tracker {
             let down = change.down.contains(&NodeId(index as u16));
             match (down, *since) {
                 (true, None) => *since = Some(change.now),
-                (false, Some(_)) => (*since, self.up[index]) = (None, change.now),
+                (false, Some(_)) => {
+                    (*since, self.up[index], self.only_crashes) = (None, change.now, false);
+                }
                 _ => {}
             }
         }
@@ -249,7 +255,7 @@ impl Tracker {
         if let Claim::Suspects { node, on } = claim {
             self.suspected_by[node.index()][context.node.index()] = on.then_some(context.now);
             self.trust_claims += u64::from(!on);
-            if *on && self.down[node.index()].is_none() {
+            if *on && self.are_live([*node, context.node]) {
                 self.last_false_positive = Some(context.now);
             }
         }
@@ -294,6 +300,10 @@ impl Tracker {
 struct Completeness(Tracker);
 
 impl Checker for Completeness {
+    fn excuses_silence(&self) -> bool {
+        true
+    }
+
     fn boxed(&self) -> Box<dyn Checker> {
         Box::new(self.clone())
     }
@@ -375,6 +385,10 @@ impl Checker for Completeness {
 struct EventualAccuracy(Tracker);
 
 impl Checker for EventualAccuracy {
+    fn excuses_silence(&self) -> bool {
+        true
+    }
+
     fn boxed(&self) -> Box<dyn Checker> {
         Box::new(self.clone())
     }
@@ -458,6 +472,10 @@ impl Checker for EventualAccuracy {
 struct Accuracy(Tracker);
 
 impl Checker for Accuracy {
+    fn excuses_silence(&self) -> bool {
+        true
+    }
+
     fn why_unchecked(&self) -> Option<String> {
         Some(t!("No node has trusted or suspected another yet.").into())
     }
@@ -474,7 +492,7 @@ impl Checker for Accuracy {
         let Claim::Suspects { node, on: true } = claim else {
             return;
         };
-        if self.0.down[node.index()].is_some() {
+        if !self.0.are_live([*node, context.node]) {
             return;
         }
         let who = context.node;

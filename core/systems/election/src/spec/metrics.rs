@@ -18,7 +18,7 @@ pub(crate) const ALL: &[&Metric] = &[
         title: "Leaders",
         says: "The live nodes that consider themselves the leader.",
         unit: Unit::Count,
-        measure: |world| Some(world.checker::<OneLeader>()?.leaders.len() as f64),
+        measure: |world| Some(world.checker::<OneLeader>()?.leaders().count() as f64),
     },
     &Metric {
         name: "elected_ms",

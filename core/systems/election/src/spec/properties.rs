@@ -40,11 +40,30 @@ const AGREEMENT: Property = Property::builder("agreement")
 
 #[derive(Clone, Default)]
 pub(super) struct OneLeader {
+    /// The nodes that have named themselves last.
+    claimants: Vec<NodeId>,
+    /// The nodes that are down or silent.
+    absent: Vec<NodeId>,
+    /// When a leader first ended its silence beside another, and both of them.
+    rivals: Option<(Time, [NodeId; 2])>,
+    has_claim: bool,
+}
+
+impl OneLeader {
     /// The live nodes that name themselves.
-    pub(super) leaders: Vec<NodeId>,
+    pub(super) fn leaders(&self) -> impl Iterator<Item = NodeId> {
+        self.claimants
+            .iter()
+            .copied()
+            .filter(|node| !self.absent.contains(node))
+    }
 }
 
 impl Checker for OneLeader {
+    fn excuses_silence(&self) -> bool {
+        true
+    }
+
     fn boxed(&self) -> Box<dyn Checker> {
         Box::new(self.clone())
     }
@@ -54,19 +73,29 @@ impl Checker for OneLeader {
     }
 
     fn changed(&mut self, change: &EnvironmentChange<'_>) {
-        self.leaders.retain(|it| !change.down.contains(it));
+        let before = std::mem::replace(&mut self.absent, change.down.to_vec());
+        let returned = self.leaders().find(|node| before.contains(node));
+        let rival = self.leaders().find(|node| Some(*node) != returned);
+        self.rivals = self
+            .rivals
+            .or(returned.zip(rival).map(|pair| (change.now, pair.into())));
     }
 
     fn restarted(&mut self, node: NodeId) {
-        self.leaders.retain(|it| *it != node);
+        self.claimants.retain(|it| *it != node);
     }
 
     fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
         let node = context.node;
+        self.has_claim = true;
         match claimed(claim) {
-            Some((ADOPTED, _)) => self.leaders.retain(|it| *it != node),
-            Some((ELECTED, _)) if !self.leaders.contains(&node) => {
-                if let Some(&other) = self.leaders.first() {
+            Some((ADOPTED, _)) => self.claimants.retain(|it| *it != node),
+            Some((ELECTED, _)) if !self.claimants.contains(&node) => {
+                if let Some(other) = self
+                    .leaders()
+                    .next()
+                    .filter(|_| !self.absent.contains(&node))
+                {
                     let nodes = [other, node];
                     let [other, node] = nodes.map(|it| context.cast.name(it));
                     let says = t!(
@@ -76,10 +105,26 @@ impl Checker for OneLeader {
                     );
                     context.breaks.push(witness(context.now, &nodes, &[], says));
                 }
-                self.leaders.push(node);
+                self.claimants.push(node);
             }
             _ => {}
         }
+    }
+
+    fn settle(&mut self, context: &EvaluationContext<'_>) -> Option<Evaluation> {
+        let violation = self.rivals.map(|(at, nodes)| {
+            let [node, other] = nodes.map(|it| context.cast.name(it));
+            let says = t!(
+                "{node} ended its silence as a leader while {other} was one too",
+                node,
+                other
+            );
+            witness(at, &nodes, &[], says)
+        });
+        Some(Evaluation {
+            judged: self.has_claim,
+            breaks: Vec::from_iter(violation),
+        })
     }
 
     fn why_unchecked(&self) -> Option<String> {
@@ -206,6 +251,10 @@ impl Agreement {
 }
 
 impl Checker for Agreement {
+    fn excuses_silence(&self) -> bool {
+        true
+    }
+
     fn boxed(&self) -> Box<dyn Checker> {
         Box::new(self.clone())
     }
@@ -220,10 +269,10 @@ impl Checker for Agreement {
             .nodes
             .iter()
             .any(|it| it.open > 0 && it.open_since < change.now);
-        for node in change.down {
-            let node = &mut self.nodes[node.index()];
-            self.has_crash_during_lap |= !node.is_down && (is_circling || node.open > 0);
-            node.is_down = true;
+        for (id, node) in (0..).map(NodeId).zip(&mut self.nodes) {
+            let is_down = change.down.contains(&id);
+            self.has_crash_during_lap |= is_down && !node.is_down && (is_circling || node.open > 0);
+            node.is_down = is_down;
         }
     }
 
@@ -234,6 +283,8 @@ impl Checker for Agreement {
     fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
         let node = &mut self.nodes[context.node.index()];
         match claimed(claim) {
+            // Nobody hears of an election that a silent node starts.
+            Some((STARTED, _)) if node.is_down => {}
             Some((STARTED, _)) => {
                 node.has_started = true;
                 if node.open == 0 {

@@ -4,6 +4,7 @@ use crate::algorithms::oral::Tree;
 use crate::algorithms::phase_king::{Step, step};
 use crate::algorithms::signed::Orders;
 use crate::order::Order;
+use crate::spec::faulty::is_bound;
 use crate::{AlgorithmState, General, rules};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::outcome::replay::{replay, until};
@@ -74,7 +75,7 @@ pub(super) async fn read(world: &dyn World, commander: NodeId) -> Counts {
     let mut late = 0;
     replay(world, &mut |past, events| {
         let generals = past.node_states::<General>().unwrap_or_default();
-        for event in events.iter().filter(|it| world.node_status(it.node).honest) {
+        for event in events.iter().filter(|it| is_bound(world, it.node)) {
             let (general, index) = (&generals[event.node.index()], event.node.index());
             if matches!(event.what, EventKind::Because(rule, _) if rule.name == rules::LATE.name) {
                 late += 1;

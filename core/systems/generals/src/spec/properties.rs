@@ -1,19 +1,18 @@
 //! The generals' properties (§1), and the conditions under which they are guaranteed.
 
 mod agreement;
+pub(crate) mod faulty;
 mod unanimity;
 mod validity;
 
 use super::super::Setup;
 use super::settings::{self, Algorithm};
-use quorumscope_engine::check::assumptions::{FaultAssumptions, FaultEffect};
+use quorumscope_engine::check::assumptions::FaultAssumptions;
 use quorumscope_engine::check::property::{Guarantee, Property};
 use quorumscope_engine::t;
 
 /// The names of the orders.
 const ORDERS: &[&str] = &["ATTACK", "RETREAT", "HOLD"];
-
-const RESTARTED: &str = "A general who restarts takes no further part, so he counts as faulty.";
 
 /// All properties, in the order in which reports list them.
 pub(super) const ALL: &[&Property] = &[&agreement::IC1, &validity::IC2, &unanimity::UNANIMITY];
@@ -34,35 +33,11 @@ fn traitors(assumptions: &FaultAssumptions) -> Result<(Setup, u32), Guarantee> {
 }
 
 /// Withdraws the guarantee after a fault that the model lacks. Too many traitors are named before it.
-///
-/// A general who restarts takes no further part, so `given` is asked again as if he had stayed down.
-fn untolerated_fault(
-    assumptions: &FaultAssumptions,
-    given: fn(&FaultAssumptions) -> Guarantee,
-) -> Option<Guarantee> {
+fn untolerated_fault(assumptions: &FaultAssumptions) -> Option<Guarantee> {
     if assumptions.adrift > 0 {
         let why = "The algorithm assumes synchronized clocks: with clock drift or skew, a message can miss \
             its round.";
         return Some(Guarantee::NotNow(t(why).into()));
-    }
-    let on_links = [
-        FaultEffect::Loss,
-        FaultEffect::Delay,
-        FaultEffect::Duplication,
-    ];
-    if assumptions.disturbed
-        && assumptions.may_have(FaultEffect::Restart)
-        && !on_links.iter().any(|it| assumptions.may_have(*it))
-    {
-        let mut stopped = assumptions.clone();
-        stopped.gone += assumptions
-            .ever_crashed()
-            .saturating_sub(assumptions.down_among(|_| true));
-        stopped.disturbed = false;
-        if given(&stopped).is_guaranteed() {
-            return None;
-        }
-        return Some(Guarantee::NotNow(t(RESTARTED).into()));
     }
     if assumptions.disturbed {
         let why = "The algorithm assumes reliable links: a lost or late message is indistinguishable from a \

@@ -111,7 +111,7 @@ fn lieutenant_rows(general: &General, received: Received) -> Vec<Row> {
 /// Describes which generals got a false order from a traitorous commander.
 fn equivocation_note(run: &Run<'_>, commander: &General) -> Text {
     let me = commander.context.id();
-    if is_loyal(run, me) {
+    if run.world.node_status(me).honest {
         return Text::default();
     }
     let own = commander.context.settings.order_of(me);

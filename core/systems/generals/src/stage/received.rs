@@ -5,7 +5,7 @@ use super::super::algorithms::phase_king::{self, PhaseKing, Step};
 use super::super::algorithms::signed::Orders;
 use super::super::order::Order;
 use super::super::{AlgorithmState, General};
-use super::{Run, is_loyal, named};
+use super::{Run, named};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::{Cell, Cells, Fill, Hue, Text};
 use quorumscope_engine::{t, text};
@@ -66,7 +66,7 @@ fn lie(
     let differs = reported
         .zip(expected)
         .is_some_and(|(reported, expected)| reported != expected);
-    (differs && !is_loyal(run, sender)).then(|| t(text!("noun" | "lie")).into())
+    (differs && !run.world.node_status(sender).honest).then(|| t(text!("noun" | "lie")).into())
 }
 
 /// The order that `sender` would send for this commander if he were loyal, if it is known.

@@ -129,6 +129,10 @@ impl Delivery {
 }
 
 impl Checker for Delivery {
+    fn excuses_silence(&self) -> bool {
+        true
+    }
+
     fn boxed(&self) -> Box<dyn Checker> {
         Box::new(self.clone())
     }

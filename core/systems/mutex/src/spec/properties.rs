@@ -128,6 +128,10 @@ struct Progress {
 }
 
 impl Checker for Progress {
+    fn excuses_silence(&self) -> bool {
+        true
+    }
+
     fn boxed(&self) -> Box<dyn Checker> {
         Box::new(self.clone())
     }

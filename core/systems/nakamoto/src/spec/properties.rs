@@ -27,6 +27,7 @@ const FINALITY: Property = Property::builder("finality")
         Box::new(Finality {
             confirmations: confirmations(scenario),
             deepest_reorg: 0,
+            absent: Vec::new(),
         })
     });
 
@@ -39,7 +40,7 @@ const AGREEMENT: Property = Property::builder("agreement")
         Box::new(Agreement {
             confirmations: confirmations(scenario),
             tips: vec![None; scenario.total_nodes().into()],
-            status: RunStatus::default(),
+            absent: Vec::new(), status: RunStatus::default(),
         })
     });
 
@@ -57,9 +58,14 @@ fn confirmations(scenario: &Scenario) -> u32 {
 pub(super) struct Finality {
     confirmations: u32,
     pub(super) deepest_reorg: u32,
+    absent: Vec<NodeId>,
 }
 
 impl Checker for Finality {
+    fn excuses_silence(&self) -> bool {
+        true
+    }
+
     fn boxed(&self) -> Box<dyn Checker> {
         Box::new(self.clone())
     }
@@ -68,12 +74,16 @@ impl Checker for Finality {
         Some(self)
     }
 
+    fn changed(&mut self, change: &EnvironmentChange<'_>) {
+        self.absent = change.down.to_vec();
+    }
+
     fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
         let Some(Reorganization { dropped, depth }) = Reorganization::in_claim(claim) else {
             return;
         };
         self.deepest_reorg = self.deepest_reorg.max(depth);
-        if depth >= self.confirmations {
+        if depth >= self.confirmations && !self.absent.contains(&context.node) {
             let block = dropped.to_string();
             let description = t!(
                 "{node} dropped block {block} at height {height}, which had {depth:# confirmation|# confirmations}",
@@ -100,8 +110,9 @@ impl Checker for Finality {
 #[derive(Clone)]
 struct Agreement {
     confirmations: u32,
-    /// The tip of each live honest miner.
+    /// The tip of each honest miner.
     tips: Vec<Option<Block>>,
+    absent: Vec<NodeId>,
     status: RunStatus,
 }
 
@@ -109,7 +120,9 @@ impl Agreement {
     /// The miners agree if each one's confirmed blocks are a prefix of the longest such chain.
     fn violation(&self, context: &EvaluationContext<'_>) -> Option<Witness> {
         let mut confirmed = self.tips.iter().zip(0..).filter_map(|(tip, node)| {
-            let tip = tip.as_ref()?;
+            let tip = tip
+                .as_ref()
+                .filter(|_| !self.absent.contains(&NodeId(node)))?;
             Some((
                 NodeId(node),
                 tip.at((tip.height() + 1).saturating_sub(self.confirmations)),
@@ -137,6 +150,10 @@ impl Agreement {
 }
 
 impl Checker for Agreement {
+    fn excuses_silence(&self) -> bool {
+        true
+    }
+
     fn boxed(&self) -> Box<dyn Checker> {
         Box::new(self.clone())
     }
@@ -150,9 +167,7 @@ impl Checker for Agreement {
     }
 
     fn changed(&mut self, change: &EnvironmentChange<'_>) {
-        for node in change.down {
-            self.tips[node.index()] = None;
-        }
+        self.absent = change.down.to_vec();
     }
 
     fn observe(&mut self, status: &RunStatus) {

@@ -364,6 +364,10 @@ impl Checker for Progress {
         }
     }
 
+    fn excuses_silence(&self) -> bool {
+        true
+    }
+
     fn changed(&mut self, change: &EnvironmentChange<'_>) {
         self.deadline.changed(change);
     }

@@ -95,7 +95,7 @@ pub(super) enum Due {
 pub(super) struct Completeness {
     ledger: Ledger,
     due: Due,
-    /// The nodes that have never crashed.
+    /// The nodes that have never crashed or been silent.
     correct: Vec<NodeId>,
     status: RunStatus,
 }
@@ -148,6 +148,10 @@ impl Completeness {
 }
 
 impl Checker for Completeness {
+    fn excuses_silence(&self) -> bool {
+        true
+    }
+
     fn boxed(&self) -> Box<dyn Checker> {
         Box::new(self.clone())
     }

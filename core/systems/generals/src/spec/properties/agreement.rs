@@ -1,5 +1,6 @@
 //! Agreement (IC1): all loyal lieutenants obey the same order.
 
+use super::faulty::AmongCorrect;
 use super::settings::{Algorithm, Tie};
 use super::{
     ORDERS, oral_bound, phase_king_bound, tolerated_by_rounds, too_few_generals, too_few_rounds,
@@ -17,11 +18,11 @@ pub(in super::super) const IC1: Property = Property {
     gravity: 9,
     given,
     hears: &[ClaimFilter::Reached],
-    judge: |_| {
-        Box::new(AgreementChecker::new(
-            ORDERS,
-            "{first} obeys {one}, but {second} obeys {other}",
-        ))
+    judge: |scenario| {
+        AmongCorrect::check(
+            scenario,
+            AgreementChecker::new(ORDERS, "{first} obeys {one}, but {second} obeys {other}"),
+        )
     },
 };
 
@@ -42,7 +43,7 @@ fn given(assumptions: &FaultAssumptions) -> Guarantee {
         Algorithm::Sm => too_few_rounds(traitors, m),
         _ => phase_king_bound(&settings, n, traitors).or_else(|| too_few_rounds(traitors, m)),
     };
-    why.or_else(|| untolerated_fault(assumptions, given))
+    why.or_else(|| untolerated_fault(assumptions))
         .unwrap_or(Guarantee::Promised)
 }
 

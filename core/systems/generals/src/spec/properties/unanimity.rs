@@ -1,5 +1,6 @@
 //! Unanimity: if all loyal generals start with the same value, they decide on it.
 
+use super::faulty::AmongCorrect;
 use super::{ORDERS, phase_king_bound, traitors, untolerated_fault};
 use quorumscope_engine::check::assumptions::FaultAssumptions;
 use quorumscope_engine::check::property::{ClaimFilter, Guarantee, Property};
@@ -13,9 +14,9 @@ pub(in super::super) const UNANIMITY: Property = Property {
     gravity: 7,
     given,
     hears: &[ClaimFilter::Reached],
-    judge: |_| {
+    judge: |scenario| {
         let says = "all loyal generals started with {wanted}, but {who} obeys {other}";
-        Box::new(Unanimity::new(ORDERS, says, &[]))
+        AmongCorrect::check(scenario, Unanimity::new(ORDERS, says, &[]))
     },
 };
 
@@ -31,6 +32,6 @@ fn given(assumptions: &FaultAssumptions) -> Guarantee {
     }
     let n = u32::from(assumptions.cast.total());
     phase_king_bound(&settings, n, traitors)
-        .or_else(|| untolerated_fault(assumptions, given))
+        .or_else(|| untolerated_fault(assumptions))
         .unwrap_or(Guarantee::Promised)
 }

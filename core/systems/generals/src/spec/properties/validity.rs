@@ -1,16 +1,18 @@
 //! Validity (IC2): every loyal lieutenant obeys a loyal commander's order.
 
+use super::faulty::AmongCorrect;
 use super::settings::{self, Algorithm};
 use super::{phase_king_bound, tolerated_by_rounds, too_few_generals, traitors, untolerated_fault};
 use crate::Setup;
 use crate::order::Order;
 use crate::path::Path;
-use quorumscope_engine::check::assumptions::{FaultAssumptions, FaultEffect};
+use quorumscope_engine::check::assumptions::FaultAssumptions;
 use quorumscope_engine::check::property::{
     CheckContext, Checker, ClaimFilter, EnvironmentChange, Evaluation, EvaluationContext,
     Guarantee, Property, Witness,
 };
 use quorumscope_engine::model::protocol::Claim;
+use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::shared::decisions::{decided, no_decision};
 use quorumscope_engine::t;
 use quorumscope_engine::text::template::{Fields, say};
@@ -23,12 +25,15 @@ pub(in super::super) const IC2: Property = Property {
     given,
     hears: &[ClaimFilter::Reached],
     judge: |scenario| {
-        Box::new(Validity {
-            settings: settings::read(&scenario.settings, &scenario.cast).into(),
-            checked: false,
-            decided: false,
-            crashed: vec![false; scenario.total_nodes().into()],
-        })
+        AmongCorrect::check(
+            scenario,
+            Validity {
+                settings: settings::read(&scenario.settings, &scenario.cast).into(),
+                checked: false,
+                decided: false,
+                faulty: Vec::new(),
+            },
+        )
     },
 };
 
@@ -48,16 +53,8 @@ fn given(assumptions: &FaultAssumptions) -> Guarantee {
         }
         _ => phase_king_bound(&settings, n, traitors),
     };
-    why.or_else(|| untolerated_fault(assumptions, given))
-        .or_else(|| restarted_commander(assumptions, &settings))
+    why.or_else(|| untolerated_fault(assumptions))
         .unwrap_or(Guarantee::Promised)
-}
-
-/// A commander who restarts at once is never seen to be down, yet he may not have sent his order.
-fn restarted_commander(assumptions: &FaultAssumptions, settings: &Setup) -> Option<Guarantee> {
-    let has_stopped = assumptions.may_have_crashed(|it| settings.each || it.0 == 0);
-    (has_stopped && assumptions.may_have(FaultEffect::Restart))
-        .then(|| Guarantee::NotNow(t(super::RESTARTED).into()))
 }
 
 #[derive(Clone, Debug)]
@@ -67,8 +64,8 @@ struct Validity {
     checked: bool,
     /// Whether any loyal general has decided on a commander's order.
     decided: bool,
-    /// Generals who have ever crashed. Such a commander may not have sent his order.
-    crashed: Vec<bool>,
+    /// The generals who count as faulty. Such a commander may not have sent his order.
+    faulty: Vec<NodeId>,
 }
 
 impl Validity {
@@ -83,9 +80,7 @@ impl Checker for Validity {
     }
 
     fn changed(&mut self, change: &EnvironmentChange<'_>) {
-        for node in change.down {
-            self.crashed[node.index()] = true;
-        }
+        self.faulty = change.down.to_vec();
     }
 
     fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
@@ -95,7 +90,7 @@ impl Checker for Validity {
         self.decided = true;
         let commander = Path::from_number(whose).first();
         let Some(commander) =
-            commander.filter(|node| context.honest[node.index()] && !self.crashed[node.index()])
+            commander.filter(|node| context.honest[node.index()] && !self.faulty.contains(node))
         else {
             return;
         };
@@ -136,8 +131,7 @@ impl Checker for Validity {
                 t!("There is no commander: each general starts with his own initial value.").into()
             }
             (_, false) => no_decision(),
-            _ => t!("The commander is a traitor or has crashed, so the property requires nothing.")
-                .into(),
+            _ => t!("The commander counts as faulty, so the property requires nothing.").into(),
         })
     }
 }

@@ -1,0 +1,56 @@
+//! Whether a node is correct.
+//!
+//! A node is faulty if its own behaviour departs from its program. A fault of the network makes
+//! no node faulty: it breaks an assumption of the protocol.
+
+use crate::fault::behaviours::SILENT;
+use crate::model::protocol::NodeId;
+use crate::model::reserved::FORMER_FAULT_MODEL;
+use crate::scenario::Scenario;
+use crate::world::World;
+
+/// What a node does at present. Of several faults, that which others notice counts.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Condition {
+    /// It follows its program, whatever the network does.
+    Correct,
+    /// It has crashed.
+    Down,
+    /// It runs, but sends nothing.
+    Silent,
+    /// It is Byzantine, and may send.
+    Lying,
+}
+
+impl Condition {
+    #[must_use]
+    pub fn of(world: &dyn World, node: NodeId) -> Self {
+        match world.node_status(node) {
+            status if !status.up => Self::Down,
+            status if status.silent => Self::Silent,
+            status if status.honest => Self::Correct,
+            _ if world.scenario().behaviour_of(node, world.now()) == Some(SILENT.name) => {
+                Self::Silent
+            }
+            _ => Self::Lying,
+        }
+    }
+}
+
+impl Scenario {
+    /// The same run, in which checkers excuse only crashes and traitors. Result codes from before
+    /// version 0.17.0 were earned under that rule.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_former_fault_model(mut self) -> Self {
+        FORMER_FAULT_MODEL.set(&mut self.settings, true);
+        self
+    }
+
+    /// Whether it comes from [`Self::with_former_fault_model`].
+    #[doc(hidden)]
+    #[must_use]
+    pub fn has_former_fault_model(&self) -> bool {
+        FORMER_FAULT_MODEL.is_set(&self.settings)
+    }
+}

@@ -1,0 +1,192 @@
+//! Which generals count as faulty, and so are bound by no property.
+//!
+//! Besides traitors, they are those who have ever crashed or been silent. The paper also counts a
+//! failed line as a failed general. That is done here only while the algorithm tolerates them
+//! all: beyond its bound, a bad link excuses nobody.
+
+use super::settings;
+use super::tolerated_by_rounds;
+use quorumscope_engine::check::assumptions::FaultAssumptions;
+use quorumscope_engine::check::property::{
+    CheckContext, Checker, Deed, EnvironmentChange, Evaluation, EvaluationContext,
+};
+use quorumscope_engine::fault::{Family, FaultInjection};
+use quorumscope_engine::model::protocol::{AuthenticatedSender, Claim, NodeId};
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::shared::decisions::decided;
+use quorumscope_engine::world::World;
+use std::any::Any;
+
+/// Gives a checker only the decisions of correct generals, and lists the others as down.
+#[derive(Clone)]
+pub(super) struct AmongCorrect {
+    inner: Box<dyn Checker>,
+    generals: u16,
+    tolerated: usize,
+    /// The generals who are faulty by their own behaviour.
+    failed: Vec<NodeId>,
+    /// For each bad link, the generals of whom any one accounts for it.
+    links: Vec<Vec<NodeId>>,
+    /// Whether those need more faulty generals than are tolerated.
+    is_beyond_bound: bool,
+    has_decision: bool,
+    /// The failed generals and, within the bound, one at each bad link.
+    faulty: Vec<NodeId>,
+    /// Those whose decision was not checked.
+    excused: Vec<NodeId>,
+}
+
+impl AmongCorrect {
+    pub(super) fn check(scenario: &Scenario, inner: impl Checker + 'static) -> Box<dyn Checker> {
+        if scenario.has_former_fault_model() {
+            return Box::new(inner);
+        }
+        let (settings, generals) = (
+            settings::read(&scenario.settings, &scenario.cast),
+            scenario.total_nodes(),
+        );
+        let most = settings.algorithm.most_traitors(generals);
+        Box::new(Self {
+            inner: Box::new(inner),
+            generals,
+            tolerated: tolerated_by_rounds(&settings).min(most) as usize,
+            failed: Vec::new(),
+            links: Vec::new(),
+            is_beyond_bound: false,
+            has_decision: false,
+            faulty: Vec::new(),
+            excused: Vec::new(),
+        })
+    }
+
+    fn fail(&mut self, node: NodeId) {
+        if !self.failed.contains(&node) {
+            self.failed.push(node);
+        }
+    }
+
+    /// The failed generals and one at each bad link, if so many are tolerated. Of a link's ends,
+    /// it takes that with more bad links, or else the last.
+    fn accounting_for_links(&self) -> Option<Vec<NodeId>> {
+        let mut faulty = self.failed.clone();
+        let degree = |node: &&NodeId| self.links.iter().filter(|ends| ends.contains(node)).count();
+        for ends in &self.links {
+            if !ends.iter().any(|end| faulty.contains(end)) {
+                faulty.push(*ends.iter().max_by_key(degree)?);
+                (faulty.len() <= self.tolerated).then_some(())?;
+            }
+        }
+        Some(faulty)
+    }
+}
+
+fn is_on_links(action: &FaultInjection) -> bool {
+    matches!(action.fault.family, Family::Omission | Family::Partition)
+        || matches!(action.fault.name, "slow" | "reorder" | "duplicate")
+}
+
+impl Checker for AmongCorrect {
+    fn boxed(&self) -> Box<dyn Checker> {
+        Box::new(self.clone())
+    }
+
+    fn as_any(&self) -> Option<&dyn Any> {
+        Some(self)
+    }
+
+    fn excuses_silence(&self) -> bool {
+        true
+    }
+
+    fn began(&mut self, action: &FaultInjection) {
+        if !is_on_links(action) {
+            return;
+        }
+        let mut groups = action.args.groups("groups").to_vec();
+        if let [only] = &groups[..] {
+            let rest = (0..self.generals)
+                .map(NodeId)
+                .filter(|node| !only.contains(node));
+            groups.push(rest.collect());
+        }
+        if let Some(largest) = groups.iter().max_by_key(|group| group.len()) {
+            let cut_off = groups.iter().filter(|group| *group != largest).flatten();
+            self.links.extend(cut_off.map(|node| vec![*node]));
+        } else {
+            let ends = ["from", "to", "peer", "node"].map(|end| action.args.node(end));
+            self.links.push(ends.into_iter().flatten().collect());
+        }
+    }
+
+    fn restarted(&mut self, node: NodeId) {
+        self.fail(node);
+    }
+
+    fn corrupted(&mut self, node: NodeId) {
+        self.fail(node);
+    }
+
+    fn changed(&mut self, change: &EnvironmentChange<'_>) {
+        change.down.iter().for_each(|node| self.fail(*node));
+        // A later failure may account for the links, but not for what was decided before it.
+        let is_settled = self.is_beyond_bound && self.has_decision;
+        let with_links = self.accounting_for_links().filter(|_| !is_settled);
+        self.is_beyond_bound = with_links.is_none();
+        self.faulty = with_links.unwrap_or_else(|| self.failed.clone());
+        self.inner.changed(&EnvironmentChange {
+            down: &self.faulty,
+            ..*change
+        });
+    }
+
+    fn overheard(&mut self, traitor: AuthenticatedSender, deed: Deed<'_>) {
+        self.inner.overheard(traitor, deed);
+    }
+
+    fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
+        self.has_decision |= decided(claim).is_some();
+        if decided(claim).is_some() && self.faulty.contains(&context.node) {
+            self.excused.push(context.node);
+        } else {
+            self.inner.claim(claim, context);
+        }
+    }
+
+    fn settle(&mut self, context: &EvaluationContext<'_>) -> Option<Evaluation> {
+        self.inner.settle(context)
+    }
+
+    fn why_unchecked(&self) -> Option<String> {
+        self.inner.why_unchecked()
+    }
+}
+
+/// Whether a general counts towards f.
+pub(crate) fn is_faulty(world: &dyn World, node: NodeId) -> bool {
+    world
+        .checker::<AmongCorrect>()
+        .is_some_and(|all| all.faulty.contains(&node))
+}
+
+/// Whether the properties bind a general's decision.
+pub(crate) fn is_bound(world: &dyn World, node: NodeId) -> bool {
+    let is_excused = world
+        .checker::<AmongCorrect>()
+        .is_some_and(|all| all.excused.contains(&node));
+    world.node_status(node).honest && !is_excused
+}
+
+/// Counts all faulty generals. The faults for which they account disturb no assumption.
+pub(crate) fn count_faulty(world: &dyn World, assumptions: &mut FaultAssumptions) {
+    let Some(all) = world.checker::<AmongCorrect>() else {
+        return;
+    };
+    assumptions.gone = (all.faulty.len() as u32).saturating_sub(assumptions.traitors);
+    assumptions.disturbed &= world.begun_actions().iter().any(|begun| {
+        let is_accounted_for = match begun.action.fault.family {
+            Family::Node | Family::Byzantine | Family::Control => true,
+            _ => is_on_links(begun.action) && !all.is_beyond_bound,
+        };
+        begun.has_acted && !is_accounted_for
+    });
+}
