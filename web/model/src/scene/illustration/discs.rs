@@ -116,7 +116,14 @@ impl Drawing<'_> {
                 _ if status.down => None,
                 _ => disc_of(discs, node).and_then(|disc| {
                     let is_alike = |it: &&Disc| (it.fill, it.shade) == (disc.fill, disc.shade);
-                    let agrees = |it: &Disc| it.caption.is_empty() || it.caption == disc.caption;
+                    let agrees = |it: &Disc| {
+                        let is_hidden = self
+                            .present
+                            .actors
+                            .get(it.node.index())
+                            .is_some_and(|actor| !actor.status.up);
+                        is_hidden || it.caption.is_empty() || it.caption == disc.caption
+                    };
                     let width = Pen::LINE.measure(&disc.caption, &disc.caption.full).width;
                     let is_repeated = width > pitch
                         && written

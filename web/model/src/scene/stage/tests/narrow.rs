@@ -85,6 +85,20 @@ fn a_crowded_ring_repeats_a_caption_that_the_colour_does_not_imply() {
 }
 
 #[test]
+fn the_hidden_caption_of_a_crashed_node_repeats_no_other() {
+    // Node 0 has the value 1 when it crashes. All who lack the second update show 0.
+    let document = r#"{ "protocol": "gossip", "script": [
+        { "at_ms": 1, "do": "crash", "node": 0 }, { "at_ms": 399, "do": "update", "node": 8 }] }"#;
+    let present = seek(
+        &mut Session::open(&Scenario::parse(document).unwrap()),
+        Time(400_000),
+    );
+    let (_, scene) = legibility::render(&present, NARROW_FRAME);
+    let captions = texts(&scene).into_iter();
+    assert_eq!(captions.filter(|it| it.0.contains("value 0")).count(), 1);
+}
+
+#[test]
 fn redundant_tiers_have_wires_and_a_mesh_has_none() {
     let wires = |document: &str| {
         let present = Session::open(&Scenario::parse(document).unwrap()).present(Span::ZERO);
