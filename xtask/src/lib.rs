@@ -8,6 +8,7 @@ pub mod boot;
 pub mod browser;
 pub mod costs;
 mod imports;
+pub mod incremental;
 pub mod lab;
 mod lessons;
 pub mod manual;

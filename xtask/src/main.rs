@@ -17,7 +17,7 @@ use clap::{Parser, Subcommand};
 use std::process::ExitCode;
 use xshell::cmd;
 use xtask::project::{self, release_tools};
-use xtask::{browser, costs, tools, words};
+use xtask::{browser, costs, incremental, tools, words};
 
 /// Share links of earlier versions, which seed the fuzzer.
 const CORPUS: &str = "tests/corpus/links.txt";
@@ -152,7 +152,20 @@ fn main() -> ExitCode {
     }
 }
 
+/// Whether a task is one that is repeated after each edit.
+fn is_for_editing(task: &Task) -> bool {
+    match task {
+        Task::Serve { watch, .. } => *watch,
+        Task::Test { names, .. } => names.iter().any(|name| !steps::is_step(name)),
+        Task::TrunkHook => true,
+        _ => false,
+    }
+}
+
 fn run_task(task: Task) -> Result<()> {
+    if !is_for_editing(&task) {
+        incremental::skip_unless_editing();
+    }
     match task {
         Task::Serve {
             port,

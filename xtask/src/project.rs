@@ -14,6 +14,7 @@ pub fn root() -> PathBuf {
 pub fn shell() -> Result<Shell> {
     let shell = Shell::new()?;
     shell.change_dir(root());
+    crate::incremental::configure(&shell);
     Ok(shell)
 }
 

@@ -26,7 +26,11 @@ pub(crate) fn serve(port: Option<u16>, watch: bool, release: bool) -> Result<()>
         project::release_tools(["fresh"])?;
         project::dist()
     } else {
-        draft::build_if_stale()?;
+        match watch {
+            // A page that is current may lack the incremental cache, for which the first edit would wait.
+            Some(_) => draft::build(&draft::folder())?,
+            None => draft::build_if_stale()?,
+        }
         println!("\n{}\n", draft::NOTICE);
         draft::folder()
     };

@@ -160,6 +160,11 @@ pub(crate) fn names() -> Vec<String> {
     [steps, subjects::systems(), subjects::features()].concat()
 }
 
+/// Whether a name is that of a step, and not of a system or a feature.
+pub(crate) fn is_step(name: &str) -> bool {
+    STEPS.iter().any(|step| step.name == name)
+}
+
 /// Runs these steps, systems or features, and prints their costs and a summary. Without
 /// `keep_going`, the first failure skips the rest.
 pub(crate) fn test(chosen: &[&str], keep_going: bool) -> Result<()> {
