@@ -84,6 +84,7 @@ fn tikz_of_the_normal_case() {
 }
 
 #[test]
+#[ignore = "slow tier"]
 fn the_picture_is_xml_that_needs_nothing_else() {
     for preset in presets::known() {
         let world = recorded(&preset.scenario());
@@ -133,6 +134,7 @@ fn what_is_lost_is_marked_in_every_picture() {
 }
 
 #[test]
+#[ignore = "slow tier"]
 fn events_have_a_row_each_and_no_field_is_forgotten() {
     for preset in presets::known() {
         let mut world = open(&preset.scenario());

@@ -206,6 +206,7 @@ fn a_stopped_clock_is_no_violation_of_liveness() {
 }
 
 #[test]
+#[ignore = "slow tier"]
 fn rules_are_found_from_their_setups() {
     let systems = LISTED.iter().map(|it| it.name);
     for system in systems.filter(|it| expected(it).quick_counterexamples) {

@@ -162,6 +162,7 @@ proptest! {
     }
 
     #[test]
+    #[ignore = "slow tier"]
     fn restoring_snapshots_changes_nothing(
         seed in any::<u64>(),
         stops in instants(12),

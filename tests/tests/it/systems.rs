@@ -219,6 +219,7 @@ fn every_supported_fault_changes_some_run() {
 }
 
 #[test]
+#[ignore = "slow tier"]
 fn every_behaviour_that_is_offered_changes_some_run() {
     let corrupt = actions::find("corrupt").expect("traitors are made by an order");
     for spec in systems() {

@@ -52,6 +52,7 @@ fn visible(svg: &str) -> String {
 }
 
 #[test]
+#[ignore = "slow tier"]
 fn every_label_mark_and_bar_of_every_preset_reaches_every_format() {
     for preset in presets::known() {
         let (world, stretch) = beginning(&preset.scenario());
@@ -140,6 +141,7 @@ fn assert_readable(svg: &str, size: Size, place: &str) {
 }
 
 #[test]
+#[ignore = "slow tier"]
 fn every_figure_is_readable_at_each_size_or_names_a_time_range_that_is() {
     let (mut fitted, mut advised, mut refused) = (0, 0, 0);
     for preset in presets::known() {

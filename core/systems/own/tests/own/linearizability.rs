@@ -109,6 +109,7 @@ fn each_of_many_equal_unknown_writes_takes_effect_at_most_once() {
 }
 
 #[test]
+#[ignore = "slow tier"]
 fn too_many_concurrent_writes_give_no_verdict() {
     let history: Vec<_> = (1..30)
         .map(|value| done(0, 1, Access::Write(value)))

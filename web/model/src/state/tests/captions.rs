@@ -160,6 +160,7 @@ fn every_preset_and_attack_has_whole_captions_that_match_the_stage() {
 }
 
 #[test]
+#[ignore = "slow tier"]
 fn a_local_view_and_an_exercise_name_no_traitor() {
     let lies = attacks().filter(|it| it.0.ends_with("two-faced"));
     for ((name, scenario), is_local) in lies.flat_map(|it| [(it.clone(), true), (it, false)]) {

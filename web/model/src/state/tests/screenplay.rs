@@ -70,6 +70,7 @@ fn the_strip_has_the_phases_of_a_run_or_the_beats_of_its_failure() {
 }
 
 #[test]
+#[ignore = "slow tier"]
 fn every_system_has_three_to_six_stills_in_order() {
     for spec in systems::known()
         .into_iter()

@@ -134,6 +134,7 @@ fn only_a_limit_that_nobody_chose_follows_the_sliders() {
 }
 
 #[test]
+#[ignore = "slow tier"]
 fn every_main_setting_of_every_system_moves_back() {
     let mut wrong = Vec::new();
     for opening in systems::known().into_iter().map(opening_run) {
