@@ -39,4 +39,4 @@ pub mod chart {
     }
 }
 #[doc(hidden)]
-pub use quorumscope_engine::analysis::{requests, staleness, voters};
+pub use quorumscope_engine::analysis::{requests, situation, staleness, voters};

@@ -16,7 +16,8 @@ test('Faults leads to the table, a key plays a row, and a reload keeps the row a
   await openPanel(page, 'Faults');
   await button(page, 'Compare the failure models').click();
   await complete(page);
-  assert.equal(await page.getByRole('rowheader').count(), 10);
+  assert.equal(await page.locator('th[scope=row]').count(), 10);
+  assert.deepEqual(await page.locator('th[scope=rowgroup]').allInnerTexts(), ['The node fails', 'Its network fails']);
   assert.match((await results(page, 'timing'))[0], /Replaced, though alive/);
   assert.match(await row(page, 'partition').getByRole('cell').first().textContent(), /like a crash until/);
   await accessible(page);

@@ -10,7 +10,7 @@ use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::export::link::{ENGINE, LinkExtras, fragment};
 use quorumscope_model::edit::variation::{Variation, apply_variation};
-use quorumscope_model::failure_table::{Cell, Question, Row, Table};
+use quorumscope_model::failure_table::{Cell, Line, Question, Row, Table};
 use serde_json::{Value, json};
 use std::process::ExitCode;
 
@@ -113,7 +113,7 @@ impl Args {
 
     fn document(&self, table: &Table, left_out: Option<&str>) -> Result<Value, String> {
         let result = |it: &Cell| {
-            json!({ "sign": it.tone.sign(), "says": it.words, "story": it.story,
+            json!({ "sign": it.look().icon, "says": it.words, "story": it.story,
                 "outcome": it.kind.map(OutcomeKind::name) })
         };
         let mut rows = Vec::new();
@@ -159,19 +159,28 @@ fn strip(table: &Table, row: &Row) -> String {
 fn text(table: &Table) -> String {
     let head = [table.subject(), String::new(), table.hearing()].into_iter();
     let mut lines = vec![Vec::from_iter(head.chain(table.columns.clone()))];
-    for row in &table.rows {
+    for line in table.lines() {
+        let row = match line {
+            Line::Row(row) => row,
+            Line::Heading(group) => {
+                lines.push(vec![format!("{}:", group.title())]);
+                continue;
+            }
+        };
         let first = [
-            row.class.title().into(),
+            format!("  {}", row.class.title()),
             row.fault.clone(),
             strip(table, row),
         ];
-        let results = row
-            .cells
-            .iter()
-            .map(|it| format!("{} {}", it.tone.sign(), it.words));
+        let results = row.cells.iter().map(Cell::text);
         lines.push(first.into_iter().chain(results).collect());
     }
-    let widest = |column: usize| lines.iter().map(|it| measure_text_width(&it[column])).max();
+    let widest = |column: usize| {
+        lines
+            .iter()
+            .filter_map(|line| Some(measure_text_width(line.get(column)?)))
+            .max()
+    };
     let mut out = String::new();
     for line in &lines {
         let cells = line.iter().enumerate();

@@ -83,7 +83,7 @@ fn the_files_have_every_cell_and_keep_names_as_text() {
 
 #[test]
 fn bad_flags_and_long_runs_are_refused() {
-    let endless = r#"{ "protocol": "detector", "nodes": 16, "until_ms": 3000000 }"#;
+    let endless = r#"{ "protocol": "detector", "nodes": 16, "settings": { "beat_ms": 5 } }"#;
     for (args, input, status, reason) in [
         (
             &["?n=4", "--node", "4"][..],

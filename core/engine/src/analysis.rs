@@ -12,6 +12,8 @@ pub mod no_effect;
 pub mod operations;
 #[doc(hidden)]
 pub mod requests;
+#[doc(hidden)]
+pub mod situation;
 pub mod space_time;
 #[doc(hidden)]
 pub mod staleness;

@@ -6,24 +6,28 @@
 
 mod compare;
 mod deciding;
+mod grade;
 mod measure;
 #[doc(hidden)]
 pub mod story;
+mod subject;
 #[doc(hidden)]
 pub mod time_limit;
 mod word;
 
+use compare::Evidence;
 pub use compare::factors::Cause;
 #[doc(hidden)]
 pub use compare::factors::without;
-use compare::{Evidence, diagnosis};
 #[doc(hidden)]
 pub use deciding::deciding_event;
 use explainer::{Backlog, Explainer, Reason};
 use figure::Figure;
+#[doc(hidden)]
+pub use grade::{Grade, Judgement, judge};
+use quorumscope_engine::analysis::situation::Violation;
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::check::common_properties::PROGRESS;
-use quorumscope_engine::check::property::{Property, Witness};
+use quorumscope_engine::declarations::overview::Bound;
 use quorumscope_engine::model::protocol::NodeId;
 #[doc(hidden)]
 pub use quorumscope_engine::outcome::{explainer, figure, replay, slices, timeouts, trials};
@@ -39,7 +43,7 @@ use trials::Trials;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[non_exhaustive]
 pub enum OutcomeKind {
-    /// A property other than `progress` is violated.
+    /// A property is violated, other than `progress` and what the run gives up by design.
     Violated,
     /// Work is left, too few correct nodes can communicate, and more time does not help.
     NoQuorum,
@@ -130,13 +134,15 @@ pub struct Outcome {
     brief: String,
     causes: Vec<Cause>,
     remedy: Vec<Cause>,
-    is_checked: bool,
+    grade: Grade,
+    property: Option<usize>,
     is_confirmed: bool,
     bottleneck: Option<Value>,
 }
 
 impl Outcome {
-    /// The faults and settings without which the failure that is told is gone, later or smaller.
+    /// The faults and settings without which the failure that is told is gone or smaller. If no
+    /// single fault explains it, they are all faults that acted.
     #[must_use]
     pub fn causes(&self) -> &[Cause] {
         &self.causes
@@ -148,11 +154,18 @@ impl Outcome {
         self.is_confirmed
     }
 
-    /// False if no property was checked, or not the one that the run is about.
+    /// How well the run went.
     #[doc(hidden)]
     #[must_use]
-    pub const fn is_checked(&self) -> bool {
-        self.is_checked
+    pub const fn grade(&self) -> Grade {
+        self.grade
+    }
+
+    /// The index of the violated property that it is about, if any.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn property(&self) -> Option<usize> {
+        self.property
     }
 
     /// The inputs [`without`] which the first replay of its reason was made.
@@ -245,7 +258,7 @@ pub async fn explain_at(scenario: &Scenario, at: Time) -> Option<Outcome> {
 /// [`of`], in [`slices`].
 #[doc(hidden)]
 pub async fn explain(world: &dyn World) -> Option<Outcome> {
-    let evidence = match gravest_violation(world) {
+    let evidence = match subject::of(world).await {
         Some(violation) => Evidence::of_violation(world, violation).await,
         None if world.ended() => Evidence::of_end(world).await,
         None => return None,
@@ -262,34 +275,31 @@ pub fn kind_of(world: &dyn World) -> OutcomeKind {
 /// [`kind_of`], in [`slices`] and with a given budget.
 #[doc(hidden)]
 pub async fn kind_within(world: &dyn World, trials: &Trials) -> OutcomeKind {
-    match gravest_violation(world) {
-        Some(_) => OutcomeKind::Violated,
-        None => diagnosis::diagnose(world, explainer(world.scenario()), trials)
-            .await
-            .1
-            .kind(),
-    }
+    judge(world, trials).await.kind
 }
 
 /// Whether an ended run has work left.
 #[doc(hidden)]
 #[must_use]
 pub fn is_unfinished(world: &dyn World) -> bool {
+    backlog(world).remains(world)
+}
+
+/// The system's bound at the present instant of a run.
+#[doc(hidden)]
+#[must_use]
+pub fn bound(world: &dyn World) -> Option<Bound> {
+    let scenario = world.scenario();
+    let of_settings = deferred::lookup(registry().bounds, scenario.spec.name, |it| {
+        it.overview.bound
+    })?;
+    Some(of_settings(scenario)?.amid(world, backlog(world).electorates))
+}
+
+fn backlog(world: &dyn World) -> Backlog {
     let (all, system) = (registry().backlogs, world.scenario().spec.name);
     let own = deferred::lookup(all, system, |it| Backlog::of(it.explainer));
-    own.unwrap_or(Backlog::of(None)).remains(world)
-}
-
-/// The first violation of each property other than `progress`, in reverse order of the properties.
-fn violations(world: &dyn World) -> impl Iterator<Item = (&'static Property, &Witness)> {
-    let all = world.properties().iter().rev();
-    let others = all.filter(|it| it.promise.name != PROGRESS.name);
-    others.filter_map(|it| Some((it.promise, it.witnesses.first()?)))
-}
-
-/// The most severe of those; of equally severe ones, that listed first.
-fn gravest_violation(world: &dyn World) -> Option<(&'static Property, &Witness)> {
-    violations(world).max_by_key(|(property, _)| property.gravity)
+    own.unwrap_or(Backlog::of(None))
 }
 
 /// The whole run of a scenario, unless it takes more than `max_steps`.
@@ -300,9 +310,9 @@ pub fn finished(scenario: &Scenario, max_steps: u64) -> Option<Box<dyn World>> {
     world.run_until(Time::NEVER, max_steps).then_some(world)
 }
 
-/// The severity and the time of the violation that a run's outcome explains, if there is one.
+/// The severity and the time of the violation that a run's outcome may explain, if there is one.
 #[doc(hidden)]
 #[must_use]
 pub fn violation(world: &dyn World) -> Option<(u8, Time)> {
-    gravest_violation(world).map(|(property, witness)| (property.gravity, witness.at))
+    Violation::leading(world).map(|it| (it.property.gravity, it.witness.at))
 }

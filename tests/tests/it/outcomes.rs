@@ -2,8 +2,10 @@
 
 mod causes;
 mod evidence;
+mod faulty;
 mod oracle;
 mod replays;
+mod subjects;
 mod twins;
 
 use oracle::Trace;
@@ -102,7 +104,8 @@ fn every_preset_has_an_outcome() {
         let outcome = outcome::of(run(&scenario).as_ref()).expect(preset.name);
         let is_unsafe = preset.expects.breaks.iter().any(|it| *it != "progress");
         let is_violated = outcome.kind() == OutcomeKind::Violated;
-        assert_eq!(is_violated, is_unsafe, "{}", preset.name);
+        let is_by_design = outcome.says().contains("which this design accepts");
+        assert_eq!(is_violated != is_by_design, is_unsafe, "{}", preset.name);
         for sentence in [outcome.sentences()[0], &outcome.says()] {
             let is_whole = sentence.ends_with('.')
                 && !["{w", "[ ", "# "].iter().any(|it| sentence.contains(it));

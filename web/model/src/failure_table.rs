@@ -12,9 +12,9 @@ mod plan;
 mod verdict;
 mod words;
 
-pub use class::Class;
+pub use class::{Class, Group};
 pub use hearing::Heard;
-pub use verdict::{Cell, Tone};
+pub use verdict::Cell;
 
 use crate::edit::variation::{Variation, apply_variation};
 use hearing::Run;
@@ -153,6 +153,15 @@ pub struct Table {
     pub rows: Vec<Row>,
 }
 
+/// A line of the table as it is shown.
+#[derive(Clone, Copy, Debug)]
+pub enum Line<'a> {
+    /// The heading of the rows below it.
+    Heading(Group),
+    /// A row.
+    Row(&'a Row),
+}
+
 /// One way to fail.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Row {
@@ -171,6 +180,22 @@ pub struct Row {
 }
 
 impl Table {
+    /// The lines to show: the rows by their groups, each group below its heading.
+    #[must_use]
+    pub fn lines(&self) -> Vec<Line<'_>> {
+        let mut lines = Vec::new();
+        for group in [None, Some(Group::Node), Some(Group::Network)] {
+            lines.extend(group.map(Line::Heading));
+            lines.extend(
+                self.rows
+                    .iter()
+                    .filter(|row| row.class.group() == group)
+                    .map(Line::Row),
+            );
+        }
+        lines
+    }
+
     /// The index of the row whose run this is.
     #[must_use]
     pub fn row_of(&self, scenario: &Scenario) -> Option<usize> {

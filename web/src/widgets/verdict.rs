@@ -2,9 +2,11 @@
 
 use crate::browser::icons::icon;
 use crate::widgets::PageContext;
+use quorumscope_core::analysis::outcome::Grade;
 use quorumscope_core::t;
 use quorumscope_model::action::{Action, Navigation, UiAction};
-use quorumscope_model::narration::verdict::{Tone, Verdict};
+use quorumscope_model::narration::look::Look;
+use quorumscope_model::narration::verdict::Verdict;
 use quorumscope_model::ui::{PageRegion, Target};
 use yew::prelude::*;
 
@@ -12,11 +14,16 @@ use yew::prelude::*;
 /// the reason is shown.
 pub(crate) fn verdict(context: &PageContext, verdict: Verdict, is_main_run: bool) -> Html {
     let Verdict {
-        tone,
+        grade,
         text,
         violation,
     } = verdict;
-    let (view, class, sign) = (&context.view, tone.class(), tone.icon());
+    let (
+        view,
+        Look {
+            class, icon: sign, ..
+        },
+    ) = (&context.view, Look::of(grade));
     let explains = view.can_explain();
     let with_reason = |mut actions: Vec<Action>| {
         let show = [
@@ -32,7 +39,7 @@ pub(crate) fn verdict(context: &PageContext, verdict: Verdict, is_main_run: bool
         let is_eventful = view.is_over()
             || view.is_resting
             || !view.scenario.script.is_empty()
-            || tone == Tone::Warn;
+            || !matches!(grade, Grade::Good | Grade::Unchecked);
         if explains && is_eventful {
             let to_end = (!view.is_over() && !view.is_resting).then(|| Navigation::End.into());
             let onclick = with_reason(Vec::from_iter(to_end));

@@ -1,6 +1,8 @@
 //! The count of requests: how many were asked for, and how they have ended.
 
 use crate::base::time::{Span, Time};
+use crate::check::condition::Condition;
+use crate::fault::ActionKind;
 use crate::model::knob::NodeFilter;
 use crate::model::protocol::NodeId;
 use crate::model::workload::REQUESTS;
@@ -18,6 +20,8 @@ const OVERDUE: Span = Span::from_ms(2_000);
 pub struct Requests {
     /// Those issued, and those that are [`unissued`].
     pub asked: usize,
+    /// Those that are [`unissued`].
+    pub unsent: usize,
     pub answered: usize,
     /// Those without an answer, with or without a fallback response.
     pub failed: usize,
@@ -30,10 +34,23 @@ pub struct Requests {
 }
 
 impl Requests {
+    /// Those that were issued, and so could fail.
+    #[must_use]
+    pub const fn sent(&self) -> usize {
+        self.asked - self.unsent
+    }
+
+    /// Those that were issued, and have not ended.
+    #[must_use]
+    pub const fn open(&self) -> usize {
+        self.sent() - self.answered - self.failed
+    }
+
     #[must_use]
     pub fn of(world: &dyn World) -> Self {
         let (mut all, now) = (Self::default(), world.now());
-        all.asked = unissued(world);
+        all.unsent = unissued(world);
+        all.asked = all.unsent;
         for request in issued_requests(world) {
             all.asked += 1;
             if let Some((at, _)) = request.answered.filter(|it| it.0 <= now) {
@@ -61,25 +78,36 @@ pub fn is_steady(world: &dyn World) -> bool {
     per_client(world) >= STEADY_LOAD
 }
 
-/// Whether a node is up and not Byzantine.
+/// Whether a node is correct.
 #[must_use]
 pub fn is_working(world: &dyn World, node: NodeId) -> bool {
-    let status = world.node_status(node);
-    status.up && status.honest
+    Condition::of(world, node) == Condition::Correct
 }
 
-/// The correct, running clients with an open request.
+/// The honest, running clients with an open request.
 pub(crate) fn waiting_clients(world: &dyn World) -> Vec<NodeId> {
     let now = world.now();
     let is_steady = is_steady(world) && now >= world.scenario().until;
     let open = issued_requests(world).filter(|it| {
-        let end = (it.answered.map(|(at, _)| at)).or(it.failed.map(|(at, _)| at));
         let is_due = !is_steady || now.since(it.at) > OVERDUE;
-        end.is_none_or(|at| at > now) && is_due && is_working(world, it.op.client)
+        let client = world.node_status(it.op.client);
+        it.is_open_at(now) && is_due && client.up && client.honest
     });
     let mut clients = Vec::from_iter(open.map(|it| it.op.client));
     clients.dedup();
     clients
+}
+
+/// Whether the workload or the script has work that is still to come.
+pub(super) fn are_more_planned(world: &dyn World) -> bool {
+    let scenario = world.scenario();
+    let mut clients = scenario.cast.matching(NodeFilter::Asking);
+    let mut later = scenario
+        .script
+        .iter()
+        .filter(|action| action.at >= world.now());
+    clients.any(|client| world.asked(client) < per_client(world))
+        || later.any(|action| action.kind() == ActionKind::Input)
 }
 
 /// Whether the clients pause, and the script never lets them return.

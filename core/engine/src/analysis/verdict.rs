@@ -1,5 +1,6 @@
 //! Verdicts: the outcome and the guarantee of each property in a run, and stall detection.
 
+use super::situation::obstacle;
 use crate::base::time::{Span, Time};
 use crate::check::assumptions::FaultAssumptions;
 use crate::check::property::{Guarantee, PropertyStatus};
@@ -131,8 +132,7 @@ pub fn stall_so_far(world: &dyn World) -> Option<Stall> {
     for node in (0..scenario.total_nodes()).map(NodeId) {
         let status = world.node_status(node);
         for asked in &world.event_log().asked[node.index()][..world.asked(node)] {
-            let end = (asked.answered.map(|(at, _)| at)).or(asked.failed.map(|(at, _)| at));
-            match end.filter(|at| *at <= now) {
+            match asked.end().filter(|at| *at <= now) {
                 Some(at) => last_end = last_end.max(at),
                 None if status.up && status.honest => {
                     oldest = oldest.min(asked.at);
@@ -146,10 +146,10 @@ pub fn stall_so_far(world: &dyn World) -> Option<Stall> {
         return None;
     }
     let since = last_end.max(oldest);
-    let (waited, alert) = (now.since(since), world.visuals().headline().alert);
+    let (waited, alert) = (now.since(since), obstacle(world));
     let overdue = (scenario.spec.answers_within)(scenario).is_some_and(|bound| waited > bound);
     let stuck = alert.is_some() && waited >= SHORTEST_STALL;
-    (world.ended() && now < scenario.until || overdue || stuck).then(|| Stall {
+    (world.is_drained() || overdue || stuck).then(|| Stall {
         since,
         waiting,
         why: alert.map(|alert| alert.full),

@@ -117,10 +117,7 @@ pub fn best_roll(
 /// Whether a node is up and not silent. The votes of a traitor that lies can complete a quorum.
 #[must_use]
 pub fn may_vote(world: &dyn World, node: NodeId) -> bool {
-    matches!(
-        Condition::of(world, node),
-        Condition::Correct | Condition::Lying
-    )
+    Condition::of(world, node).takes_part()
 }
 
 /// Whether no member can collect a quorum, even with the votes of traitors.

@@ -317,9 +317,15 @@ impl FaultAssumptions {
         (self.by_votes && self.liars >= self.accepted_replies()).then(|| self.render(template))
     }
 
-    /// How many matching replies convince a client: f + 1, or a quorum if that is smaller.
-    fn accepted_replies(&self) -> u32 {
-        self.quorums.weak().min(self.quorums.quorum)
+    /// How many matching replies convince a client: f + 1, or a quorum if that is smaller or the
+    /// settings ask for one.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn accepted_replies(&self) -> u32 {
+        match self.settings.flag("reply_quorum") {
+            true => self.quorums.quorum,
+            false => self.quorums.weak().min(self.quorums.quorum),
+        }
     }
 
     /// The warning that two quorums may overlap only in unreliable nodes, although standard

@@ -3,6 +3,7 @@
 //! A node is faulty if its own behaviour departs from its program. A fault of the network makes
 //! no node faulty: it breaks an assumption of the protocol.
 
+use crate::base::time::Time;
 use crate::fault::behaviours::SILENT;
 use crate::model::protocol::NodeId;
 use crate::model::reserved::FORMER_FAULT_MODEL;
@@ -23,6 +24,12 @@ pub enum Condition {
 }
 
 impl Condition {
+    /// Whether the node runs and may send.
+    #[must_use]
+    pub const fn takes_part(self) -> bool {
+        matches!(self, Self::Correct | Self::Lying)
+    }
+
     #[must_use]
     pub fn of(world: &dyn World, node: NodeId) -> Self {
         match world.node_status(node) {
@@ -34,6 +41,21 @@ impl Condition {
             }
             _ => Self::Lying,
         }
+    }
+}
+
+/// Tells whether a node was silent at an instant of the run so far.
+pub fn silences(world: &dyn World) -> impl Fn(NodeId, Time) -> bool {
+    let mut all = world.begun_actions();
+    all.retain(|begun| {
+        begun.action.fault.name == "silence"
+            || begun.action.args.name("behaviour") == Some(SILENT.name)
+    });
+    move |node, at| {
+        let mut own = all
+            .iter()
+            .filter(|begun| begun.action.args.node("node") == Some(node));
+        own.any(|begun| (begun.action.at..begun.ended.unwrap_or(Time::NEVER)).contains(&at))
     }
 }
 

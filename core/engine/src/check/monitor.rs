@@ -27,6 +27,8 @@ pub(crate) struct Monitor {
     listeners: [Vec<u8>; ClaimFilter::COUNT],
     /// The properties that the last `Claim` violated, each with the index of its `Witness`.
     pub(crate) violations: Vec<(u8, u32)>,
+    /// The faults of links that, as far as the checkers know, have met no message.
+    pub(crate) unused: Vec<u32>,
     honest: Vec<bool>,
     membership: Membership,
     last_change: Time,
@@ -54,6 +56,7 @@ impl Monitor {
                 .collect(),
             listeners,
             violations: Vec::new(),
+            unused: Vec::new(),
             honest: vec![true; scenario.node_capacity().into()],
             membership: scenario.cast,
             last_change: Time::ZERO,
@@ -108,6 +111,13 @@ impl Monitor {
     pub(crate) fn on_action(&mut self, action: &crate::fault::FaultInjection) {
         for checker in &mut self.checkers {
             checker.began(action);
+        }
+    }
+
+    /// Notifies the checkers that a script action has had an effect.
+    pub(crate) fn on_effect(&mut self, action: &crate::fault::FaultInjection) {
+        for checker in &mut self.checkers {
+            checker.took_effect(action);
         }
     }
 

@@ -328,6 +328,11 @@ pub trait Checker {
     #[doc(hidden)]
     fn began(&mut self, _action: &crate::fault::FaultInjection) {}
 
+    /// Called for each script action that has had an effect. For a fault of links, that is after it
+    /// has first met a message, and before the next claim is checked.
+    #[doc(hidden)]
+    fn took_effect(&mut self, _action: &crate::fault::FaultInjection) {}
+
     /// Called when a node restarts from the state on its disk.
     fn restarted(&mut self, _node: NodeId) {}
 

@@ -111,7 +111,7 @@ impl Cue {
         }
     }
 
-    /// Names the means of recovery in a few words, for a table: `new primary`.
+    /// Names the change of leader that it is, for a table: `new primary`.
     #[must_use]
     pub const fn means(self, means: &'static str) -> Self {
         Self { means, ..self }

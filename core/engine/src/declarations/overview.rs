@@ -5,6 +5,7 @@ mod voting;
 #[doc(hidden)]
 pub use voting::{Subject, Vote, VoteCount, Voting};
 
+use crate::analysis::voters::{Electorate, Presence, Roll, best_roll};
 use crate::base::quorum::Quorums;
 use crate::base::time::Time;
 use crate::check::assumptions::{FaultAssumptions, LivenessExpectation};
@@ -12,6 +13,7 @@ use crate::fault::FaultInjection;
 use crate::fault::behaviours::SILENT;
 use crate::model::protocol::NodeId;
 use crate::scenario::Scenario;
+use crate::world::World;
 use crate::{t, text};
 
 /// The first screen of a system.
@@ -195,39 +197,103 @@ pub struct Bound {
 impl Bound {
     /// The bound n ≥ `factor` · f + `extra` on Byzantine servers.
     ///
-    /// In a system with quorums, it holds if [`FaultAssumptions::progress`] is guaranteed under the
-    /// script's lasting node faults: liars bound safety, and all who do not answer bound progress.
-    /// Without quorums, a lasting crash counts towards f. The threshold is for traitors that may lie.
+    /// In a system with quorums, it holds if [`FaultAssumptions::progress`] is guaranteed with the
+    /// script's traitors. Other faults are read from the run, by [`Self::amid`].
     #[must_use]
     pub fn byzantine(scenario: &Scenario, factor: u32, extra: u32) -> Self {
         let n = u32::from(scenario.servers());
         if scenario.quorums().is_none() {
-            let crashes = lasting_absences(scenario, Time::ZERO, &[]);
-            return Self::by_formula(n, (byzantine_count(scenario), crashes), factor, extra);
+            return Self::by_formula(n, byzantine_count(scenario), factor, extra);
         }
-        let faults = lasting_faults(scenario);
-        Self::by_formula(n, (faults.traitors, 0), factor, extra).by_quorums(&faults)
+        let servers = (0..scenario.servers()).map(NodeId);
+        let behaviours = servers.filter_map(|it| scenario.behaviour_of(it, scenario.until));
+        let mut faults =
+            FaultAssumptions::with_byzantine(scenario, behaviours.clone().count() as u32);
+        faults.liars = behaviours.filter(|it| *it != SILENT.name).count() as u32;
+        Self::by_formula(n, faults.traitors, factor, extra).by_quorums(&faults)
+    }
+
+    /// The bound at the present instant of a run, with the nodes that are absent then.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn amid(self, world: &dyn World, electorates: fn(&dyn World) -> Vec<Electorate>) -> Self {
+        if !self.holds
+            || !world
+                .scenario()
+                .script
+                .iter()
+                .any(FaultInjection::is_failure)
+        {
+            return self;
+        }
+        match best_roll(world, electorates(world), None, false) {
+            Some(roll) => self.by_voters(&roll),
+            None => self.by_faulty_nodes(world),
+        }
+    }
+
+    fn by_voters(self, roll: &Roll) -> Self {
+        let (left, quorum) = (roll.answering() as u32, roll.needed as u32);
+        let present = left + roll.count(Presence::Traitor) as u32;
+        if present == roll.members.len() as u32 {
+            return self;
+        }
+        Self {
+            threshold: self
+                .threshold
+                .map(|it| it.min(present.saturating_sub(quorum))),
+            holds: !roll.is_short(),
+            description: match self.threshold {
+                _ if roll.is_short() => too_few(left, quorum),
+                Some(_) => enough(left, quorum),
+                None => self.description,
+            },
+            ..self
+        }
+    }
+
+    /// Without quorums, every faulty node counts towards f.
+    fn by_faulty_nodes(self, world: &dyn World) -> Self {
+        let Some(most) = self.threshold.filter(|_| self.setting == "byzantine") else {
+            return self;
+        };
+        let (faults, spec) = (FaultAssumptions::of(world), world.scenario().spec);
+        let (f, others) = (faults.traitors + faults.gone, faults.gone);
+        if others == 0 {
+            return self;
+        }
+        // The algorithm may be configured for fewer than n allows.
+        let main = spec.promises.first().filter(|_| !spec.is_programmable());
+        let holds = f <= most && main.is_none_or(|it| faults.guarantee(it).is_guaranteed());
+        Self {
+            threshold: Some(most.saturating_sub(others)),
+            holds,
+            description: match holds {
+                true => t!(
+                    "The bound holds: f = {f}, counting {others:a failed node|# failed nodes}.",
+                    f,
+                    others
+                ),
+                false => t!(
+                    "No guarantee: f = {f}, counting {others:a failed node|# failed nodes}.",
+                    f,
+                    others
+                ),
+            },
+            ..self
+        }
     }
 
     /// Lets the quorums decide, and keeps the formula's sentence where it tells the same.
     fn by_quorums(self, faults: &FaultAssumptions) -> Self {
         let (Quorums { n, quorum, .. }, left) = (faults.quorums, faults.left);
         let holds = faults.progress() == LivenessExpectation::Promised;
-        let description = if holds == self.holds && (!holds || faults.gone == 0) {
+        let description = if holds == self.holds {
             self.description
         } else if holds {
-            t!(
-                "The bound holds: {liars:# liar|# liars}, and {left} correct for a quorum of {quorum}.",
-                liars = faults.liars,
-                left,
-                quorum
-            )
+            enough(left, quorum)
         } else if faults.safe() {
-            t!(
-                "Guaranteed progress needs {quorum:# correct node|# correct nodes}; {left:# is|# are} left.",
-                quorum,
-                left
-            )
+            too_few(left, quorum)
         } else {
             t!(
                 "Two quorums of {quorum} out of {n} need not share a correct node.",
@@ -235,41 +301,20 @@ impl Bound {
                 n
             )
         };
-        let spare = match faults.gone {
-            0 => n,
-            gone => n.saturating_sub(quorum + gone),
-        };
         Self {
-            threshold: self.threshold.map(|it| it.min(spare)),
             holds,
             description,
             ..self
         }
     }
 
-    fn by_formula(n: u32, (f, crashes): (u32, u32), factor: u32, extra: u32) -> Self {
-        let (max, needed) = (
-            n.saturating_sub(extra) / factor,
-            factor * (f + crashes) + extra,
-        );
+    fn by_formula(n: u32, f: u32, factor: u32, extra: u32) -> Self {
+        let (max, needed) = (n.saturating_sub(extra) / factor, factor * f + extra);
         let formula = match factor {
             1 => format!("n ≥ f + {extra}"),
             _ => format!("n ≥ {factor}f + {extra}"),
         };
         let description = match n >= needed {
-            true if crashes > 0 => t!(
-                "{formula} holds: f = {f}, counting {crashes:a crash|# crashes}.",
-                formula,
-                f = f + crashes,
-                crashes
-            ),
-            false if crashes > 0 => t!(
-                "{formula} fails: f = {f}, counting {crashes:a crash|# crashes}, needs n = {needed}.",
-                formula,
-                f = f + crashes,
-                crashes,
-                needed
-            ),
             true => t!(
                 "{formula} holds: n = {n} tolerates {most:# traitor|# traitors}.",
                 formula,
@@ -285,7 +330,7 @@ impl Bound {
         };
         Self {
             setting: "byzantine",
-            threshold: Some(max.saturating_sub(crashes)),
+            threshold: Some(max),
             holds: n >= needed,
             description,
         }
@@ -317,62 +362,20 @@ impl Bound {
     }
 }
 
-/// The assumptions at the time limit, as far as the script's traitors and absences tell them.
-fn lasting_faults(scenario: &Scenario) -> FaultAssumptions {
-    let (mut traitors, mut liars) = (0, 0);
-    for server in (0..scenario.servers()).map(NodeId) {
-        if let Some(behaviour) = scenario.behaviour_of(server, scenario.until) {
-            traitors += 1;
-            liars += u32::from(behaviour != SILENT.name);
-        }
-    }
-    let mut faults = FaultAssumptions::with_byzantine(scenario, traitors);
-    faults.liars = liars;
-    faults.gone = lasting_absences(scenario, scenario.until, &["silence", "isolate"]);
-    faults.left = faults.left.saturating_sub(faults.gone);
-    faults.together = faults.left;
-    faults
+fn enough(left: u32, quorum: u32) -> String {
+    t!(
+        "The bound holds: {left} correct for a quorum of {quorum}.",
+        left,
+        quorum
+    )
 }
 
-/// How many servers the script crashes for good, or leaves under one of the faults `muting`.
-/// Only those count that are correct at `correct_at`.
-fn lasting_absences(scenario: &Scenario, correct_at: Time, muting: &[&'static str]) -> u32 {
-    let actions = |name| {
-        scenario
-            .script
-            .iter()
-            .filter(move |it| it.fault.name == name && it.at <= scenario.until)
-    };
-    // A reference such as `leader` is bound only when its action begins.
-    let node = |action: &FaultInjection| action.args.fixed_node("node");
-    let healed = actions("heal").map(|it| it.at).max();
-    let lasts = |it: &&FaultInjection| {
-        Some(it.at) > healed && it.until.is_none_or(|end| end > scenario.until)
-    };
-    let muted = || {
-        muting
-            .iter()
-            .flat_map(|name| actions(*name))
-            .filter(lasts)
-            .map(node)
-    };
-    let is_absent = |server: &NodeId| {
-        let last = |name| {
-            actions(name)
-                .filter(|it| node(it) == Some(*server))
-                .map(|it| it.at)
-                .max()
-        };
-        (last("crash") > last("restart") || muted().any(|it| it == Some(*server)))
-            && scenario.behaviour_of(*server, correct_at).is_none()
-    };
-    let unbound = |name| actions(name).filter(|it| node(it).is_none()).count();
-    let known = (0..scenario.servers())
-        .map(NodeId)
-        .filter(is_absent)
-        .count();
-    let unknown = unbound("crash") + muted().filter(Option::is_none).count();
-    (known + unknown).saturating_sub(unbound("restart")) as u32
+fn too_few(left: u32, quorum: u32) -> String {
+    t!(
+        "Guaranteed progress needs {quorum:# correct node|# correct nodes}; {left:# is|# are} left.",
+        quorum,
+        left
+    )
 }
 
 /// How many servers are Byzantine from the start.

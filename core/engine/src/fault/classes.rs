@@ -27,7 +27,7 @@ pub struct Failure {
 /// All classes, from the mildest to the most severe.
 pub const ALL: &[Failure] = &[
     Failure {
-        title: "Fail-stop",
+        title: "Crash (fail-stop)",
         says: "A node crashes and stays down.",
         told_apart: "Other nodes see only that its messages stop. In an asynchronous network, they cannot \
             distinguish it from a slow node.",

@@ -52,6 +52,10 @@ pub struct Extensions {
     pub check_scenario: fn(&Scenario) -> Result<(), Problem>,
     /// Amends the fault assumptions of a run, for guarantees that depend on what has happened in it.
     pub assumptions: fn(&dyn World, &mut FaultAssumptions),
+    /// The property that a scenario gives up for the sake of its subject, as hedged requests do
+    /// with duplicate work. Its violation is listed, but never leads the verdict.
+    #[doc(hidden)]
+    pub trade_off: fn(&Scenario) -> Option<&'static str>,
     /// The settings that nodes get, if one follows from the script. A fork keeps its nodes, so only
     /// the actions at time zero may count.
     #[doc(hidden)]
@@ -133,6 +137,7 @@ impl Extensions {
         check_argument: None,
         check_scenario: |_| Ok(()),
         assumptions: |_, _| {},
+        trade_off: |_| None,
         node_settings: |scenario| scenario.settings.clone(),
         node_names: None,
         fifo: |_| false,
@@ -232,6 +237,7 @@ impl Extensions {
         check_action_settings: fn(&Args, &Args, &Membership) -> Result<(), ValidationError>,
         check_scenario: fn(&Scenario) -> Result<(), Problem>,
         assumptions: fn(&dyn World, &mut FaultAssumptions),
+        trade_off: fn(&Scenario) -> Option<&'static str>,
         node_settings: fn(&Scenario) -> Args,
         fifo: fn(&Args) -> bool,
         forced_timeouts: bool,

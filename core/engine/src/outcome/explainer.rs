@@ -27,6 +27,8 @@ pub struct Explainer {
     pub is_consensus: bool,
     /// Its timeouts that a high latency makes expire.
     pub timeouts: &'static [Timeout],
+    /// The settings that state its task. A run with other values answers another question.
+    pub task: &'static [&'static str],
     /// The correct, running nodes that wait for work to finish.
     pub waiting: fn(&dyn World) -> Vec<NodeId>,
     /// Whether work is left for which no running node waits.
@@ -51,11 +53,13 @@ pub struct Explainer {
     pub achieved: fn(&dyn World) -> String,
 }
 
-/// The part of an [`Explainer`] that tells whether work is left. It links none of its sentences.
+/// The part of an [`Explainer`] that tells whether work is left, and who votes on it. It links none
+/// of its sentences.
 #[derive(Clone, Copy, Debug)]
 pub struct Backlog {
     waiting: fn(&dyn World) -> Vec<NodeId>,
     is_incomplete: fn(&dyn World) -> bool,
+    pub electorates: fn(&dyn World) -> Vec<Electorate>,
 }
 
 impl Backlog {
@@ -69,6 +73,10 @@ impl Backlog {
         Self {
             waiting,
             is_incomplete,
+            electorates: match explainer {
+                Some(it) => it.electorates,
+                None => const { Explainer::GENERAL.electorates },
+            },
         }
     }
 
@@ -83,6 +91,7 @@ impl Explainer {
     /// For servers that vote, and clients that wait for responses; a base for struct updates.
     pub const PLAIN: Self = Self {
         timeouts: &[],
+        task: &[],
         is_consensus: true,
         waiting: waiting_clients,
         is_incomplete: |world| unissued(world) > 0,

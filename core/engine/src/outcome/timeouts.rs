@@ -54,6 +54,16 @@ pub fn headroom(scenario: &Scenario, timeouts: &[Timeout]) -> Option<u64> {
     timeouts.iter().filter_map(factor).min()
 }
 
+/// Whether no timer can expire within the time limit, so that only the script times the run.
+#[must_use]
+pub fn are_off(scenario: &Scenario, timeouts: &[Timeout]) -> bool {
+    let waiting = timeouts.iter().filter(|it| it.slowest > 0);
+    let shortest = waiting
+        .filter_map(|it| scenario.settings.span(it.setting))
+        .min();
+    shortest.is_some_and(|span| span.0 > scenario.until.0)
+}
+
 /// The power of two by which the timeouts must grow to exceed the longest wait without faults by half.
 #[must_use]
 pub fn fitting_factor(scenario: &Scenario, timeouts: &[Timeout]) -> u64 {

@@ -1,6 +1,7 @@
 //! What a run was asked to do, and how much of it is done.
 
-use crate::analysis::requests::{Requests, unissued};
+use crate::analysis::requests::Requests;
+use crate::analysis::situation::obstacle;
 use crate::check::common_properties::PROGRESS;
 use crate::check::property::{PropertyStatus, Witness};
 use crate::outcome::explainer::{Backlog, Explainer};
@@ -27,9 +28,10 @@ pub fn termination(world: &dyn World) -> Option<&PropertyStatus> {
     all.find(|it| it.promise.name == "termination")
 }
 
-/// Whether the time limit came before the nodes had decided.
+/// Whether the run ended before the nodes had decided.
 pub fn is_undecided(world: &dyn World) -> bool {
-    world.now() >= world.scenario().until && termination(world).is_some_and(|it| !it.judged)
+    let is_cut = world.now() >= world.scenario().until;
+    termination(world).is_some_and(|it| !it.holds() || is_cut && !it.judged)
 }
 
 /// The requests that count. Those of a program include probes, and may fail by design.
@@ -38,13 +40,6 @@ pub fn requests(world: &dyn World) -> Requests {
         true => Requests::default(),
         false => Requests::of(world),
     }
-}
-
-/// [`requests`] without those that were never issued, and so could not fail.
-pub fn issued(world: &dyn World) -> Requests {
-    let mut all = requests(world);
-    all.asked = all.asked.saturating_sub(unissued(world));
-    all
 }
 
 /// How many requests got a response, as a sentence; `None` if there are no requests.
@@ -65,7 +60,7 @@ pub fn answered(world: &dyn World) -> Option<String> {
 
 /// The system's own account of why it makes no progress now, as a sentence.
 pub fn alert(world: &dyn World) -> Option<String> {
-    let what = world.visuals().headline().alert?.full;
+    let what = obstacle(world)?.full;
     Some(t!("{What}.", what = what.trim_end_matches('.')))
 }
 

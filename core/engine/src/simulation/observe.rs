@@ -319,6 +319,14 @@ impl dyn World {
         all.find_map(|checker| checker.as_any()?.downcast_ref())
     }
 
+    /// Whether the run has ended by itself: nothing is pending, even beyond its time limit.
+    pub(crate) fn is_drained(&self) -> bool {
+        let simulation = (self as &dyn Any).downcast_ref::<Simulation>();
+        self.ended()
+            && self.now() < self.scenario().until
+            && simulation.is_none_or(|it| it.run.state.live == 0)
+    }
+
     /// The field `accountability` of an audited run's report.
     #[doc(hidden)]
     pub fn audit_report(&self) -> Option<serde_json::Value> {
@@ -397,6 +405,7 @@ impl Run {
 
     /// Evaluates the properties that depend on the current state rather than on reported `Claim`s.
     fn evaluate_properties(&mut self, open: &dyn Nodes) {
+        self.report_effects();
         let bound = self.progress_bound(open).ok();
         let cut_off = bound.as_ref().map_or(&[][..], |it| &it.cut_off);
         let mut status = RunStatus {

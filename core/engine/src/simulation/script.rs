@@ -121,6 +121,8 @@ impl Run {
             self.event_log
                 .warnings
                 .insert(index, ActionWarning::Ignored);
+        } else {
+            self.await_effect(index);
         }
         self.retime_work();
         self.notify_checkers(nodes);
@@ -155,6 +157,7 @@ impl Run {
         self.state.ended.insert(action, self.state.now);
         self.state.last_disturbance = self.state.now;
         if self.state.network.unused.remove(action) {
+            self.state.monitor.unused.retain(|other| *other != action);
             self.event_log
                 .warnings
                 .insert(action, ActionWarning::NoMessage);

@@ -48,6 +48,20 @@ pub struct RequestRecord {
 }
 
 impl RequestRecord {
+    /// When it got its response, or its client gave up. The log may hold the future.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn end(&self) -> Option<Time> {
+        (self.answered.map(|(at, _)| at)).or(self.failed.map(|(at, _)| at))
+    }
+
+    /// Whether it has been issued by an instant, and has not ended.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_open_at(&self, at: Time) -> bool {
+        self.at <= at && self.end().is_none_or(|end| end > at)
+    }
+
     /// When it leaves a client that has one request in flight for each identity, given all of that
     /// client's requests: not before the response to the previous one, if that has any.
     #[doc(hidden)]

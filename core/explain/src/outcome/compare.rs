@@ -5,19 +5,19 @@ pub(super) mod causes;
 pub(super) mod diagnosis;
 pub(super) mod factors;
 mod patience;
-pub(super) mod reaction;
 pub(super) mod sequel;
 
 use super::explainer::{Explainer, Reason};
 use super::measure::wait::{self, Wait};
 use super::measure::{Record, violated_at, work};
 use super::trials::Trials;
-use super::{OutcomeKind, explainer};
+use super::{OutcomeKind, explainer, timeouts};
 use bottleneck::Bottleneck;
 use causes::{Contrast, Inquiry};
 use diagnosis::Finding;
 use quorumscope_engine::analysis::operations::Operations;
 use quorumscope_engine::analysis::requests::Requests;
+use quorumscope_engine::analysis::situation::Violation;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::check::property::{Property, Witness};
 use quorumscope_engine::world::World;
@@ -43,12 +43,17 @@ pub(crate) struct Seen {
     pub(super) witness: Option<String>,
     /// What the work waits for, in a sentence of the system.
     pub(super) awaited: Option<String>,
-    pub(super) reaction: Option<reaction::Reaction>,
     /// What the slowest request waited for.
     pub(super) wait: Option<Wait>,
     /// A round trip, and the name of the timeout that is shorter.
     pub(super) short_timeout: Option<(Span, &'static str)>,
     pub(super) bottleneck: Option<Bottleneck>,
+    /// The gravest property that the whole run keeps, if that outranks what it violates.
+    pub(super) kept: Option<&'static Property>,
+    /// The violated property that the run gives up by design.
+    pub(super) given_up: Option<&'static Property>,
+    /// Whether the script alone times the run, to show one schedule.
+    pub(super) is_staged: bool,
     /// After a violation, the requests of the whole run.
     pub(super) aftermath: Option<Requests>,
 }
@@ -91,7 +96,9 @@ impl Evidence {
     /// however far the run has been played.
     pub(super) async fn of_violation(
         world: &dyn World,
-        (property, witness): (&'static Property, &Witness),
+        Violation {
+            property, witness, ..
+        }: Violation<'_>,
     ) -> Self {
         let (scenario, explainer) = (world.scenario(), explainer(world.scenario()));
         let past = Trials::of_one_run()
@@ -108,18 +115,18 @@ impl Evidence {
         if trials.afford(world) {
             seen.own = (explainer.violated)(world, property, witness).await;
         }
-        if !explainer.is_consensus && run.requests.asked > 0 {
-            let whole = Trials::of_one_run().run(scenario).await;
-            seen.aftermath = whole.map(|it| work::issued(&*it));
+        let has_failures = !explainer.is_consensus && run.requests.asked > 0;
+        let has_graver = run
+            .properties
+            .iter()
+            .any(|it| it.promise.gravity > property.gravity);
+        if (has_failures || has_graver && !scenario.spec.is_programmable())
+            && let Some(whole) = Trials::of_one_run().run(scenario).await
+        {
+            seen.aftermath = Some(work::requests(&*whole));
+            seen.kept = kept(&*whole);
         }
-        Self::new(
-            world,
-            run,
-            Finding::Violated(property, witness.at),
-            seen,
-            &trials,
-        )
-        .await
+        Self::new(world, run, Finding::Violated(property), seen, &trials).await
     }
 
     /// That for an ended run, apart from any violation.
@@ -129,6 +136,14 @@ impl Evidence {
         let (trials, spare) = (Trials::of(world), Trials::of(world));
         let (run, finding) = diagnosis::diagnose(world, explainer, &trials).await;
         let (kind, mut seen) = (finding.kind(), Seen::default());
+        let incidental = Violation::gravest(world.properties(), &|it| !it.is_of_progress());
+        seen.given_up = incidental.map(|it| it.property);
+        seen.is_staged = kind == OutcomeKind::OutOfTime
+            && timeouts::are_off(scenario, explainer.timeouts)
+            && run.acted().any(|it| it.action.fault.name == "time-out");
+        if seen.is_staged || incidental.is_some() && !kind.is_failure() {
+            seen.kept = kept(world);
+        }
         seen.bottleneck = bottleneck::of(world, &run).await;
         if let (Finding::RequestsFailed, Some(first)) = (&finding, run.requests.first_failure) {
             let past = trials.run_until(scenario, Time(first.0.saturating_sub(1)), &|_| false);
@@ -145,16 +160,11 @@ impl Evidence {
             if budget.afford(world) {
                 seen.own = (explainer.held)(world).await;
             }
-        } else if !kind.is_failure() && run.acted().count() > 0 && !scenario.spec.is_programmable()
-        {
-            seen.reaction = reaction::to(world, &factors::actions(&run.faults), Time::ZERO).await;
-            seen.reaction.take_if(|it| it.is_attack);
         }
         let mut all = Self::new(world, run, finding, seen, &trials).await;
         if let (Some(slowest), [_, ..]) = (all.run.requests.slowest, &all.contrasts[..])
             && !kind.is_failure()
             && all.run.leaders.failover.is_none()
-            && all.seen.reaction.is_none()
         {
             all.seen.wait = wait::longest(world, slowest).await;
         }
@@ -168,6 +178,15 @@ impl Evidence {
     }
 }
 
-fn told(world: &dyn World, witness: &Witness) -> String {
+/// The gravest property that holds, if it is graver than all that are violated. The properties of
+/// services and stores are about different things, so one says nothing of another.
+fn kept(world: &dyn World) -> Option<&'static Property> {
+    let checked = world.properties().iter().rev().filter(|it| it.judged);
+    let gravest = checked.max_by_key(|it| (it.promise.gravity, !it.holds()))?;
+    let is_related = explainer(world.scenario()).is_consensus || world.scenario().clients() == 0;
+    (is_related && gravest.holds()).then_some(gravest.promise)
+}
+
+pub(super) fn told(world: &dyn World, witness: &Witness) -> String {
     work::sentence(world, Operations::of(world).witness(witness))
 }

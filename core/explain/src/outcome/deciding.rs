@@ -1,16 +1,18 @@
 //! The deciding event of a run: the instant at which its outcome can be seen.
 
+mod reaction;
+
+use super::compare::Evidence;
 use super::compare::diagnosis::Finding;
 use super::compare::factors::{Cause, actions, without};
-use super::compare::{Evidence, reaction};
 use super::measure::violated_at;
 use super::replay::{replay, until};
 use super::story::{Beat, Part, Story};
 use super::trials::Trials;
 use super::word::{self, clause, joined};
-use super::{Outcome, OutcomeKind, explainer, violations};
+use super::{Outcome, OutcomeKind, explainer, subject};
+use quorumscope_engine::analysis::situation::Violation;
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::check::property::{Property, Witness};
 use quorumscope_engine::fault::Family;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
@@ -41,31 +43,39 @@ pub async fn deciding_event(
             Some(earlier) => Some(trials.run(&earlier).await?),
             None => None,
         };
-    let is_old = |(property, witness): &(&Property, &Witness)| {
+    let is_old = |Violation {
+                      property, witness, ..
+                  }: &Violation<'_>| {
         witness.at < since
             || before
                 .as_ref()
                 .is_some_and(|it| violated_at(it.properties(), property).is_some())
     };
-    let old = violations(world)
-        .filter(is_old)
-        .max_by_key(|(property, _)| property.gravity);
+    let subject = subject::of(world).await;
+    let old = subject.filter(is_old);
     if old.is_some() && explainer.is_consensus {
         return None;
     }
-    let new = violations(world).filter(|it| !is_old(it));
-    if let Some(gravest) = new.max_by_key(|(property, _)| property.gravity) {
+    let new = || {
+        Violation::gravest(world.properties(), &|it| {
+            it.may_lead(scenario) && !is_old(it)
+        })
+    };
+    if let Some(gravest) = if old.is_some() { new() } else { subject } {
         let outcome = word::outcome(&Evidence::of_violation(world, gravest).await);
         // Work that stands still for good is found out only when the run ends.
-        let is_found_late = gravest.0.is_state_based() || gravest.1.at >= world.now();
+        let is_found_late = gravest.property.is_state_based() || gravest.witness.at >= world.now();
         let stall = story_of(stories, action, Time::ZERO)
             .filter(|it| it.has(Part::NoRecovery) && is_found_late && stories.last() == Some(it));
         return Some((
-            stall.map_or(gravest.1.at, Story::end).min(gravest.1.at),
+            stall
+                .map_or(gravest.witness.at, Story::end)
+                .min(gravest.witness.at),
             outcome,
         ));
     }
     let mut evidence = Evidence::of_end(world).await;
+    evidence.seen.given_up.take_if(|_| old.is_some());
     let changes = match action {
         Some(_) => added,
         None => actions(evidence.run.acted()),
@@ -80,7 +90,7 @@ pub async fn deciding_event(
         evidence.run.achieved = t!("In the whole run, {what}", what);
     }
     let mut outcome = word::outcome(&evidence);
-    if let Some((property, _)) = old {
+    if let Some(Violation { property, .. }) = old {
         let title = scenario.spec.property_title(property.name);
         let also = t!("“{title}” is violated with or without this action.", title);
         outcome.reason.cause = joined(&[&outcome.reason.cause, &also]);
@@ -158,7 +168,8 @@ async fn instant(
         (_, Some(turn)) => served(Time::ZERO, turn),
         _ if explainer.is_consensus => served(from, from),
         _ if changes.is_empty() || scenario.spec.is_programmable() => None,
-        _ => (reaction::to(world, &changes, since).await.map(|it| it.to))
+        _ => reaction::end(world, &changes, since)
+            .await
             .or_else(|| served(from, from)),
     }
 }

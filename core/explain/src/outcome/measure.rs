@@ -12,13 +12,11 @@ use quorumscope_engine::analysis::requests::Requests;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::check::assumptions::FaultAssumptions;
 use quorumscope_engine::check::common_properties::PROGRESS;
-use quorumscope_engine::check::property::{Guarantee, Property, PropertyStatus};
+use quorumscope_engine::check::property::{Property, PropertyStatus};
 use quorumscope_engine::declarations::overview::Bound;
-use quorumscope_engine::fault::{Family, FaultInjection};
+use quorumscope_engine::fault::{ActionKind, FaultInjection};
 use quorumscope_engine::model::protocol::NodeId;
 pub(super) use quorumscope_engine::outcome::work;
-use quorumscope_engine::registry::deferred;
-use quorumscope_engine::registry::linked::registry;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::World;
 use voters::Voters;
@@ -31,7 +29,8 @@ pub(crate) struct Record {
     /// The result, in a sentence of its system.
     pub(super) achieved: String,
     pub(super) requests: Requests,
-    pub(super) issued: Requests,
+    /// Whether a client of a program has given up, which it may by design.
+    pub(super) has_timed_out: bool,
     pub(super) is_unfinished: bool,
     /// The correct, running nodes that wait for work to finish.
     pub(super) waiting: Vec<NodeId>,
@@ -42,6 +41,8 @@ pub(crate) struct Record {
     pub(super) faults: Vec<Fault>,
     /// The voters at the end, as a waiting node sees them.
     pub(super) roll: Option<Roll>,
+    /// That node, if it lacks a quorum that other nodes have.
+    pub(super) cut_off: Option<NodeId>,
     /// These two take a replay: see [`Record::add_history`].
     pub(super) voters: Voters,
     pub(super) leaders: Leaders,
@@ -77,9 +78,6 @@ impl Fault {
 impl Record {
     pub(super) fn of(world: &dyn World, explainer: &Explainer) -> Self {
         let (scenario, waiting) = (world.scenario(), (explainer.waiting)(world));
-        let bound = deferred::lookup(registry().bounds, scenario.spec.name, |it| {
-            it.overview.bound
-        });
         let mut setup = scenario.clone();
         setup.script.clear();
         Self {
@@ -87,13 +85,14 @@ impl Record {
             end: world.now(),
             achieved: (explainer.achieved)(world),
             requests: work::requests(world),
-            issued: work::issued(world),
+            has_timed_out: scenario.spec.is_programmable() && Requests::of(world).failed > 0,
             is_unfinished: work::is_unfinished(world, explainer),
             properties: world.properties().to_vec(),
             assumptions: FaultAssumptions::of(world),
-            bound: bound.and_then(|it| it(scenario)),
+            bound: super::bound(world),
             faults: faults(world),
             roll: voters::roll_for(world, explainer, &waiting),
+            cut_off: voters::cut_off(world, explainer, &waiting),
             waiting,
             voters: Voters::default(),
             leaders: Leaders::default(),
@@ -132,17 +131,23 @@ impl Record {
 
     /// The violated properties, apart from `progress` and those that a system gives up by design,
     /// as a cache does with fresh reads.
-    pub(super) fn broken(&self, explainer: &Explainer) -> Vec<&'static str> {
+    pub(super) fn broken(&self) -> Vec<&'static str> {
         let violated = self.properties.iter().filter(|it| !it.holds());
         let counts = |it: &&Property| {
-            let is_given_up = matches!(self.assumptions.guarantee(it), Guarantee::Never(_));
-            it.name != PROGRESS.name && (explainer.is_consensus || !is_given_up)
+            it.name != PROGRESS.name && !super::subject::is_given_up(&self.setup, it)
         };
         violated
             .map(|it| it.promise)
             .filter(counts)
             .map(|it| it.name)
             .collect()
+    }
+
+    /// The running leader whose office the only fault has cost. A script of several faults forces
+    /// such a change in order to show something else.
+    pub(super) fn deposed(&self) -> Option<NodeId> {
+        let (leader, _) = self.leaders.deposed.first()?;
+        (self.acted().count() == 1).then_some(*leader)
     }
 
     /// Whether work waits at the end, and too few correct voters answer.
@@ -180,16 +185,24 @@ pub(super) fn faults(world: &dyn World) -> Vec<Fault> {
             earlier.indices.push(begun.index);
             earlier.has_lost_state = has_lost_state;
             earlier.action.until = (name == "restart").then_some(action.at);
-        } else if action.fault.family != Family::Control
-            || matches!(name, "surge" | "members" | "hand-over")
-        {
+        } else if !matches!(action.kind(), ActionKind::Input | ActionKind::Repair) {
+            // Cutting off a node that stays down changes nothing.
+            let is_down = |node: &NodeId| {
+                let status = world.node_status(*node);
+                !status.up
+                    && status.crashes == 1
+                    && faults.iter().any(|it| {
+                        it.action.fault.name == "crash" && it.action.subjects() == [*node]
+                    })
+            };
+            let is_moot = name == "isolate" && action.subjects().iter().all(is_down);
             faults.push(Fault {
                 indices: vec![begun.index],
                 action: FaultInjection {
                     until: begun.ended,
                     ..action.clone()
                 },
-                has_acted: begun.has_acted,
+                has_acted: begun.has_acted && !is_moot,
                 has_lost_state,
             });
         }

@@ -5,14 +5,16 @@
 //! and notes the events for which the system has a [`Cue`]. It does the same for the run without
 //! any fault, so that a timeout that comes anyway is blamed on nothing, and a response is late by a
 //! measured time. `plot` puts the remaining events in order, and `ending` says what became of the
-//! work. A beat that the run lacks is never made up: its absence is told instead.
+//! work. `whole` holds that ending to the outcome of the run.
+//!
+//! A beat that the run lacks is never made up: its absence is told instead.
 
 mod ending;
 mod plot;
 mod watch;
+mod whole;
 mod words;
 
-use super::compare::factors::{Cause, without};
 use super::explainer;
 use super::slices::pause;
 use quorumscope_engine::base::time::{Span, Time};
@@ -49,6 +51,8 @@ pub enum Part {
     Result,
     /// The work fails or stands still.
     NoRecovery,
+    /// A property is violated.
+    Violation,
 }
 
 impl Part {
@@ -63,6 +67,7 @@ impl Part {
             Self::Recovery => text!("beat" | "Recovery"),
             Self::Masked => text!("beat" | "Masked"),
             Self::Result => text!("beat" | "Result"),
+            Self::Violation => text!("beat" | "Violation"),
             Self::NoRecovery => text!("beat" | "No recovery"),
         }
     }
@@ -106,6 +111,10 @@ pub enum Ending {
     NoQuorum,
     /// It stands still for another reason.
     Blocked,
+    /// The time limit cuts it short.
+    OutOfTime,
+    /// A property is violated.
+    Violated,
 }
 
 /// The beats that follow the faults, or the repairs, of one instant.
@@ -120,7 +129,9 @@ pub struct Story {
     pub beats: Vec<Beat>,
     /// How it ends; `None` if the next story begins first.
     pub ending: Option<Ending>,
-    /// The means of its recovery, in the system's words and in English.
+    /// Whether no other node noticed, no decision changed, and the work was done on time.
+    pub is_masked: bool,
+    /// The new leader that its recovery brings, in the system's words and in English.
     pub means: Option<&'static str>,
     /// Whether a timeout blamed a node that was still running.
     pub has_false_suspicion: bool,
@@ -155,16 +166,15 @@ pub fn is_possible(scenario: &Scenario) -> bool {
 /// The stories of a scenario's run, in [`slices`](super::slices). A very long run or script has
 /// those of its beginning.
 pub async fn of(scenario: &Scenario) -> Vec<Story> {
-    let faults = scenario.script.iter().enumerate();
-    let faults = faults.filter(|(_, it)| it.is_failure());
-    let faults = Vec::from_iter(faults.map(|(index, _)| Cause::Action(index)));
-    let Some(calm) = without(scenario, &faults).filter(|_| !faults.is_empty()) else {
+    if !is_possible(scenario) {
         return Vec::new();
-    };
+    }
     let (explainer, cues) = (explainer(scenario), cues(scenario));
     let run = watch::run(scenario, explainer, cues).await;
-    let calm = watch::run(&calm, explainer, cues).await;
-    let plots = (0..run.onsets.len()).filter_map(|it| plot::Plot::new([&run, &calm], it, cues));
+    let calm = watch::run(&scenario.baseline(), explainer, cues).await;
+    let whole = whole::Whole::of(&*run.world, &*calm.world).await;
+    let plots =
+        (0..run.onsets.len()).filter_map(|it| plot::Plot::new([&run, &calm], &whole, it, cues));
     let (mut world, mut stories) = (open(scenario), Vec::new());
     for plot in plots.take(MAX_STORIES) {
         let state = plot.state(&mut *world, explainer).await;

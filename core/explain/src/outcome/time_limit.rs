@@ -4,7 +4,7 @@
 //! factors and budgets, and in what counts as finished. Budgets are in events, so the result does not
 //! depend on the machine.
 
-use super::compare::sequel::Sequel;
+use super::compare::sequel::{Sequel, sequel};
 use super::is_unfinished;
 use super::measure::work::requests;
 use super::slices::finish;
@@ -68,6 +68,16 @@ pub async fn finishing(run: &Scenario) -> Option<Time> {
         is_finished: &|it| !is_unfinished(it),
     };
     search.run(run, &Trials::default()).await.finishing_limit()
+}
+
+/// The limit that an ended run needs for its work: its own, unless its outcome would say that
+/// more time helps.
+pub async fn needed(world: &dyn World) -> Time {
+    let later = match is_unfinished(world) {
+        true => sequel(world, &Trials::of(world)).await.finishing_limit(),
+        false => None,
+    };
+    later.unwrap_or(world.scenario().until)
 }
 
 /// The least doubling of a run's limit within which it finishes; its own limit if none is found.

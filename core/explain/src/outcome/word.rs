@@ -14,7 +14,7 @@ use super::compare::factors::{self, Cause};
 pub(super) use super::explainer::scenario_fields as fields;
 use super::figure::Roll;
 use super::measure::Record;
-use super::{Outcome, OutcomeKind};
+use super::{Grade, Outcome, OutcomeKind};
 pub(super) use contrasts::clause;
 use quorumscope_engine::check::property::Property;
 use quorumscope_engine::text::template::Fields;
@@ -30,6 +30,25 @@ pub(super) fn outcome(evidence: &Evidence) -> Outcome {
     let mut rest = vec![reason.cause, std::mem::take(&mut reason.details)];
     rest.extend(contrasts::sentences(evidence));
     rest.extend(seen.aftermath.as_ref().and_then(failures::failed_requests));
+    let name = |property: &Property| run.setup.spec.property_title(property.name);
+    match seen
+        .kept
+        .map(|it| t!("“{title}” holds in the whole run.", title = name(it)))
+    {
+        Some(kept) if seen.is_staged => {
+            rest = vec![
+                t!("The script sets the schedule, and no timer expires by itself.").into(),
+                std::mem::replace(&mut reason.fact, kept),
+            ];
+        }
+        kept => rest.extend(kept),
+    }
+    rest.extend(seen.given_up.map(|it| {
+        t!(
+            "“{title}” is violated, which this design accepts.",
+            title = name(it)
+        )
+    }));
     let bottleneck = seen.bottleneck.as_ref().map(|found| {
         let (name, says) = bottleneck::told(&run.setup, found);
         let entry = json!({ "kind": name, "node": found.node, "says": says });
@@ -41,13 +60,10 @@ pub(super) fn outcome(evidence: &Evidence) -> Outcome {
     });
     rest.retain(|it| !it.is_empty());
     reason.cause = rest.join(" ");
-    // What only adds to the wait is no cause of an outage.
-    let has_cure = kind == OutcomeKind::Recovered && evidence.contrasts.iter().any(|it| it.is_cure);
-    let causes = evidence
-        .contrasts
-        .iter()
-        .filter(|it| kind.is_failure() && (it.is_cure || !has_cure));
+    let causes = evidence.contrasts.iter().filter(|_| kind.is_failure());
     let mut causes = Vec::from_iter(causes.flat_map(|it| it.removed.clone()));
+    let acted = factors::actions(run.acted());
+    causes.retain(|cause| matches!(cause, Cause::Setting(_)) || acted.contains(cause));
     // A restart with an intact disk ends a stall, and is no cause of it.
     for fault in run
         .faults
@@ -60,20 +76,40 @@ pub(super) fn outcome(evidence: &Evidence) -> Outcome {
     let remedy = evidence.contrasts.first().filter(|_| kind.is_failure());
     Outcome {
         kind,
-        title: match finding {
-            Finding::Violated(..) if !evidence.explainer.is_consensus => text!("Property violated"),
-            Finding::Unchecked(_) => text!("Not checked"),
-            _ => kind.title(),
-        },
+        title: title(evidence),
         brief: joined(&[&reason.fact, rest.first().map_or("", |it| it)]),
         reason,
         causes,
-        remedy: remedy.map_or(Vec::new(), |it| {
-            [&it.removed[..], &factors::idle(run, finding)].concat()
-        }),
-        is_checked: !matches!(finding, Finding::Unchecked(_)),
+        remedy: remedy.map_or(Vec::new(), |it| it.removed.clone()),
+        grade: Grade::of(finding, run),
+        property: finding.property(run),
         is_confirmed: evidence.is_confirmed,
         bottleneck,
+    }
+}
+
+fn title(
+    Evidence {
+        run,
+        finding,
+        seen,
+        explainer,
+        ..
+    }: &Evidence,
+) -> &'static str {
+    match finding {
+        Finding::Violated(_) if !explainer.is_consensus => text!("Property violated"),
+        Finding::Stuck(_) | Finding::OutOfTime(_) if finding.property(run).is_some() => {
+            text!("Liveness violated")
+        }
+        Finding::RequestsFailed if run.requests.failed == run.requests.degraded => {
+            text!("Fallbacks served")
+        }
+        Finding::Tolerated if run.deposed().is_some() => text!("Running leader replaced"),
+        Finding::Tolerated if run.has_timed_out => text!("Requests timed out"),
+        Finding::Unchecked(_) => text!("Not checked"),
+        _ if seen.is_staged => text!("Safe, with requests open"),
+        _ => finding.kind().title(),
     }
 }
 

@@ -7,6 +7,7 @@
 use crate::attack::{leading, with_servers, with_traitors};
 use crate::declared::{Meaning, named, timeouts};
 use crate::overview;
+use quorumscope_engine::analysis::situation::Violation;
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::check::property::Property;
 use quorumscope_engine::declarations::overview::Bound;
@@ -254,9 +255,7 @@ fn result_of(execution: &Execution) -> Value {
     };
     match kind {
         OutcomeKind::Violated => {
-            let violated = world.properties().iter().rev().filter(|it| !it.holds());
-            let gravest = violated.max_by_key(|it| it.promise.gravity);
-            json!({ "violated": gravest.map(|it| it.promise.name) })
+            json!({ "violated": Violation::leading(world).map(|it| it.property.name) })
         }
         _ if execution.is_cut_short() => json!({}),
         // The outcome knows only the bound of a system with an explainer of its own.

@@ -1,15 +1,13 @@
 //! The words for the story of a failure.
 
 use quorumscope_engine::declarations::cue::{Cue, Sign};
-use quorumscope_engine::text;
 
 pub(crate) const CUES: &[Cue] = &[
     Cue::detection(
         Sign::Rule("next"),
         "{Who} {who:has|have} no reply yet, and {who:its timer is|their timers are} running.",
         "Timeout. {Who} {who:tries|try} another server.",
-    )
-    .means(text!("another server")),
+    ),
     Cue::detection(
         Sign::Rule("nothing"),
         "{Who} {who:waits|wait} for the origin, and {who:its timer is|their timers are} running.",
@@ -19,8 +17,7 @@ pub(crate) const CUES: &[Cue] = &[
         Sign::Rule("old-copy"),
         "{Who} {who:waits|wait} for the origin, and {who:its timer is|their timers are} running.",
         "Timeout. {Who} {who:serves|serve} an expired entry instead.",
-    )
-    .means(text!("expired entry")),
+    ),
     Cue::detection(
         Sign::Rule("give-up"),
         "{Who} {who:has|have} no reply yet, and {who:its timer is|their timers are} running.",

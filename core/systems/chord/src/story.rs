@@ -1,11 +1,20 @@
 //! The words for the story of a failure.
 
 use quorumscope_engine::declarations::cue::{Cue, Sign};
-use quorumscope_engine::text;
 
 pub(crate) const CUES: &[Cue] = &[
-Cue::detection(Sign::Rule("dead-node"), "{Who} {who:waits|wait} for the next hop to answer, and {who:its timer is|their timers are} running.", "Timeout. {Who} {who:seeks|seek} another route.").means(text!("another route")),
-Cue::detection(Sign::Rule("drop-successor"), "{Who} {who:waits for its|wait for their} successor to answer.", "Timeout. {Who} {who:drops its|drop their} successor."),
-Cue::recovery(Sign::Stage("new-successor"), "{Who} {who:adopts|adopt} a new successor.").means(text!("new successor")),
-
+    Cue::detection(
+        Sign::Rule("dead-node"),
+        "{Who} {who:waits|wait} for the next hop to answer, and {who:its timer is|their timers are} running.",
+        "Timeout. {Who} {who:seeks|seek} another route.",
+    ),
+    Cue::detection(
+        Sign::Rule("drop-successor"),
+        "{Who} {who:waits for its|wait for their} successor to answer.",
+        "Timeout. {Who} {who:drops its|drop their} successor.",
+    ),
+    Cue::recovery(
+        Sign::Stage("new-successor"),
+        "{Who} {who:adopts|adopt} a new successor.",
+    ),
 ];

@@ -10,6 +10,7 @@ use super::polling::SyncFailure;
 use super::spec::{Mode, SERVERS, SPEC, skew_and_offset};
 use super::{ClockNode, Config, Msg};
 use quorumscope_engine::base::time::Span;
+use quorumscope_engine::check::condition::Condition;
 use quorumscope_engine::declarations::opening::{Opening, Panel};
 use quorumscope_engine::model::extensions::Extensions;
 use quorumscope_engine::model::protocol::NodeId;
@@ -32,12 +33,18 @@ pub(super) const STAGING: Staging<ClockNode> = Staging {
 
 /// A card's summary has two rows, or three if samples, poll replies or a time of day come before
 /// the error bound or average.
-pub(super) const EXTENSIONS: &Extensions = &Extensions::NONE.summary_rows(|card| {
-    2 + usize::from(matches!(
-        card.rows.get(1),
-        Some(Row::Cells(_) | Row::Value(..))
-    ))
-});
+pub(super) const EXTENSIONS: &Extensions = &Extensions::NONE
+    // Averaging sets the fast clocks back.
+    .trade_off(|run| {
+        (run.settings.name("mode") == Some("berkeley") && !run.settings.flag("slew"))
+            .then_some("monotonic")
+    })
+    .summary_rows(|card| {
+        2 + usize::from(matches!(
+            card.rows.get(1),
+            Some(Row::Cells(_) | Row::Value(..))
+        ))
+    });
 
 pub(crate) const OPENING: Opening = Opening {
     preset: Some("drift-and-resync"),
@@ -220,7 +227,7 @@ fn failing(run: &Run<'_>) -> Option<Text> {
     all.then(|| Text::from(full).or(short))
 }
 
-/// Why no node reaches a source of time, while none does.
+/// Why a correct node reaches no source of time, while one does not.
 fn unreachable(run: &Run<'_>) -> Option<Text> {
     let (world, mode) = (run.world, settings(run).mode);
     let live = |nodes: Range<u16>| nodes.map(NodeId).filter(|node| world.node_status(*node).up);
@@ -229,8 +236,15 @@ fn unreachable(run: &Run<'_>) -> Option<Text> {
         !silent && !world.severed(a, b) && !world.severed(b, a)
     };
     let reached = |source| live(followers(run)).any(|node| exchanges(source, node));
-    if mode == Mode::None || live(sources(run)).any(reached) {
+    if mode == Mode::None {
         return None;
+    } else if live(sources(run)).any(reached) {
+        let mut correct =
+            live(followers(run)).filter(|node| Condition::of(world, *node) == Condition::Correct);
+        let cut_off =
+            correct.find(|node| !live(sources(run)).any(|source| exchanges(source, *node)))?;
+        let node = run.membership().name(cut_off);
+        return Some(Text::from(t!("Stalled: {node} cannot synchronize", node)).or(t!("Stalled")));
     }
     let down = live(sources(run)).next().is_none();
     let (full, short) = match (mode == Mode::Berkeley, down) {

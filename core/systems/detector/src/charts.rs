@@ -5,6 +5,7 @@ mod gauge;
 
 use super::spec::suspicions;
 pub(crate) use curve::CLOSED_FORMS;
+use quorumscope_engine::check::condition::Condition;
 use quorumscope_engine::declarations::chart::{
     Chart, Head, Key, Lanes, Look, Matrix, Piece, Plot, Shape, Source,
 };
@@ -59,9 +60,12 @@ fn matrix(world: &dyn World) -> Plot {
         let log = world.portrait(*by).log;
         let mut state = |node: &NodeId| {
             let cell = log.iter().find(|cell| cell.slot == u64::from(node.0) + 1)?;
-            let (suspects, up) = (cell.stage == Some(1), world.node_status(*node).up);
-            wrong += u32::from(suspects && up && world.node_status(*by).up);
-            right += u32::from(suspects && !up && world.node_status(*by).up);
+            let (suspects, up) = (
+                cell.stage == Some(1),
+                Condition::of(world, *node).takes_part(),
+            );
+            wrong += u32::from(suspects && up && Condition::of(world, *by).takes_part());
+            right += u32::from(suspects && !up && Condition::of(world, *by).takes_part());
             Some(match (suspects, up) {
                 (false, true) => TRUSTS,
                 (false, false) => UNDETECTED,
@@ -135,12 +139,12 @@ fn timeline(world: &dyn World) -> Plot {
         rows[index].1.push(Piece {
             from: one.at,
             to: one.until.unwrap_or(world.now()),
-            state: if one.down.is_some() { RIGHT } else { WRONG },
+            state: if one.is_false { WRONG } else { RIGHT },
             name: t!("suspects {node}", node),
             ticks: Vec::new(),
         });
     }
-    let wrong = all.iter().filter(|one| one.down.is_none()).count();
+    let wrong = all.iter().filter(|one| one.is_false).count();
     rows.truncate(MAX_LANES);
     rows.sort_by_cached_key(|(head, _)| (head.node, head.name.len(), head.name.clone()));
     Plot {

@@ -177,7 +177,7 @@ const POISONED: Preset = Preset {
     {"at_ms": 5000, "do": "silence", "node": 3, "until_ms": 8000},
     {"at_ms": 12000, "do": "crash", "node": 3}] }"#,
     counterpart: None,
-    expects: FALSE_POSITIVE,
+    expects: HOLDS,
 };
 
 const OUTAGE: Preset = Preset {
@@ -200,7 +200,7 @@ const OUTAGE: Preset = Preset {
     {"at_ms": 20050, "do": "silence", "node": 1, "until_ms": 50050},
     {"at_ms": 60050, "do": "crash", "node": 1}] }"#,
     counterpart: None,
-    expects: FALSE_POSITIVE,
+    expects: HOLDS,
 };
 
 const PAUSE: Preset = Preset {

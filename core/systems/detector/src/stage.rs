@@ -10,6 +10,7 @@ use super::spec::{Mode, SPEC};
 use super::{Monitor, Msg};
 pub(crate) use card::timeout_left;
 use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::check::condition::silences;
 use quorumscope_engine::declarations::opening::{Opening, Panel};
 use quorumscope_engine::model::extensions::Extensions;
 use quorumscope_engine::model::protocol::NodeId;
@@ -33,6 +34,11 @@ pub(super) const STAGING: Staging<Monitor> = Staging {
 
 /// Each peer has a row, and the last row shows whether the suspicions are correct.
 pub(super) const EXTENSIONS: &Extensions = &Extensions::NONE
+    // An adaptive detector learns from its mistakes. Those after a fault are its effect.
+    .trade_off(|run| {
+        (run.settings.name("mode") == Some("adaptive") && run.script.is_empty())
+            .then_some("accuracy")
+    })
     .summary_rows(|card| card.rows.len())
     .assumptions(|world, faults| {
         faults.count_silence_as_crash(world);
@@ -79,13 +85,17 @@ fn quality(world: &dyn World) -> (Option<Span>, u64) {
     }
     let mut crashed_at: Vec<Option<Time>> = vec![None; down.len()];
     let (mut total, mut detections, mut false_positives) = (0, 0, 0);
+    let was_silent = silences(world);
     for past in recent {
         match past.deed {
             Annotation::Down | Annotation::Up => {
                 down[past.node.index()] = past.deed == Annotation::Down;
                 crashed_at[past.node.index()] = Some(past.at);
             }
-            Annotation::Suspects(peer, true) if !down[peer.index()] => false_positives += 1,
+            Annotation::Suspects(peer, true) if !down[peer.index()] => {
+                false_positives +=
+                    u64::from(!was_silent(peer, past.at) && !was_silent(past.node, past.at));
+            }
             Annotation::Suspects(peer, true) => {
                 if let Some(crash) = crashed_at[peer.index()] {
                     total += past.at.since(crash).0;

@@ -1,6 +1,7 @@
 //! The facts of a violation, which the stage shows at their nodes.
 
 use crate::node::Node;
+use quorumscope_engine::check::condition::Condition;
 use quorumscope_engine::declarations::facts::{Facts, Violation, fact};
 use quorumscope_engine::t;
 
@@ -15,7 +16,7 @@ pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
     let nodes = world.node_states::<Node>()?;
     let live = nodes
         .iter()
-        .filter(|it| world.node_status(it.context.id()).up);
+        .filter(|it| Condition::of(world, it.context.id()).takes_part());
     let highest = live.max_by_key(|it| it.identifier)?.context.id();
     let mistaken = match nodes[first.index()].leader_identifier() {
         Some(id) => fact(first, t!("names {id} as leader", id)).or(t!("names {id}", id)),

@@ -8,6 +8,7 @@ use crate::node::{Node, Status};
 use crate::spec::metrics::protocol_messages;
 use crate::spec::settings::{Algorithm, Identifier};
 use quorumscope_engine::base::json::object::object;
+use quorumscope_engine::check::condition::Condition;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::{
     Arrangement, Card, Figure, Flow, Group, Headline, MessageLabel, Observer, Row, Staging, Text,
@@ -44,7 +45,7 @@ fn arrangement(run: &Run<'_>) -> Arrangement {
 }
 
 fn live<'a>(run: &Run<'a>) -> Vec<&'a Node> {
-    let is_up = |node: &&Node| run.world.node_status(node.context.id()).up;
+    let is_up = |node: &&Node| Condition::of(run.world, node.context.id()).takes_part();
     run.nodes.iter().filter(is_up).collect()
 }
 

@@ -23,8 +23,7 @@ pub(crate) const CUES: &[Cue] = &[
         Sign::Rule("skip-successor"),
         "{Who} {who:waits|wait} for a missing acknowledgement.",
         "Timeout. {Who} {who:skips its|skip their} successor in the ring.",
-    )
-    .means(text!("successor skipped")),
+    ),
     Cue::recovery(Sign::Stage("elected"), "{Who} {who:wins|win} the election.")
         .means(text!("new leader")),
 ];

@@ -20,6 +20,7 @@ use quorumscope_engine::world::World;
 
 pub(crate) const EXPLAINER: Explainer = Explainer {
     timeouts: TIMEOUTS,
+    task: &["order", "starts", "commanders"],
     waiting,
     electorates: |_| Vec::new(),
     violated: |world, property, witness| Box::pin(violated(world, property, witness)),
@@ -134,7 +135,23 @@ async fn held(world: &dyn World) -> Option<Reason> {
     } else {
         Reason::new(examples, cause.into())
     };
-    Some(reason.showing(Figure::Votes(table(world, &shown))))
+    Some(Reason {
+        details: excused(world),
+        ..reason.showing(Figure::Votes(table(world, &shown)))
+    })
+}
+
+/// Names the loyal generals whose decisions do not count, if there are any.
+fn excused(world: &dyn World) -> String {
+    let all = generals(world).iter().map(|general| general.context.id());
+    let who = Vec::from_iter(
+        all.filter(|node| world.node_status(*node).honest && !is_bound(world, *node)),
+    );
+    if who.is_empty() {
+        return String::new();
+    }
+    let template = "{Who} {who:counts|count} as faulty, so {who:his decision is|their decisions are} not checked.";
+    say(template, &fields(world).nodes("who", &who)).text
 }
 
 /// The argument that fits the votes of this run; empty if none does.

@@ -47,14 +47,14 @@ pub(super) const EXPERIMENTS: &[Experiment] = &[
     }).promises("awaited > 0"),
 ];
 
-/// The most traitors, beside these crashes, for which an attack leaves m high enough.
-fn most_configurable(scenario: &Scenario, most: u32, crashes: u32) -> u32 {
+/// The most traitors for which an attack leaves m high enough.
+fn most_configurable(scenario: &Scenario, most: u32) -> u32 {
     let plain = tolerance::lowered(scenario);
     let is_enough = |f: &u32| {
         let raised = tolerance::raised(&plain, *f as usize);
-        raised.is_ok_and(|it| settings(&it.settings, &it.cast).m >= f + crashes)
+        raised.is_ok_and(|it| settings(&it.settings, &it.cast).m >= *f)
     };
-    (1..=most - crashes).take_while(is_enough).count() as u32
+    (1..=most).take_while(is_enough).count() as u32
 }
 
 /// The algorithm's bound on traitors, unless a setting voids it.
@@ -63,8 +63,7 @@ fn bound(scenario: &Scenario) -> Bound {
     let (factor, extra) = settings.algorithm.bound();
     let mut bound = Bound::byzantine(scenario, factor, extra);
     let most = settings.algorithm.most_traitors(scenario.total_nodes());
-    let crashes = most.saturating_sub(bound.threshold.unwrap_or(most));
-    let reachable = most_configurable(scenario, most, crashes);
+    let reachable = most_configurable(scenario, most);
     bound.threshold = Some(reachable);
     let (n, m) = (
         scenario.total_nodes().into(),
@@ -83,13 +82,6 @@ fn bound(scenario: &Scenario) -> Bound {
             "{traitors:# traitor needs|# traitors need} m = {traitors}, too large to simulate: m stays {f}.",
             traitors,
             f
-        )
-    } else if crashes > 0 && traitors + crashes > f {
-        t!(
-            "Configured for f = {f}, but f = {faulty}, counting {crashes:a crash|# crashes}.",
-            f,
-            faulty = traitors + crashes,
-            crashes
         )
     } else if traitors > f {
         t!(

@@ -85,13 +85,13 @@ fn headline(run: &Run<'_>) -> Headline {
             Figure::new(t!("states sent"), states_sent(run.world).to_string()),
         ],
         alert: is_stalled(run, delivery).then(|| {
-            let full = t!("Stalled: only crashed nodes have the update");
+            let full = t!("Stalled: only failed nodes have the update");
             Text::from(full).or(t!("Stalled"))
         }),
     }
 }
 
-/// Whether an update cannot spread: only crashed nodes have it, and none of their calls is under way.
+/// Whether an update cannot spread: only failed nodes have it, and none of their calls is under way.
 fn is_stalled(run: &Run<'_>, delivery: &Delivery) -> bool {
     let (world, mut is_stalled) = (run.world, delivery.has_stranded_update());
     if is_stalled {

@@ -10,7 +10,6 @@ pub(crate) const CUES: &[Cue] = &[
         "{Who} {who:has|have} no reply yet, and {who:its timer is|their timers are} running.",
         "Timeout. {Who} {who:sends its|send their} request again.",
     )
-    .means(text!("sent again"))
     .minor(),
     Cue::detection(
         Sign::Suspects,
@@ -21,14 +20,12 @@ pub(crate) const CUES: &[Cue] = &[
         Sign::Rule("alone"),
         "{Who} {who:waits|wait} for the next DataNode in a pipeline.",
         "Timeout. {Who} {who:acknowledges|acknowledge} a block without the next DataNode.",
-    )
-    .means(text!("fewer replicas")),
+    ),
     Cue::detection(
         Sign::Rule("elsewhere"),
         "{Who} {who:waits|wait} for a DataNode to store a block.",
         "Timeout. {Who} {who:asks|ask} for other DataNodes.",
-    )
-    .means(text!("other DataNodes")),
+    ),
     Cue::detection(
         Sign::Rule("anew"),
         "{Who} {who:waits|wait} for the NameNode, and {who:its timer is|their timers are} running.",
@@ -49,18 +46,15 @@ pub(crate) const CUES: &[Cue] = &[
     Cue::recovery(
         Sign::Rule("again"),
         "{Who} {who:schedules|schedule} the lost tasks again, on other DataNodes.",
-    )
-    .means(text!("tasks rerun")),
+    ),
     Cue::recovery(
         Sign::Rule("mend"),
         "{Who} {who:has|have} the under-replicated blocks copied again.",
-    )
-    .means(text!("blocks copied")),
+    ),
     Cue::recovery(
         Sign::Rule("back-up"),
         "{Who} {who:starts|start} a second attempt of a slow task: speculative execution.",
-    )
-    .means(text!("second attempt")),
+    ),
     Cue::recovery(
         Sign::Trusts,
         "{Who} {who:gets|get} a block report from {node}, and {who:uses|use} it again.",

@@ -58,6 +58,11 @@ pub const SPEC: &Spec = &Spec {
 };
 
 pub(super) const EXTENSIONS: &Extensions = &Extensions::NONE
+    // Selfish mining is about the share of the blocks. Reorganizations are its means.
+    .trade_off(|run| {
+        matches!(&run.script[..], [only] if only.args.name("behaviour") == Some("selfish"))
+            .then_some("finality")
+    })
     .value_hue(|_, _, it| {
         Some(crate::stage::block_hue(crate::block::BlockId::in_label(
             it.label,

@@ -23,6 +23,7 @@ use quorumscope_engine::world::World;
 
 pub(crate) const EXPLAINER: Explainer = Explainer {
     timeouts: TIMEOUTS,
+    task: &["starters"],
     waiting,
     is_incomplete: |world| {
         world

@@ -8,8 +8,7 @@ pub(crate) const CUES: &[Cue] = &[
         Sign::Rule("ask-all"),
         "{Who} {who:has|have} no reply yet, and {who:its timer is|their timers are} running.",
         "Timeout. {Who} {who:sends its|send their} request to all replicas.",
-    )
-    .means(text!("sent again")),
+    ),
     Cue::detection(
         Sign::Rule("suspect"),
         "{Who} {who:waits|wait} for the request to execute, and {who:its timer is|their timers are} running.",
@@ -29,11 +28,9 @@ pub(crate) const CUES: &[Cue] = &[
         Sign::Rule("supply"),
         "{Who} {who:sends|send} another replica what it has missed.",
     )
-    .means(text!("sent again"))
     .minor(),
     Cue::recovery(
         Sign::Rule("transferred"),
         "{Who} {who:gets|get} the state of a checkpoint: a state transfer.",
-    )
-    .means(text!("state transfer")),
+    ),
 ];

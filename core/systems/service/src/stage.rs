@@ -36,6 +36,8 @@ pub(super) const STAGING: Staging<Service> = Staging {
 /// Display options. The compact form of a load balancer's status card omits the policy, which the
 /// headline already shows.
 pub(super) const EXTENSIONS: &Extensions = &Extensions::NONE
+    // A second execution does harm only if the procedure is not idempotent.
+    .trade_off(|run| (run.settings.name("procedure") != Some("add")).then_some("done-once"))
     .summary_rows(|card| card.rows.len() - usize::from(card.central))
     .check_argument(Procedure::check_argument);
 

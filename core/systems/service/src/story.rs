@@ -1,21 +1,18 @@
 //! The words for the story of a failure.
 
 use quorumscope_engine::declarations::cue::{Cue, Sign};
-use quorumscope_engine::text;
 
 pub(crate) const CUES: &[Cue] = &[
     Cue::detection(
         Sign::Rule("again"),
         "{Who} {who:has|have} no reply yet, and {who:its timer is|their timers are} running.",
         "{Who} {who:sends its|send their} request again.",
-    )
-    .means(text!("sent again")),
+    ),
     Cue::detection(
         Sign::Rule("other-door"),
         "{Who} {who:has|have} no reply yet, and {who:its timer is|their timers are} running.",
         "Timeout. {Who} {who:tries|try} the other load balancer.",
-    )
-    .means(text!("other load balancer")),
+    ),
     Cue::detection(
         Sign::Rule("give-up"),
         "{Who} {who:has|have} no reply yet, and {who:its timer is|their timers are} running.",
@@ -26,20 +23,17 @@ pub(crate) const CUES: &[Cue] = &[
         Sign::Suspects,
         "{Who} {who:gets|get} no answer to the health checks of {node}.",
         "{Who} {who:takes|take} {node} out of rotation.",
-    )
-    .means(text!("out of rotation")),
+    ),
     Cue::detection(
         Sign::Rule("hedge"),
         "{Who} {who:has|have} no result yet.",
         "{Who} {who:sends|send} a hedged request to a second server.",
-    )
-    .means(text!("hedged")),
+    ),
     Cue::detection(
         Sign::Rule("fall-back"),
         "{Who} {who:waits|wait} for the provider.",
         "{Who} {who:has|have} no reply from the provider, and {who:sends|send} a fallback.",
-    )
-    .means(text!("fallback")),
+    ),
     Cue::detection(
         Sign::Rule("no-provider"),
         "{Who} {who:waits|wait} for the provider.",

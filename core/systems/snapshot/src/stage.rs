@@ -14,6 +14,7 @@ use quorumscope_engine::model::stage::{
     Arrangement, Card, Cell, Cells, Figure, Fill, Flow, Group, Headline, Hue, Link, MessageLabel,
     Observer, Principal, Row, Staging, Text, Tone,
 };
+use quorumscope_engine::outcome::work::termination;
 use quorumscope_engine::trace::Transit;
 use quorumscope_engine::{t, text};
 use serde_json::Value;
@@ -94,8 +95,7 @@ fn headline(run: &Run<'_>) -> Headline {
             snapshot.complete.count() as usize,
         );
     }
-    let is_stalled =
-        snapshot.is_some() && some < all && run.world.ended() && run.world.in_flight_count() == 0;
+    let is_stalled = termination(run.world).is_some_and(|status| !status.holds());
     Headline {
         title: Text::from(title).or(t!("Snapshot")),
         figures: vec![

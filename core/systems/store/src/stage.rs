@@ -39,7 +39,10 @@ pub(super) const STAGING: Staging<Store> = Staging {
 
 /// Display options. A node's status card has a third row only for concurrent versions (siblings) or
 /// replication progress.
-pub(super) const EXTENSIONS: &Extensions = &Extensions::NONE.summary_rows(|card| card.rows.len());
+pub(super) const EXTENSIONS: &Extensions = &Extensions::NONE
+    // Vector clocks keep concurrent writes instead of ordering them.
+    .trade_off(|run| (run.settings.name("stamp") == Some("vector")).then_some("atomic"))
+    .summary_rows(|card| card.rows.len());
 
 pub(crate) const OPENING: Opening = Opening {
     preset: Some("write-then-read"),

@@ -18,8 +18,7 @@ pub(crate) const CUES: &[Cue] = &[
         Sign::Rule("stand-in"),
         "{Who} {who:waits|wait} for a missing acknowledgement.",
         "Timeout. {Who} {who:writes|write} to a fallback replica instead.",
-    )
-    .means(text!("fallback replica")),
+    ),
     Cue::detection(
         Sign::Rule("take-over"),
         "{Who} {who:gets|get} no heartbeat from the primary, and {who:its timer is|their timers are} running.",
@@ -29,12 +28,10 @@ pub(crate) const CUES: &[Cue] = &[
     Cue::recovery(
         Sign::Rule("hand-over"),
         "{Who} {who:forwards|forward} the writes held for another replica: hinted handoff.",
-    )
-    .means(text!("hinted handoff")),
+    ),
     Cue::recovery(
         Sign::Rule("repair"),
         "{Who} {who:updates|update} a stale replica: read repair.",
-    )
-    .means(text!("read repair")),
+    ),
     Cue::masked(0, "Nobody waits for {who}: enough other replicas answer."),
 ];

@@ -9,7 +9,6 @@ pub(crate) const CUES: &[Cue] = &[
         "{Who} {who:has|have} no reply yet, and {who:its timer is|their timers are} running.",
         "Timeout. {Who} {who:sends its|send their} request again.",
     )
-    .means(text!("sent again"))
     .minor(),
     Cue::detection(
         Sign::Rule("propose-timeout"),
@@ -36,6 +35,5 @@ pub(crate) const CUES: &[Cue] = &[
         Sign::Rule("supply"),
         "{Who} {who:sends|send} another validator the decisions that it has missed.",
     )
-    .means(text!("sent again"))
     .minor(),
 ];

@@ -5,6 +5,7 @@ mod state;
 
 use super::charts::{BOTH, possible};
 use super::{Msg, Tally, Voter};
+use quorumscope_engine::check::condition::Condition;
 use quorumscope_engine::declarations::opening::{Opening, Panel};
 use quorumscope_engine::model::extensions::Extensions;
 use quorumscope_engine::model::protocol::{Message, NodeId, Voters};
@@ -133,7 +134,7 @@ fn stall(run: &Run<'_>) -> Option<Text> {
     let (mut up, mut waiting) = (0, 0);
     for (node, voter) in (0..).map(NodeId).zip(run.nodes) {
         let lost_state = voter.round == u32::MAX && voter.decided.is_none();
-        if !run.world.node_status(node).up || lost_state {
+        if !Condition::of(run.world, node).takes_part() || lost_state {
             continue;
         }
         // It is about to begin a round.

@@ -1,5 +1,6 @@
 //! Liars bound safety, and all who do not answer bound progress.
 
+use quorumscope_core::analysis::outcome;
 use quorumscope_core::analysis::overview::Bound;
 use quorumscope_core::engine::check::assumptions::FaultAssumptions;
 use quorumscope_core::engine::scenario::Scenario;
@@ -18,7 +19,7 @@ fn document(system: &str, n: u16, faults: &[&str]) -> Value {
 }
 
 fn bound(document: &Value) -> Bound {
-    traitor_bound(&read(document)).expect("a bound")
+    outcome::bound(&*run(&read(document))).expect("a bound")
 }
 
 #[test]
@@ -61,7 +62,7 @@ fn the_line_names_what_decides() {
     let line = |system, n, faults: &[&str]| bound(&document(system, n, faults)).description;
     assert_eq!(
         line("pbft", 6, &["two-faced", "crash"]),
-        "The bound holds: 1 liar, and 4 correct for a quorum of 4."
+        "The bound holds: 4 correct for a quorum of 4."
     );
     assert_eq!(
         line("pbft", 4, &["two-faced", "crash"]),
@@ -69,7 +70,7 @@ fn the_line_names_what_decides() {
     );
     assert_eq!(
         line("generals", 6, &["flip", "crash"]),
-        "n ≥ 3f + 1 fails: f = 2, counting a crash, needs n = 7."
+        "No guarantee: f = 2, counting a failed node."
     );
     assert_eq!(
         bound(&json!({ "quorum": 2 })).description,

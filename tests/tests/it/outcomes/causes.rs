@@ -1,7 +1,7 @@
 //! The causes of outcomes, in runs whose obvious explanation is wrong.
 
 use quorumscope_core::analysis::outcome;
-use quorumscope_core::systems::{overview, presets};
+use quorumscope_core::systems::presets;
 use quorumscope_testkit::{read, report_on, run};
 use serde_json::{Value, json};
 
@@ -44,7 +44,7 @@ fn a_crash_can_cost_the_quorum_and_an_omission_is_an_effect() {
         "A replay of 21 min did not finish",
     );
     assert_eq!(report_on(&document)["no_effect"], json!([]));
-    let holds = |it: &Value| (overview("pbft").bound)(&read(it)).unwrap().holds;
+    let holds = |it: &Value| outcome::bound(&*run(&read(it))).unwrap().holds;
     assert!(!holds(&document));
     assert!(holds(
         &json!({ "script": [traitor(3, "silent"), crash(3, 0)] })
@@ -58,8 +58,8 @@ fn no_cure_is_claimed_that_another_fault_would_spoil() {
     assert_outcome(
         &json!({ "script": script }),
         "no-quorum",
-        &json!([]),
-        "and the cut-off of client 4.",
+        &json!([1, 2]),
+        "and the cut-off of client 4. Without any fault",
     );
     let three = json!({ "script": [crash(0, 0), crash(1, 0), crash(2, 0)] });
     assert_outcome(
@@ -188,11 +188,11 @@ fn a_tolerated_fault_states_its_cost_and_a_plain_run_only_its_result() {
 }
 
 #[test]
-fn a_cause_removes_or_postpones_the_violation_that_is_told() {
+fn a_fault_that_only_hastens_a_violation_is_not_blamed() {
     let document = json!({ "protocol": "detector", "nodes": 4, "script": [
         { "at_ms": 750, "do": "slow", "extra_ms": 500, "from": 1, "to": 0, "until_ms": 1250 },
         { "at_ms": 987, "do": "partition", "groups": [[1], [0, 2, 3]] }] });
-    assert_outcome(&document, "violated", &json!([0]), "though another does at");
+    assert_outcome(&document, "violated", &json!([0]), "Without any fault");
 }
 
 #[test]
@@ -204,8 +204,8 @@ fn a_setting_that_helps_by_luck_is_no_cause() {
     service["workload"]["rate_per_s"] = 250.into();
     assert_outcome(
         &service,
-        "violated",
-        &json!(["settings.attempts"]),
+        "requests-failed",
+        &json!([]),
         "of 300 requests failed",
     );
 }

@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 
 /// Asserts the kind for a link with further actions, and what its reason says and does not say.
 #[track_caller]
-fn check(query: &str, actions: &[Value], kind: &str, said: &str, unsaid: &[&str]) {
+pub(super) fn check(query: &str, actions: &[Value], kind: &str, said: &str, unsaid: &[&str]) {
     let mut document = link::open(query).expect(query).0.to_value();
     document["script"]
         .as_array_mut()
@@ -21,7 +21,7 @@ fn check(query: &str, actions: &[Value], kind: &str, said: &str, unsaid: &[&str]
     assert!(found == kind && fits, "{query}: {found}: {says}");
 }
 
-fn at(ms: u64, action: &str, node: impl Into<Value>) -> Value {
+pub(super) fn at(ms: u64, action: &str, node: impl Into<Value>) -> Value {
     json!({ "at_ms": ms, "do": action, "node": node.into() })
 }
 
@@ -166,14 +166,14 @@ fn an_outage_must_delay_a_request() {
 }
 
 #[test]
-fn loss_is_no_cause_of_an_outage() {
+fn no_single_fault_is_blamed_for_an_outage_that_needs_two() {
     let query = "?preset=raft-failover&n=4&loss=30&seed=329";
     let crash = [at(987, "crash", 2)];
     check(
         query,
         &crash,
         "recovered",
-        "server 2 at 987 ms. Without the message loss",
+        "server 2 at 987 ms. Without any fault",
         &[],
     );
 }
@@ -198,7 +198,7 @@ fn no_bystander_is_blamed_and_no_fault_is_hidden() {
     check(
         "?preset=drift-and-resync",
         &partition(3995, [&[1], &[0, 2, 3]]),
-        "unguaranteed",
+        "stuck",
         "partition",
         &["others"],
     );

@@ -46,15 +46,9 @@ impl<'a> Trace<'a> {
 
     fn check_sentence(&self, outcome: &Outcome, says: &str) -> Checked {
         // These tell of other runs, and `replays.rs` checks them.
-        let is_replayed = [
-            "Without ",
-            "The same goes for ",
-            "The failure also needs ",
-            "A replay of",
-            "With ",
-        ]
-        .iter()
-        .any(|it| says.starts_with(it));
+        let is_replayed = ["Without ", "A replay of", "With "]
+            .iter()
+            .any(|it| says.starts_with(it));
         if is_replayed || self.is_quoted(says) {
             return Ok(());
         }

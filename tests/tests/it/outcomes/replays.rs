@@ -168,6 +168,14 @@ fn causes_matter(scenario: &Scenario, seen: &Measured, outcome: &Outcome) -> boo
             .iter()
             .any(|(name, at)| other.violated.iter().all(|it| it.0 != *name || it.1 > *at)),
         OutcomeKind::RequestsFailed => other.failed < seen.failed,
+        // With a quorum, timeouts that are too short may still keep the work from being done.
+        OutcomeKind::NoQuorum
+            if outcome
+                .says()
+                .ends_with("Without any fault, there is a quorum.") =>
+        {
+            without(scenario, outcome.remedy()).script.is_empty()
+        }
         _ if seen.waits => !other.waits || other.answered > seen.answered,
         OutcomeKind::TimeoutTooShort => other.round < seen.round || other.slowest < seen.slowest,
         _ => seen.slowest.is_none() || other.slowest < seen.slowest,
@@ -178,7 +186,13 @@ fn causes_matter(scenario: &Scenario, seen: &Measured, outcome: &Outcome) -> boo
 fn causes_are_complete(scenario: &Scenario, seen: &Measured, outcome: &Outcome) -> bool {
     let fails = |dropped: &[Cause]| measure(&*run(&without(scenario, dropped))).has_failed();
     let mut others = Vec::from_iter((0..scenario.script.len()).map(Cause::Action));
-    others.retain(|it| !outcome.causes().contains(it));
+    // A forced timeout only gives an attack its occasion.
+    others.retain(|it| {
+        !outcome.causes().contains(it)
+            && it
+                .action(scenario)
+                .is_some_and(|action| action.fault.name != "time-out")
+    });
     !seen.has_failed()
         || !outcome.is_confirmed()
         || others.chunks(1).all(fails) && (!outcome.causes().is_empty() || fails(&others))
@@ -223,9 +237,9 @@ fn replay_is_told(scenario: &Scenario, _: &Measured, outcome: &Outcome) -> bool 
         ),
         ("requests fail", format!(" {} requests", other.failed)),
     ];
-    let told = says
-        .split(". ")
-        .find(|it| it.starts_with("Without") && it.contains(noun));
+    let told = says.split(". ").find(|it| {
+        it.starts_with("Without any fault") || it.starts_with("Without") && it.contains(noun)
+    });
     told.is_some_and(|it| {
         figures
             .iter()

@@ -4,6 +4,7 @@
 //! runs once gets the fault earlier. Both become part of the scenario, which a link holds.
 
 use super::setup::{Field, byzantine_nodes, with_traitors};
+use quorumscope_core::analysis::outcome::{self, slices::finish};
 use quorumscope_core::analysis::requests::{is_steady, unissued};
 use quorumscope_core::engine::base::time::{Span, Time};
 use quorumscope_core::engine::fault::{Family, FaultInjection, actions};
@@ -270,10 +271,7 @@ pub fn further_requests(world: &dyn World, at: Time) -> Vec<FaultInjection> {
         .iter()
         .filter(is_request)
         .filter(|it| it.at >= at);
-    let issued = issued_requests(world).filter(|it| it.at <= at);
-    let is_open = |end: Option<Time>| end.is_none_or(|it| it > at);
-    let open = issued
-        .filter(|it| is_open(it.answered.map(|it| it.0)) && is_open(it.failed.map(|it| it.0)));
+    let open = issued_requests(world).filter(|it| it.is_open_at(at));
     let planned = unissued(world) + scripted.count() + open.count();
     // A steady load goes on while the run has later requests.
     let asked = world.event_log().asked.iter().flatten();
@@ -315,6 +313,21 @@ pub fn time_limit(scenario: &Scenario, at: Time) -> Time {
     }
     let rounded = (at + aftermath.times(2)).0.next_multiple_of(1_000);
     Time(rounded.min(Span::MAX.0))
+}
+
+/// The time limit that a small run needs for its work, so that no limit decides what a fault did.
+#[must_use]
+pub fn needed_limit(scenario: &Scenario) -> Time {
+    /// A press of a button pays for the replay.
+    const MAX_STEPS: u64 = 20_000;
+    let is_quick = !scenario.spec.is_programmable();
+    match is_quick
+        .then(|| outcome::finished(scenario, MAX_STEPS))
+        .flatten()
+    {
+        Some(world) => finish(outcome::time_limit::needed(&*world)),
+        None => scenario.until,
+    }
 }
 
 /// For a system that runs once: an earlier instant, if the `nodes` have nothing left to send at

@@ -46,8 +46,28 @@ pub enum Class {
     Byzantine,
 }
 
+/// What fails. Properties excuse a faulty node, but nobody for a fault of the network.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Group {
+    /// The node departs from its program.
+    Node,
+    /// The node is correct, and its messages are lost or late.
+    Network,
+}
+
+impl Group {
+    /// Its heading.
+    #[must_use]
+    pub fn title(self) -> &'static str {
+        match self {
+            Self::Node => t!("The node fails"),
+            Self::Network => t!("Its network fails"),
+        }
+    }
+}
+
 impl Class {
-    /// All rows. Those that look like a crash stand together.
+    /// All rows, in the order of files.
     pub const ALL: [Self; 10] = [
         Self::None,
         Self::FailStop,
@@ -75,6 +95,18 @@ impl Class {
             Self::ReceiveBuffer => "receive-buffer",
             Self::Corruption => "corruption",
             Self::Byzantine => "byzantine",
+        }
+    }
+
+    /// What fails, if anything does.
+    #[must_use]
+    pub const fn group(self) -> Option<Group> {
+        match self {
+            Self::None => None,
+            Self::FailStop | Self::FailSilent | Self::FailRestart | Self::Byzantine => {
+                Some(Group::Node)
+            }
+            _ => Some(Group::Network),
         }
     }
 
@@ -130,7 +162,7 @@ impl Class {
             Self::Corruption => Vec::from_iter(CORRUPTED.map(|share| {
                 let entry =
                     json!({ "do": "omit", "node": node, "cause": "corruption", "per_mille": share });
-                (t!("{share} %", share = share / 10), vec![entry])
+                (t!("{share} %, by chance", share = share / 10), vec![entry])
             })),
             Self::Byzantine => Vec::from_iter(lies(base).into_iter().map(|it| {
                 let entry = json!({ "do": "corrupt", "node": node, "behaviour": it.name });

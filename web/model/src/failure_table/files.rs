@@ -1,6 +1,6 @@
 //! The table as a file: CSV, and a figure in SVG.
 
-use super::{Row, Table, Tone};
+use super::{Line, Row, Table};
 use crate::geometry::{Rect, at};
 use crate::scene::measure::{width, wrap};
 use crate::scene::{Align, Ink, Mark, Scene, figure};
@@ -55,7 +55,11 @@ impl Table {
     pub fn svg(&self) -> String {
         let mut scene = Scene::default();
         let middle = |row: usize| GAP + ROW * (row as f32 + 0.5);
-        let names = self.rows.iter().map(|it| (label(it), Ink::Ink));
+        let lines = self.lines();
+        let names = lines.iter().map(|line| match line {
+            Line::Heading(group) => (format!("{}:", group.title()), Ink::Muted),
+            Line::Row(row) => (label(row), Ink::Ink),
+        });
         let left = column(&mut scene, GAP, &self.subject(), names);
         write(
             &mut scene,
@@ -65,16 +69,20 @@ impl Table {
             true,
         );
         let strip = STRIP.max(width(&self.hearing(), TYPE, true));
-        for (index, row) in self.rows.iter().enumerate() {
-            self.draw_heard(&mut scene, row, (left, middle(index + 1)), strip);
+        for (index, line) in lines.iter().enumerate() {
+            if let Line::Row(row) = line {
+                self.draw_heard(&mut scene, row, (left, middle(index + 1)), strip);
+            }
         }
         let mut right = left + strip + GAP;
         for (index, title) in self.columns.iter().enumerate() {
-            let cells = self.rows.iter().map(|it| &it.cells[index]);
-            let cells = cells.map(|it| (format!("{} {}", it.tone.sign(), it.words), ink(it.tone)));
+            let cells = lines.iter().map(|line| match line {
+                Line::Heading(_) => (String::new(), Ink::Muted),
+                Line::Row(row) => (row.cells[index].text(), row.cells[index].look().ink),
+            });
             right = column(&mut scene, right, title, cells);
         }
-        let mut y = middle(self.rows.len()) + ROW;
+        let mut y = middle(lines.len()) + ROW;
         let [from, to] = self.axis();
         let end = left + strip - width(&to, TYPE, false);
         write(&mut scene, (left, y - 4.0), &from, Ink::Muted, false);
@@ -131,15 +139,6 @@ fn label(row: &Row) -> String {
     match &*row.fault {
         "" => row.class.title().into(),
         fault => format!("{} ({fault})", row.class.title()),
-    }
-}
-
-const fn ink(tone: Tone) -> Ink {
-    match tone {
-        Tone::Good => Ink::Good,
-        Tone::Doubtful => Ink::Warn,
-        Tone::Bad => Ink::Bad,
-        Tone::Absent => Ink::Muted,
     }
 }
 

@@ -3,7 +3,7 @@
 use super::plan::Plan;
 use super::{Class, Row};
 use crate::run::session::background;
-use quorumscope_core::analysis::outcome::replay;
+use quorumscope_core::analysis::outcome::{replay, time_limit};
 use quorumscope_core::engine::base::time::{Span, Time};
 use quorumscope_core::engine::model::protocol::Label;
 use quorumscope_core::engine::scenario::Scenario;
@@ -26,7 +26,7 @@ pub struct Heard {
     pub is_from_traitor: bool,
 }
 
-/// A finished run.
+/// A finished run, with as much time as its work needs.
 pub(super) struct Run {
     pub(super) world: Box<dyn World>,
     pub(super) heard: Vec<Heard>,
@@ -35,7 +35,18 @@ pub(super) struct Run {
 impl Run {
     /// `None` if it is too long. Without a plan, nobody listens.
     pub(super) async fn of(scenario: &Scenario, plan: Option<&Plan>) -> Option<Self> {
-        let world = until(scenario, Time::NEVER).await?;
+        let mut world = until(scenario, Time::NEVER).await?;
+        let limit = time_limit::needed(&*world).await;
+        if limit > scenario.until {
+            world = until(
+                &Scenario {
+                    until: limit,
+                    ..scenario.clone()
+                },
+                Time::NEVER,
+            )
+            .await?;
+        }
         let mut heard = Vec::new();
         if let Some(plan) = plan {
             let window = plan.window();

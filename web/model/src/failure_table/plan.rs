@@ -5,7 +5,6 @@ use super::{Class, Question};
 use crate::edit::variation::apply_variation;
 use quorumscope_core::analysis::outcome::story::{self, Ending, Part};
 use quorumscope_core::engine::base::time::{Span, Time};
-use quorumscope_core::engine::fault::FaultInjection;
 use quorumscope_core::engine::model::knob::Value;
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::model::workload::REQUESTS;
@@ -25,11 +24,6 @@ const LONG_DELAYS: u64 = 25;
 /// A node without requests to serve fails before this one of its bursts of messages, at the latest.
 const LATEST_BURST: usize = 4;
 
-/// Whether the table leaves out a script action.
-pub(super) fn is_left_out(action: &FaultInjection) -> bool {
-    action.is_failure() || matches!(action.fault.name, "heal" | "dictate")
-}
-
 /// A scenario without its faults, and with the work and the time that one fault needs.
 pub(super) fn base(scenario: &Scenario) -> Scenario {
     // The author's notes describe another run, but the names of the nodes hold.
@@ -38,7 +32,7 @@ pub(super) fn base(scenario: &Scenario) -> Scenario {
         ..scenario.unannotated()
     };
     let mut base = with_traitors(&named, 0, "");
-    base.script.retain(|it| !is_left_out(it));
+    base.script = base.baseline().script;
     let (spec, requests) = (base.spec, base.workload.number(REQUESTS.name));
     let is_short = requests.is_some_and(|it| (1..MIN_REQUESTS).contains(&it));
     if is_short && !spec.extensions().jobs && !spec.is_programmable() {
@@ -46,7 +40,17 @@ pub(super) fn base(scenario: &Scenario) -> Scenario {
     }
     let delays = delay(&base).times(RUN_DELAYS).min(Span::MAX);
     let least = Scenario::of(spec).until.max(Time::ZERO + round_up(delays));
-    base.until = base.until.max(least.min(Time::ZERO + Span::MAX));
+    // The scenario's own limit plays no part. Each run gets the time that its work needs, and that
+    // of a row must ask the same question.
+    let last_input = base
+        .script
+        .iter()
+        .map(|action| action.at)
+        .max()
+        .unwrap_or_default();
+    base.until = least
+        .max(last_input + round_up(delays))
+        .min(Time::ZERO + Span::MAX);
     base
 }
 
@@ -74,8 +78,8 @@ pub(super) struct Plan {
 impl Plan {
     /// `None` if a run without faults is too long. `bases` has that of each column.
     pub(super) async fn new(question: &Question, bases: &[Scenario]) -> Option<Self> {
-        let base = &question.base;
-        let calm = Run::of(base, None).await?;
+        let calm = Run::of(&question.base, None).await?;
+        let base = calm.world.scenario();
         // Each column has answered a request, so each has a leader and is at work.
         let mut ready = first_response(&*calm.world);
         for other in &bases[1..] {

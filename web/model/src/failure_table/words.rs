@@ -1,8 +1,9 @@
 //! The headings and notes of the table.
 
 use super::hearing::MAX_EVENTS;
-use super::{Row, Table, plan};
+use super::{Row, Table};
 use crate::edit::variation::{self, Variation};
+use quorumscope_core::analysis::outcome::Grade;
 use quorumscope_core::engine::base::time::{Span, Time};
 use quorumscope_core::engine::fault::brief;
 use quorumscope_core::engine::model::protocol::NodeId;
@@ -17,7 +18,7 @@ const MAX_NAMED: usize = 3;
 
 pub(super) fn too_long() -> String {
     t!(
-        "The table needs runs of at most {most} events. Choose fewer nodes, fewer requests or an earlier time limit.",
+        "The table needs runs of at most {most} events. Choose fewer nodes or fewer requests.",
         most = MAX_EVENTS
     )
 }
@@ -131,10 +132,20 @@ impl Table {
         )
     }
 
-    /// For each class without a run, its title and the reason.
+    /// Notes: that the first row fails, and why a class has no run.
     #[must_use]
     pub fn reasons(&self) -> Vec<String> {
         let mut all = Vec::new();
+        if self.rows[0]
+            .cells
+            .iter()
+            .any(|cell| cell.grade <= Grade::Failed)
+        {
+            all.push(
+                t!("This scenario fails without any fault, so compare each row with the first.")
+                    .into(),
+            );
+        }
         for row in &self.rows {
             let cells = row.cells.iter().zip(&self.columns);
             for (cell, column) in cells.filter(|it| it.0.kind.is_none() && !it.0.story.is_empty()) {
@@ -151,7 +162,7 @@ impl Table {
     /// What the table leaves out of a scenario; `None` if it has no faults, or is one of the rows.
     #[must_use]
     pub fn left_out(&self, scenario: &Scenario) -> Option<String> {
-        let all = Vec::from_iter(scenario.script.iter().filter(|it| plan::is_left_out(it)));
+        let all = Vec::from_iter(scenario.script.iter().filter(|it| !it.is_in_baseline()));
         if all.is_empty() || self.row_of(scenario).is_some() {
             return None;
         }

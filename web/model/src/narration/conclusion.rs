@@ -2,24 +2,33 @@
 
 use super::narrator::{Line, Tone};
 use quorumscope_core::analysis::requests::Requests;
+use quorumscope_core::analysis::situation::{Violation, trade_off};
 use quorumscope_core::engine::text::template::{Fields, say};
 use quorumscope_core::engine::world::World;
 use quorumscope_core::{t, text};
 
 const REQUESTS: &str = text!(
     "{answered} of {all:# request|# requests} completed[, {degraded} got a fallback][, {failed} failed][, and \
-    {waiting} {waiting:is|are} still open]"
+    {waiting} {waiting:is|are} still open][; {unsent} {unsent:was|were} never sent]"
 );
 
 /// What the run has achieved, in its system's words, and the gravest property that it violates.
 #[must_use]
 pub fn conclusion(world: &dyn World) -> Line {
     let outcome = (world.visuals().conclusion()).unwrap_or_else(|| requests(world));
-    let violated = || world.properties().iter().rev().filter(|it| !it.holds());
-    let gravest = violated().max_by_key(|it| it.promise.gravity);
-    let title = gravest.map(|it| world.scenario().spec.property_title(it.promise.name));
+    let violated = || world.properties().iter().filter(|it| !it.holds());
+    let gravest = Violation::leading(world).or(Violation::gravest(world.properties(), &|_| true));
+    let title = gravest.map(|it| world.scenario().spec.property_title(it.property.name));
     let (tone, text) = match (title, violated().count()) {
         (None, _) => (Tone::Good, t!("{outcome}.", outcome)),
+        (Some(title), 1) if gravest.map(|it| it.property.name) == trade_off(world.scenario()) => (
+            Tone::Good,
+            t!(
+                "{outcome}; “{title}” is violated by design.",
+                outcome,
+                title
+            ),
+        ),
         (Some(title), 1) => (
             Tone::Violation,
             t!(
@@ -47,7 +56,7 @@ fn requests(world: &dyn World) -> String {
     let [all, answered, degraded] =
         [requests.asked, requests.answered, requests.degraded].map(|it| it as u64);
     let failed = requests.failed as u64 - degraded;
-    let waiting = all - answered - degraded - failed;
+    let waiting = requests.open() as u64;
     // A program's clients also send probes and scripted calls, so the stage has another count.
     if world.scenario().spec.is_programmable() {
         return t!("The run has ended").into();
@@ -60,6 +69,7 @@ fn requests(world: &dyn World) -> String {
         ("degraded", degraded),
         ("failed", failed),
         ("waiting", waiting),
+        ("unsent", requests.unsent as u64),
     ] {
         if count > 0 {
             fields = fields.number(name, count);

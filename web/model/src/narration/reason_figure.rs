@@ -3,7 +3,7 @@
 mod pictures;
 
 use crate::geometry::{Point, at};
-use crate::narration::verdict::Tone;
+use crate::narration::look::Look;
 use crate::scene::measure;
 use crate::scene::{Align, Ink, Mark, Scene, figure};
 use quorumscope_core::analysis::outcome::Outcome;
@@ -48,7 +48,7 @@ fn draw(outcome: &Outcome, membership: &Membership, width: f32) -> (Scene, f32) 
         width,
         y: 30.0,
     };
-    let ink = Tone::of(outcome).ink();
+    let ink = Look::of(outcome.grade()).ink;
     let title = t(outcome.title());
     sheet.text(at(0.0, 10.0), title, (18.0, ink), Align::Start);
     sheet.embolden();

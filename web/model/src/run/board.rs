@@ -8,7 +8,7 @@ use crate::run::node_panel::Panel;
 use crate::run::present::{Actor, Present};
 use crate::run::tally::Tally;
 use crate::ui::Target;
-use quorumscope_core::analysis::voters::is_advancing;
+use quorumscope_core::analysis::situation;
 use quorumscope_core::engine::base::time::{Span, Time};
 use quorumscope_core::engine::model::illustration::{Illustration, Placement};
 use quorumscope_core::engine::model::protocol::NodeId;
@@ -119,12 +119,10 @@ pub struct Board {
     pub partner: Option<Rc<Partner>>,
 }
 
-/// The system's headline. Where servers vote, it tells of no stall while their work still advances.
+/// The system's headline, whose alert stays only while the work is blocked.
 fn headline(world: &dyn World, visuals: &dyn Visuals) -> Headline {
     let mut headline = visuals.headline();
-    if headline.alert.is_some() && is_advancing(world) {
-        headline.alert = None;
-    }
+    headline.alert = situation::confirmed(world, headline.alert);
     headline
 }
 

@@ -135,6 +135,8 @@ pub struct Present {
     pub stats: Stats,
     /// The status of each property.
     pub properties: Rc<[PropertyStatus]>,
+    /// The property that the scenario gives up for the sake of its subject.
+    pub trade_off: Option<&'static str>,
     /// The protocol's kinds of message.
     pub kinds: &'static [Kind],
     /// The active link faults.

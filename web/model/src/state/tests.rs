@@ -13,6 +13,7 @@ mod experiments;
 mod failure_table;
 mod follow;
 mod journeys;
+mod laws;
 mod lesson;
 mod links;
 mod loading;

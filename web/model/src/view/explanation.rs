@@ -3,13 +3,18 @@
 use super::totals::verdict_of;
 use super::{ComparisonRun, View};
 use crate::edit::next_step::NextStep;
-use crate::narration::verdict::{Known, Loss, Verdict};
+use crate::narration::look::Look;
+use crate::narration::verdict::{Known, Verdict};
 use crate::scene::phase_bar::PhaseBar;
 use crate::ui::BottomPanel;
 use crate::visibility::Fact;
-use quorumscope_core::analysis::outcome::{Outcome, OutcomeKind};
-use quorumscope_core::engine::check::common_properties::PROGRESS;
+use quorumscope_core::analysis::outcome::{self, Outcome, OutcomeKind};
+use quorumscope_core::analysis::overview::Bound;
+use quorumscope_core::analysis::requests::Requests;
+use quorumscope_core::analysis::situation::Violation;
+use quorumscope_core::engine::check::verdict::stall_so_far;
 use quorumscope_core::engine::world::World;
+use quorumscope_core::systems;
 use quorumscope_core::systems::declared::explains_outcomes;
 use std::rc::Rc;
 
@@ -52,31 +57,58 @@ impl View {
     pub fn verdict(&self) -> Verdict {
         let outcome = self.explanation.as_ref().map(|it| &it.outcome);
         let known = Known {
-            outcome,
-            scenario: self.can_explain().then_some(&self.scenario),
             is_unattacked: outcome.is_none()
                 && self.ui.allows(Fact::GlobalState)
                 && self.has_only_idle_traitors(),
-            loss: self.loss(None, outcome),
+            ..self.known(None, outcome)
         };
         Verdict::of(&self.present, known)
     }
 
-    /// The worst end of a request in the main run or in `other`. It is needed in a lesson, which
-    /// rests before there is an outcome, and where the outcome's kind covers both fallbacks and failures.
-    pub(super) fn loss(
+    /// What may be shown of the main run or of `other`. A lesson rests before there is an outcome,
+    /// so its verdict counts the failed requests.
+    pub(super) fn known<'a>(
         &self,
         other: Option<&ComparisonRun>,
-        outcome: Option<&Outcome>,
-    ) -> Option<Loss> {
-        let is_needed = outcome.map_or_else(
-            || self.ui.place.study.is_some() && self.ui.allows(Fact::OtherNodes),
-            |it| it.kind() == OutcomeKind::RequestsFailed,
-        );
-        let (reader, now) = other.map_or((&self.reader, self.present.now), |it| {
-            (&it.reader, it.present.now)
-        });
-        is_needed.then(|| Loss::worst(reader, now))?
+        outcome: Option<&'a Outcome>,
+    ) -> Known<'a> {
+        let reader = other.map_or(&self.reader, |it| &it.reader);
+        let is_wanted = |fact| outcome.is_none() && self.ui.allows(fact);
+        let counts = is_wanted(Fact::OtherNodes) && self.ui.place.study.is_some();
+        let requests = counts.then(|| reader.with_world(Requests::of));
+        Known {
+            outcome,
+            is_beyond_bound: is_wanted(Fact::Outcome)
+                && reader
+                    .with_world(outcome::bound)
+                    .is_some_and(|bound| !bound.holds),
+            is_unattacked: false,
+            has_failed_request: requests.is_some_and(|all| all.failed > all.degraded),
+        }
+    }
+
+    /// The system's bound, with the nodes that are absent now if they may be shown.
+    #[must_use]
+    pub fn bound(&self) -> Option<Bound> {
+        let of_settings = || (systems::overview(self.scenario.spec.name).bound)(&self.scenario);
+        self.world(outcome::bound).unwrap_or_else(of_settings)
+    }
+
+    /// Whether the time limit has ended a run that more time would help.
+    #[must_use]
+    pub fn is_out_of_time(&self) -> bool {
+        self.explanation
+            .as_ref()
+            .is_some_and(|it| it.outcome.kind() == OutcomeKind::OutOfTime)
+    }
+
+    /// The stall that has ended the run, in a sentence; only in the global view.
+    #[must_use]
+    pub fn stall(&self) -> Option<String> {
+        if !self.is_over() || self.is_out_of_time() {
+            return None;
+        }
+        Some(self.world(stall_so_far)??.description())
     }
 
     /// Whether a verdict that names no violation is hidden, because it would suggest an answer.
@@ -101,7 +133,7 @@ impl View {
             PhaseBar {
                 present: Rc::clone(other.map_or(&self.present, |it| &it.present)),
                 phases: other.map_or_else(|| Rc::clone(&self.phases), |_| [].into()),
-                verdict: is_shown.then_some((verdict.text, verdict.tone.ink())),
+                verdict: is_shown.then_some((verdict.text, Look::of(verdict.grade).ink)),
             }
         };
         let runs = std::iter::once(None).chain(self.compared_runs().map(Some));
@@ -124,8 +156,9 @@ impl View {
     /// Whether the run has reached an outcome that can be told.
     #[must_use]
     pub fn has_outcome(&self) -> bool {
-        let mut properties = self.present.properties.iter();
-        let is_unsafe = properties.any(|it| !it.holds() && it.promise.name != PROGRESS.name);
+        let is_unsafe =
+            Violation::gravest(&self.present.properties, &|it| it.may_lead(&self.scenario))
+                .is_some();
         self.can_explain() && (is_unsafe || self.is_over() && self.pending_choices().is_empty())
     }
 

@@ -8,7 +8,7 @@
 use super::View;
 use crate::evidence::{Evidence, Standing};
 use crate::narration::narrator::Line;
-use crate::narration::narrator::story::Story;
+use crate::narration::narrator::story::NarratedLog;
 use crate::run::knowledge::kinds_seen;
 use crate::run::message_details::votes;
 use crate::run::plain::PlainRun;
@@ -100,12 +100,12 @@ impl View {
     pub fn story<R>(
         &self,
         wanted: impl Fn(&Event) -> bool,
-        read: impl FnOnce(Story<'_>) -> R,
+        read: impl FnOnce(NarratedLog<'_>) -> R,
     ) -> R {
         self.events(|events| {
             let is_told = |event: &Event| events.shows(event) && wanted(event);
             let narrator = self.narrator().with_log(events.log);
-            read(Story::new(narrator, self.ui.level(), &is_told))
+            read(NarratedLog::new(narrator, self.ui.level(), &is_told))
         })
     }
 

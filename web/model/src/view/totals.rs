@@ -6,7 +6,6 @@ use super::{ComparisonRun, View};
 use crate::narration::comparison::mean_latency;
 use crate::narration::verdict::{Known, Verdict};
 use crate::text::ms;
-use crate::visibility::Fact;
 use quorumscope_core::engine::check::no_effect::warning;
 use quorumscope_core::engine::check::property::PropertyStatus;
 use quorumscope_core::engine::fault::FaultInjection;
@@ -16,9 +15,7 @@ use quorumscope_core::t;
 /// A run's verdict.
 #[must_use]
 pub fn verdict_of(view: &View, other: Option<&ComparisonRun>) -> Verdict {
-    let (present, scenario) = other.map_or((&view.present, &view.scenario), |it| {
-        (&it.present, &it.scenario)
-    });
+    let present = other.map_or(&view.present, |it| &it.present);
     let place = other.and_then(|run| {
         view.compared_runs()
             .position(|it| it.reader.ptr_eq(&run.reader))
@@ -26,10 +23,8 @@ pub fn verdict_of(view: &View, other: Option<&ComparisonRun>) -> Verdict {
     let explanation = &view.compared_outcomes[place.map_or(0, |it| it + 1)];
     let outcome = explanation.as_ref().map(|it| &it.outcome);
     let known = Known {
-        outcome,
-        loss: view.loss(other, outcome),
-        scenario: view.ui.allows(Fact::Outcome).then_some(scenario),
         is_unattacked: is_unattacked(view, other),
+        ..view.known(other, outcome)
     };
     Verdict::of(present, known)
 }

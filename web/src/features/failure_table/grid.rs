@@ -2,7 +2,7 @@
 
 use quorumscope_core::t;
 use quorumscope_model::action::{Action, Change, Navigation, UiAction};
-use quorumscope_model::failure_table::{Cell, Row, Table, Tone};
+use quorumscope_model::failure_table::{Cell, Line, Row, Table};
 use quorumscope_model::ui::PageRegion;
 use std::fmt::Write;
 use std::rc::Rc;
@@ -33,6 +33,14 @@ impl PartialEq for GridProps {
 pub(super) fn Grid(props: &GridProps) -> Html {
     let table = &props.table;
     let [from, to] = table.axis();
+    let lines = table.lines();
+    let groups = lines.chunk_by(|_, next| matches!(next, Line::Row(_)));
+    let line = |line: &Line<'_>| match line {
+        Line::Row(shown) => row(props, shown),
+        Line::Heading(group) => html! {
+            <tr role="row" class="failure-group"><th role="rowheader" scope="rowgroup" colspan={(table.columns.len() + 2).to_string()}>{ group.title() }</th></tr>
+        },
+    };
     html! {
         <table role="table" aria-label={t!("Failure models")} style={format!("--columns:{}", table.columns.len())}>
             <thead role="rowgroup"><tr role="row">
@@ -40,14 +48,16 @@ pub(super) fn Grid(props: &GridProps) -> Html {
                 <th role="columnheader" scope="col" class="heard">{ table.hearing() }{ " " }<small>{ format!("{from} – {to}") }</small></th>
                 { for table.columns.iter().map(|it| html! { <th role="columnheader" scope="col">{ it }</th> }) }
             </tr></thead>
-            <tbody role="rowgroup">{ for (0..table.rows.len()).map(|it| row(props, it)) }</tbody>
+            { for groups.map(|lines| html! { <tbody role="rowgroup">{ for lines.iter().map(line) }</tbody> }) }
         </table>
     }
 }
 
-fn row(props: &GridProps, index: usize) -> Html {
-    let (table, is_playing) = (&props.table, props.playing == Some(index));
-    let row = &table.rows[index];
+fn row(props: &GridProps, row: &Row) -> Html {
+    let table = &props.table;
+    let is_playing = props
+        .playing
+        .is_some_and(|index| table.rows[index].class == row.class);
     let act = props.act.clone();
     // The click of the row's button arrives here too.
     let onclick = row
@@ -78,15 +88,10 @@ fn row(props: &GridProps, index: usize) -> Html {
 }
 
 fn result(cell: &Cell) -> Html {
-    let tone = match cell.tone {
-        Tone::Good => "good",
-        Tone::Doubtful => "doubtful",
-        Tone::Bad => "bad",
-        Tone::Absent => "absent",
-    };
+    let look = cell.look();
     html! {
-        <td role="cell" class="result" data-tone={tone} title={cell.story.clone()}>
-            <i role="img" aria-label={cell.tone.title()}>{ cell.tone.sign() }</i>
+        <td role="cell" class="result" data-tone={look.class} title={cell.story.clone()}>
+            <i role="img" aria-label={cell.meaning()}>{ look.icon }</i>
             { for cell.words.split_inclusive("; ").map(|it| html! { <>{ " " }<span>{ it.trim_end() }</span></> }) }
         </td>
     }

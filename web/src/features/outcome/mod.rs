@@ -15,7 +15,7 @@ use quorumscope_core::t;
 use quorumscope_model::action::{Action, Change, Edit, Navigation, UiAction, commands};
 use quorumscope_model::edit::next_step::{NextStep, Promise};
 use quorumscope_model::edit::variation::Variation;
-use quorumscope_model::narration::verdict::Tone;
+use quorumscope_model::narration::look::Look;
 use quorumscope_model::state::Controller;
 use quorumscope_model::state::features::outcome::Explaining;
 use quorumscope_model::ui::{PageRegion, Part};
@@ -44,7 +44,7 @@ fn panel(context: &PageContext, Explanation { outcome, next }: &Explanation) -> 
         Figure::Roll(roll) => roll::roll(view, roll),
         Figure::Timeline(timeline) => timeline::timeline(timeline),
     });
-    let tone = Tone::of(outcome).class();
+    let tone = Look::of(outcome.grade()).class;
     // A lesson's run is its author's choice.
     let mode = &view.ui.mode;
     let can_change = !mode.locked

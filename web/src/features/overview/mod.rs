@@ -44,7 +44,7 @@ fn primary_settings(context: &PageContext) -> Html {
     let is_overview = context.view.ui.shown_panel() == Some(Panel::Overview);
     let compact = !is_overview || context.view.ui.viewport.narrow;
     let (scenario, spec) = (&context.view.scenario, context.view.scenario.spec);
-    let bound = (systems::overview(spec.name).bound)(scenario);
+    let bound = context.view.bound();
     let row = |field: Field| {
         let bound = bound.as_ref().filter(|it| it.setting == field.name(spec));
         let input = input(context, field, bound)?;
@@ -76,7 +76,7 @@ fn primary_settings(context: &PageContext) -> Html {
 /// The main settings of a frame: *Reset*, the bound, and one row of fields.
 fn sliders(context: &PageContext) -> Html {
     let (scenario, spec) = (&context.view.scenario, context.view.scenario.spec);
-    let bound = (systems::overview(spec.name).bound)(scenario);
+    let bound = context.view.bound();
     let column = |field: Field| {
         let input = input(
             context,

@@ -6,7 +6,6 @@ use crate::widgets::annotated::annotated;
 use crate::widgets::timeline::instant;
 use quorumscope_core::analysis::outcome::OutcomeKind;
 use quorumscope_core::analysis::overview::Occurs;
-use quorumscope_core::engine::check::verdict::stall_so_far;
 use quorumscope_core::engine::model::workload::REQUESTS;
 use quorumscope_core::systems::comparison::short_title;
 use quorumscope_core::t;
@@ -44,7 +43,7 @@ pub(crate) fn caption(context: &PageContext) -> Html {
         .find(|it| it.progress == Progress::Current && it.phase.occurs != Occurs::Always && !bad);
     let warning = context.view.action_warning.as_deref().filter(|_| !bad);
     let beat = line.and_then(|it| it.beat);
-    let stall = stalled(&context.view).filter(|_| beat.is_none());
+    let stall = context.view.stall().filter(|_| beat.is_none());
     let effect = stall.or(warning.map(String::from));
     let why = if effect.is_some() { String::new() } else { why };
     // When two systems or a lesson's two runs are compared, name the one that the caption
@@ -137,14 +136,6 @@ fn current(view: &View) -> Option<String> {
     }
     let timeout = || view.world(|it| ongoing::next_timeout(it.event_log(), present))?;
     ongoing::in_flight(present).or_else(timeout)
-}
-
-/// Describes the stall that ended the run, if any; only in the global view.
-fn stalled(view: &View) -> Option<String> {
-    if !view.is_over() {
-        return None;
-    }
-    Some(view.world(stall_so_far)??.description())
 }
 
 /// The caption before the first event.

@@ -78,7 +78,7 @@ fn clock_note(view: &View) -> Html {
         (t!("computing…").into(), None)
     } else if clock
         .repeats_from
-        .is_some_and(|rest| view.present.now >= rest)
+        .is_some_and(|rest| view.present.now >= rest && !view.is_out_of_time())
     {
         let why = t!("For the rest of the run, nodes only repeat earlier messages");
         (t!("repeating").into(), Some(why))

@@ -90,6 +90,7 @@ impl Run {
             self.log_claim(node, &claim);
         }
         if self.state.nodes[node.index()].byzantine.is_none() {
+            self.report_effects();
             match claim {
                 Claim::RolledBack { .. } => self.check_rollback(node, &claim),
                 _ => self.check_claim(node, &claim),

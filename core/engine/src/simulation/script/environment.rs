@@ -2,14 +2,37 @@
 
 use crate::base::time::Span;
 use crate::check::property::EnvironmentChange;
+use crate::fault::behaviours::SILENT;
 use crate::model::protocol::NodeId;
 use crate::simulation::liveness::Uptimes;
 use crate::simulation::nodes::Nodes;
 use crate::simulation::run::{Run, State};
 
 impl Run {
+    /// Reports the effect of an action that has just begun, or waits for its first message.
+    pub(super) fn await_effect(&mut self, index: u32) {
+        let State {
+            monitor, network, ..
+        } = &mut self.state;
+        match network.unused.all().binary_search(&index) {
+            Ok(_) => monitor.unused.push(index),
+            Err(_) => monitor.on_effect(&self.scenario.script[index as usize]),
+        }
+    }
+
+    /// Reports the faults that have met their first message since the last call.
+    #[inline(always)]
+    pub(in crate::simulation) fn report_effects(&mut self) {
+        if self.state.monitor.unused.len() > self.state.network.unused.all().len() {
+            for index in std::mem::take(&mut self.state.monitor.unused) {
+                self.await_effect(index);
+            }
+        }
+    }
+
     /// Tells the checkers which faults are in effect from now on.
     pub(in crate::simulation) fn notify_checkers(&mut self, nodes: &dyn Nodes) {
+        self.report_effects();
         let is_overloaded = self.is_overloaded();
         let State {
             now,
@@ -34,9 +57,11 @@ impl Run {
             down: &down.map(|(node, _)| node).collect::<Vec<_>>(),
             work: Span(work.map(|span| span.0).sum()),
         };
-        let absent = all()
-            .take(serving)
-            .filter(|(node, state)| !state.up || network.silent(*node));
+        let absent = all().take(serving).filter(|(node, state)| {
+            let is_mute = state.byzantine.is_some()
+                && self.scenario.behaviour_of(*node, *now) == Some(SILENT.name);
+            !state.up || network.silent(*node) || is_mute
+        });
         let absent = Vec::from_iter(absent.map(|(node, _)| node));
         let mut excusing = change;
         if !self.scenario.has_former_fault_model() {

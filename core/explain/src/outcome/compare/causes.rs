@@ -1,12 +1,18 @@
-//! Finds the faults and settings without which the very failure of a run is gone, later or smaller.
+//! Finds the faults and settings that cause the failure of a run.
+//!
+//! Removing one of several faults changes the schedule, and what the others strike. So a fault is
+//! named only if it is necessary and sufficient: the failure is gone without it, occurs with it
+//! alone, and is absent from the run without faults.
 
 use super::diagnosis::Finding;
 use super::factors::{self, Cause, Factor, without};
+use crate::outcome::explainer;
 use crate::outcome::explainer::Explainer;
 use crate::outcome::measure::{Fault, Record, violated_at};
 use crate::outcome::trials::Trials;
 use quorumscope_engine::base::time::{Span, Time};
-use quorumscope_engine::check::property::PropertyStatus;
+use quorumscope_engine::check::property::{Property, PropertyStatus};
+use quorumscope_engine::fault::{ActionKind, FaultInjection};
 use quorumscope_engine::model::removable;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::World;
@@ -15,8 +21,8 @@ use std::cell::OnceCell;
 /// A figure differs if it changes by more than one part in this many. Jitter does less.
 const PARTS: u64 = 3;
 
-/// Up to this many faults that differ only in their node are also dropped one by one.
-const MAX_SPLIT: usize = 3;
+/// Up to this many changed settings are also reset in pairs.
+const MAX_PAIRED: usize = 5;
 
 /// Whether a figure is clearly greater than another.
 pub(super) const fn exceeds(more: u64, less: u64) -> bool {
@@ -27,7 +33,7 @@ pub(super) const fn exceeds(more: u64, less: u64) -> bool {
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Gain {
     NoViolation,
-    LaterViolation(Time),
+    NoStall,
     /// Its result, in a sentence of the system.
     Achieved(String),
     Quorum,
@@ -44,7 +50,7 @@ pub(crate) struct Contrast {
     pub(crate) gain: Gain,
     /// Whether the failure is gone.
     pub(crate) is_cure: bool,
-    /// Whether it lacks several factors, none of which helps alone.
+    /// Whether it lacks all faults, because no single one explains the failure.
     pub(crate) is_joint: bool,
 }
 
@@ -60,177 +66,125 @@ pub(super) struct Inquiry<'a> {
 }
 
 impl Inquiry<'_> {
-    /// Those of the faults, and then those of the settings; none if the budget runs out.
+    /// That of the faults, and then those of the settings; none if the budget runs out.
     pub(super) async fn contrasts(&self) -> Vec<Contrast> {
-        let (faults, is_failure) = (factors::faults(self.run), self.finding.kind().is_failure());
-        if !is_failure && self.run.requests.asked == 0 {
-            return Vec::from_iter(self.of_result(&faults).await);
+        let mut of_faults = self.of_faults().await;
+        let mut settings = Vec::new();
+        if self.finding.kind().is_failure() {
+            settings = self.of_settings(of_faults.as_ref()).await;
         }
-        let mut found = Vec::new();
-        for contrast in self.among(&faults).await {
-            found.push(self.narrowed(&contrast).await.unwrap_or(contrast));
+        // A crash calls for one election. That a correct leader is replaced too is the latency's doing.
+        if settings.iter().any(|it| it.gain == Gain::NoReplacement) && !self.run.is_unfinished {
+            let is_crash = |cause: &Cause| {
+                cause
+                    .action(self.scenario)
+                    .is_some_and(|it| matches!(it.fault.name, "crash" | "restart"))
+            };
+            of_faults.take_if(|it| it.removed.iter().all(is_crash));
         }
-        // Traitors that a stall has kept idle may spoil every replay in which the work goes on.
-        let idle = factors::actions(
-            self.run
-                .faults
-                .iter()
-                .filter(|it| it.is_traitor() && !it.has_acted),
-        );
-        if found.is_empty()
-            && !idle.is_empty()
-            && matches!(self.finding, Finding::NoQuorum(_) | Finding::Stuck(_))
-        {
-            found = self.among(&[faults, vec![idle]].concat()).await;
+        let all = of_faults.into_iter().chain(settings);
+        all.filter(|_| !self.trials.is_exceeded()).collect()
+    }
+
+    /// The replay without the one fault that is to blame, or else without all.
+    async fn of_faults(&self) -> Option<Contrast> {
+        let has_no_cost = !self.finding.kind().is_failure() && self.run.requests.asked == 0;
+        if has_no_cost && (self.explainer.is_consensus || self.scenario.spec.is_programmable()) {
+            return None;
         }
-        if is_failure {
-            let settings = self.of_settings(&found).await;
-            // A crash calls for one election. That a correct leader is replaced too is the latency's doing.
-            if settings.iter().any(|it| it.gain == Gain::NoReplacement) && !self.run.is_unfinished {
-                let is_crash = |it: &Cause| {
-                    it.action(self.scenario)
-                        .is_some_and(|it| matches!(it.fault.name, "crash" | "restart"))
-                };
-                found.retain(|it| !it.removed.iter().all(is_crash));
+        let mut calm = self.without_all(|it| !it.is_in_baseline()).await;
+        // Stress is a cause only where the failures are not.
+        if calm.is_none() && self.run.acted().any(|it| it.action.is_in_baseline()) {
+            calm = self.without_all(|it| it.kind() != ActionKind::Input).await;
+        }
+        let calm = calm.filter(|it| !has_no_cost || self.settles_more(&it.replay))?;
+        for factor in factors::faults(self.run) {
+            if !calm.removed.contains(&factor[0]) {
+                continue;
             }
-            found.extend(settings);
+            let mut others = calm.removed.clone();
+            others.retain(|cause| {
+                let is_repair = cause
+                    .action(self.scenario)
+                    .is_some_and(|it| it.kind() == ActionKind::Repair);
+                !factor.contains(cause) && !is_repair
+            });
+            if others.is_empty() {
+                return Some(Contrast {
+                    removed: factor,
+                    ..calm
+                });
+            }
+            if let Some(found) = self.replay(&factor).await
+                && (found.is_cure || !calm.is_cure)
+                && self.recurs_without(&others, calm.is_cure).await
+            {
+                return Some(found);
+            }
         }
-        found.retain(|_| !self.trials.is_exceeded());
-        found
+        Some(Contrast {
+            is_joint: true,
+            ..calm
+        })
+    }
+
+    /// The replay without the actions that pass a test, if one of them has acted.
+    async fn without_all(&self, test: fn(&FaultInjection) -> bool) -> Option<Contrast> {
+        self.run.acted().find(|fault| test(&fault.action))?;
+        let indices = (0..self.scenario.script.len()).filter(|it| test(&self.scenario.script[*it]));
+        self.replay(&Vec::from_iter(indices.map(Cause::Action)))
+            .await
+    }
+
+    /// Whether the failure occurs without these actions: at all if it `is_curable`, or else in full.
+    async fn recurs_without(&self, others: &[Cause], is_curable: bool) -> bool {
+        let alone =
+            factors::postponed(self.scenario, others).or_else(|| without(self.scenario, others));
+        let Some(alone) = alone else {
+            return false;
+        };
+        self.measure(&alone).await.is_some_and(|replay| {
+            gain(self.finding, self.run, &replay).is_none_or(|(_, is_cure)| is_curable && !is_cure)
+        })
     }
 
     /// The settings that help, although the faults that the failure needs still act.
-    async fn of_settings(&self, of_faults: &[Contrast]) -> Vec<Contrast> {
-        let needs_faults = of_faults.iter().any(|it| it.is_cure) || {
-            let all = factors::actions(&self.run.faults);
-            self.replay(&all).await.is_some_and(|it| it.is_cure)
-        };
-        let is_needed = |fault: &Fault| {
-            needs_faults
-                && (of_faults.is_empty()
-                    || of_faults
-                        .iter()
-                        .any(|it| factors::is_among(fault, &it.removed)))
-        };
+    async fn of_settings(&self, of_faults: Option<&Contrast>) -> Vec<Contrast> {
+        let needed = of_faults
+            .filter(|it| it.is_cure)
+            .map_or(&[][..], |it| &it.removed);
+        let mut found = Vec::new();
+        let changed = factors::settings(self.run, self.finding, !needed.is_empty());
+        for setting in &changed {
+            found.extend(self.replay(setting).await);
+        }
+        // Two settings may meet a condition only together, as R and W do.
+        for (index, first) in changed.iter().enumerate() {
+            for second in &changed[index + 1..] {
+                if found.is_empty() && changed.len() <= MAX_PAIRED {
+                    found.extend(self.replay(&[&first[..], second].concat()).await);
+                }
+            }
+        }
         // A rule prevents the very messages that the later faults of its counterexample strike.
         let rule = [Cause::Setting(format!("settings.{}", removable::SETTING))];
-        let mut found = self
-            .among(&factors::settings(self.run, self.finding, needs_faults))
-            .await;
+        let is_needed = |fault: &Fault| factors::is_among(fault, needed);
         found.retain(|it| it.removed == rule || !self.run.loses_in(&it.replay, is_needed));
         found
     }
 
-    /// The faults that change the result of a run without requests. Such results have no order, so that
-    /// without faults is better only if it establishes a property which the run leaves open.
-    async fn of_result(&self, faults: &[Factor]) -> Option<Contrast> {
-        if faults.is_empty() || self.explainer.is_consensus || self.scenario.spec.is_programmable()
-        {
-            return None;
-        }
-        let calm = self.contrast(&faults.concat()).await?;
-        let mut both = calm.replay.properties.iter().zip(&self.run.properties);
-        both.find(|(new, old)| {
+    /// The results of runs without requests have no order. A replay is better only if it
+    /// establishes a property which the run leaves open.
+    fn settles_more(&self, replay: &Record) -> bool {
+        let mut both = replay.properties.iter().zip(&self.run.properties);
+        both.any(|(new, old)| {
             let is_open = match self.finding {
                 Finding::Unguaranteed(Some(it)) => it.name == old.promise.name,
                 _ => !old.judged,
             };
             is_open
                 && new.is_satisfied()
-                && calm
-                    .replay
-                    .assumptions
-                    .guarantee(new.promise)
-                    .is_guaranteed()
-        })?;
-        let least = self
-            .least(calm, faults, |old, new| old.gain == new.gain)
-            .await;
-        (!self.trials.is_exceeded()).then_some(least)
-    }
-
-    /// Puts factors back one at a time, and leaves each in if the replay is as good as before.
-    async fn least(
-        &self,
-        mut best: Contrast,
-        factors: &[Factor],
-        is_as_good: fn(&Contrast, &Contrast) -> bool,
-    ) -> Contrast {
-        for factor in factors.iter().rev() {
-            let mut fewer = best.removed.clone();
-            fewer.retain(|it| !factor.contains(it));
-            let other = self.contrast(&fewer).await;
-            best = other.filter(|it| is_as_good(&best, it)).unwrap_or(best);
-        }
-        best
-    }
-
-    /// Of a few faults that differ only in their node, the one that matters, if the others do not.
-    async fn narrowed(&self, group: &Contrast) -> Option<Contrast> {
-        let members = Vec::from_iter(
-            self.run
-                .acted()
-                .filter(|it| factors::is_among(it, &group.removed)),
-        );
-        if group.is_joint || !(2..=MAX_SPLIT).contains(&members.len()) {
-            return None;
-        }
-        // This only adds detail, so it has a budget of its own.
-        let trials = Trials::of_one_run();
-        let inquiry = Inquiry {
-            trials: &trials,
-            broken: self.broken.clone(),
-            ..*self
-        };
-        let mut helping = Vec::new();
-        for member in members {
-            helping.extend(inquiry.contrast(&factors::actions([member])).await);
-        }
-        let only = helping.pop()?;
-        (helping.is_empty() && only.is_cure == group.is_cure && !trials.is_exceeded())
-            .then_some(only)
-    }
-
-    /// The factors that cure alone; or else that help alone; or else those that help together.
-    async fn among(&self, factors: &[Factor]) -> Vec<Contrast> {
-        let mut found = Vec::new();
-        for factor in factors {
-            found.extend(self.contrast(factor).await);
-        }
-        if found.iter().any(|it| it.is_cure) {
-            // An outage and the length of the wait can have different causes.
-            let lesser = Vec::from_iter(found.extract_if(.., |it| !it.is_cure));
-            if matches!(self.finding, Finding::Recovered) {
-                found.extend(lesser);
-            }
-        }
-        if found.is_empty()
-            && factors.len() > 1
-            && let Some(mut joint) = self.contrast(&factors.concat()).await
-        {
-            joint = self
-                .least(joint, factors, |old, new| new.is_cure || !old.is_cure)
-                .await;
-            joint.is_joint = true;
-            found.push(joint);
-        }
-        found
-    }
-
-    /// Idle faults are no part of the run, so they are left out of the figures. But nothing is
-    /// claimed if one of them would take the place of what is removed.
-    async fn contrast(&self, removed: &[Cause]) -> Option<Contrast> {
-        let (found, idle) = (
-            self.replay(removed).await?,
-            factors::idle(self.run, self.finding),
-        );
-        if idle.is_empty() {
-            return Some(found);
-        }
-        let bare = self.replay(&[removed, &idle].concat()).await?;
-        Some(Contrast {
-            removed: found.removed,
-            ..bare
+                && replay.assumptions.guarantee(new.promise).is_guaranteed()
         })
     }
 
@@ -248,13 +202,16 @@ impl Inquiry<'_> {
         (control.is_cure || !found.is_cure).then_some(found)
     }
 
-    /// Runs a changed scenario, and compares it with the run.
-    async fn judge(&self, scenario: &Scenario, removed: &[Cause]) -> Option<Contrast> {
-        let is_setting = matches!(removed.first()?, Cause::Setting(_));
-        let property = match self.finding {
-            Finding::Violated(property, _) => Some(*property),
+    const fn violated(&self) -> Option<&'static Property> {
+        match self.finding {
+            Finding::Violated(property) => Some(*property),
             _ => None,
-        };
+        }
+    }
+
+    /// Runs a changed scenario for as long as the finding needs.
+    async fn measure(&self, scenario: &Scenario) -> Option<Record> {
+        let property = self.violated();
         let is_over = |it: &dyn World| {
             property.is_some_and(|property| violated_at(it.properties(), property).is_some())
         };
@@ -268,6 +225,13 @@ impl Inquiry<'_> {
                 .add_history(&*world, self.explainer, self.trials)
                 .await;
         }
+        Some(replay)
+    }
+
+    /// Compares a changed scenario with the run.
+    async fn judge(&self, scenario: &Scenario, removed: &[Cause]) -> Option<Contrast> {
+        let is_setting = matches!(removed.first()?, Cause::Setting(_));
+        let (property, replay) = (self.violated(), self.measure(scenario).await?);
         let (gain, is_cure) = gain(self.finding, self.run, &replay)?;
         if replay.untargeted() > self.run.untargeted() && property.is_none()
             || self.breaks_more(&replay).await
@@ -292,7 +256,7 @@ impl Inquiry<'_> {
 
     /// Whether a replay violates a property that the run keeps.
     async fn breaks_more(&self, replay: &Record) -> bool {
-        let broken = replay.broken(self.explainer);
+        let broken = replay.broken();
         let is_within = |known: &Vec<&str>| broken.iter().all(|it| known.contains(it));
         let violated = |all: &[PropertyStatus]| {
             Vec::from_iter(
@@ -336,13 +300,9 @@ fn gain(finding: &Finding, run: &Record, replay: &Record) -> Option<(Gain, bool)
     let faster = faster.map(|(_, new)| Gain::Slowest(new.0));
     let has_more = exceeds(after.answered as u64, before.answered as u64);
     Some(match *finding {
-        Finding::Violated(property, at) => match violated_at(&replay.properties, property) {
-            None => (Gain::NoViolation, true),
-            Some(later) if later > at + run.setup.latency.p999() && !property.is_state_based() => {
-                (Gain::LaterViolation(later), false)
-            }
-            Some(_) => return None,
-        },
+        Finding::Violated(property) => violated_at(&replay.properties, property)
+            .is_none()
+            .then_some((Gain::NoViolation, true))?,
         Finding::RequestsFailed => {
             let has_fewer = exceeds(before.failed as u64, after.failed as u64);
             (has_fewer && after.answered > 0 && (run.is_unfinished || !replay.is_unfinished))
@@ -358,6 +318,10 @@ fn gain(finding: &Finding, run: &Record, replay: &Record) -> Option<(Gain, bool)
             let remains = shortages.any(|(from, to)| *from < outage.to && outage.from < *to);
             let is_cure = !remains && replay.voters.outage.is_none() && !replay.is_unfinished;
             (faster.or(is_cure.then_some(Gain::Quorum))?, is_cure)
+        }
+        // Results other than responses and decisions have no order.
+        _ if run.is_unfinished && before.asked == 0 && !explainer(&run.setup).is_consensus => {
+            (!replay.is_unfinished).then_some((Gain::NoStall, true))?
         }
         _ if run.is_unfinished && (has_more || !replay.is_unfinished) => {
             (achieved.or(faster)?, !replay.is_unfinished)

@@ -1,7 +1,6 @@
 //! Decides which kind of outcome a run without a violation has.
 
 use super::causes::exceeds;
-use super::factors::{actions, without};
 use super::patience::are_timeouts_to_blame;
 use super::sequel::{Sequel, sequel};
 use crate::outcome::OutcomeKind;
@@ -23,7 +22,7 @@ use quorumscope_engine::world::{World, issued_requests};
 
 /// A kind of outcome, with what the record of its run does not hold.
 pub(crate) enum Finding {
-    Violated(&'static Property, Time),
+    Violated(&'static Property),
     NoQuorum(Sequel),
     TimeoutTooShort,
     OutOfTime(Sequel),
@@ -43,6 +42,17 @@ pub(crate) enum Finding {
 }
 
 impl Finding {
+    /// The index of the violated property that it is about, which may be `progress`.
+    pub(crate) fn property(&self, run: &Record) -> Option<usize> {
+        let name = match self {
+            Self::Violated(property) => property.name,
+            _ => PROGRESS.name,
+        };
+        run.properties
+            .iter()
+            .position(|it| it.promise.name == name && !it.holds())
+    }
+
     pub(crate) const fn kind(&self) -> OutcomeKind {
         match self {
             Self::Violated(..) => OutcomeKind::Violated,
@@ -66,8 +76,10 @@ pub(crate) async fn diagnose(
     trials: &Trials,
 ) -> (Record, Finding) {
     let mut run = Record::of(world, explainer);
+    // This comes first, so that longer replays cannot use up its budget.
+    run.add_history(world, explainer, trials).await;
     let sequel = match run.is_unfinished {
-        true => Some(sequel(world, explainer, trials).await),
+        true => Some(sequel(world, trials).await),
         false => None,
     };
     if let Some(sequel) = sequel.filter(|it| it.is_stuck() || *it == Sequel::Unknown)
@@ -75,11 +87,10 @@ pub(crate) async fn diagnose(
     {
         return (run, Finding::NoQuorum(sequel));
     }
-    run.add_history(world, explainer, trials).await;
     if let Some(outage) = &run.voters.outage
         && sequel.is_none()
         && run.requests.asked > 0
-        && is_unfelt(world, &run, outage.to).await
+        && is_unfelt(world, outage.to).await
     {
         run.voters.outage = None;
     }
@@ -103,16 +114,13 @@ pub(crate) async fn diagnose(
     (run, finding)
 }
 
-/// The run without its faults.
-async fn calm(world: &dyn World, run: &Record) -> Option<Box<dyn World>> {
-    let mut scenario = without(world.scenario(), &actions(&run.faults))?;
-    scenario.script.retain(|it| it.fault.name != "heal");
-    Trials::of(world).run(&scenario).await
+async fn baseline(world: &dyn World) -> Option<Box<dyn World>> {
+    Trials::of(world).run(&world.scenario().baseline()).await
 }
 
 /// Whether each request that was open at an instant took no longer than it does without faults.
-async fn is_unfelt(world: &dyn World, run: &Record, at: Time) -> bool {
-    let Some(calm) = calm(world, run).await else {
+async fn is_unfelt(world: &dyn World, at: Time) -> bool {
+    let Some(calm) = baseline(world).await else {
         return false;
     };
     let latency = |it: &RequestRecord| Some(it.answered?.0.since(it.at).0);
@@ -144,8 +152,17 @@ async fn unchecked(world: &dyn World, run: &Record) -> Option<Finding> {
     } else {
         let mut open = open.filter(|it| it.1.promise.is_state_based()).peekable();
         open.peek().and(run.acted().next())?;
-        let calm = calm(world, run).await?;
-        open.find(|it| calm.properties()[it.0].judged)?
+        // Settings may switch the check off, as they do with a protocol's periodic repair.
+        let (calm, default) = (
+            baseline(world).await?,
+            Trials::of_one_run()
+                .run(&Scenario::of(run.setup.spec))
+                .await?,
+        );
+        let has_failure = run.acted().any(|fault| fault.action.is_failure());
+        open.find(|(index, _)| {
+            calm.properties()[*index].judged || has_failure && default.properties()[*index].judged
+        })?
     };
     let why = verdicts(world)[index].status.reason()?.into();
     Some(Finding::Unchecked(Some((status.promise, why))))
@@ -196,7 +213,7 @@ async fn is_done_before(
     trials: &Trials,
 ) -> bool {
     let mut later = world.scenario().script.iter().filter(|it| it.at >= at);
-    let has_input = later.any(|it| it.fault.family == Family::Control && it.fault.name != "heal");
+    let has_input = later.any(|it| it.is_in_baseline());
     if at == Time::ZERO || has_input || work::requests(world).last_response >= Some(at) {
         return false;
     }
@@ -219,7 +236,7 @@ fn unguaranteed(run: &Record, explainer: &Explainer, has_faults: bool) -> Option
     let spec = run.setup.spec;
     let default = FaultAssumptions::with_byzantine(&Scenario::of(spec), 0);
     let own = run.properties.iter().take(spec.promises.len()).rev();
-    let checked = own.filter(|it| it.judged || explainer.is_consensus);
+    let checked = own.filter(|it| it.holds() && (it.judged || explainer.is_consensus));
     let ranked = checked.map(|it| (default.guarantee(it.promise).is_guaranteed(), it.promise));
     let (is_usual, gravest) = ranked.max_by_key(|(is_usual, it)| (*is_usual, it.gravity))?;
     let is_void = (is_usual || has_faults) && !run.assumptions.guarantee(gravest).is_guaranteed();

@@ -1,6 +1,7 @@
 //! The inputs of a scenario that can be the cause of an outcome, and the scenario without them.
 
 use super::diagnosis::Finding;
+use crate::outcome::explainer;
 use crate::outcome::measure::{Fault, Record};
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::fault::FaultInjection;
@@ -14,7 +15,10 @@ use serde_json::{Value, json};
 /// More actions of one type than this are dropped only together.
 const MAX_SEPARATE: usize = 6;
 
-/// An input without which the failure of a run is gone, later or smaller, as a replay has shown.
+/// Up to this many faults that differ only in their node are also dropped one by one.
+const MAX_SPLIT: usize = 3;
+
+/// An input without which the failure of a run is gone or smaller, as a replay has shown.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Cause {
@@ -57,13 +61,6 @@ pub(crate) fn is_among(fault: &Fault, causes: &[Cause]) -> bool {
     causes.contains(&Cause::Action(fault.indices[0]))
 }
 
-/// The faults that had no effect. A traitor counts towards f all the same, and at a violation, a
-/// fault may still be to act.
-pub(crate) fn idle(run: &Record, finding: &Finding) -> Factor {
-    let all = (run.faults.iter()).filter(|_| !matches!(finding, Finding::Violated(..)));
-    actions(all.filter(|it| !it.has_acted && !it.is_traitor()))
-}
-
 /// The faults that acted. Those that differ only in their node are one factor.
 pub(crate) fn faults(run: &Record) -> Vec<Factor> {
     let mut groups: Vec<Vec<&Fault>> = Vec::new();
@@ -82,11 +79,15 @@ pub(crate) fn faults(run: &Record) -> Vec<Factor> {
             None => groups.push(vec![fault]),
         }
     }
-    // Traitors and lost state say more than the links that set the scene.
-    let (grave, others): (Vec<_>, Vec<_>) = groups
+    // Of a few, one alone may be what matters.
+    let small = groups
+        .iter()
+        .filter(|group| (2..=MAX_SPLIT).contains(&group.len()));
+    let members = Vec::from_iter(small.flatten().map(|fault| actions([*fault])));
+    members
         .into_iter()
-        .partition(|it| it[0].is_traitor() || it[0].has_lost_state);
-    grave.into_iter().chain(others).map(actions).collect()
+        .chain(groups.into_iter().map(actions))
+        .collect()
 }
 
 /// The settings that differ from their defaults. If the failure `needs_faults`, they are only those
@@ -105,6 +106,9 @@ pub(crate) fn settings(run: &Record, finding: &Finding, needs_faults: bool) -> V
     }
     let of_bound = run.bound.as_ref().map_or("", |it| it.setting);
     paths.retain(|path| match (role_at(setup, path), path.split_once('.')) {
+        // Any cheaper run finishes sooner, which explains nothing.
+        _ if matches!(finding, Finding::OutOfTime(_)) => path == "until_ms",
+        (_, Some(("settings", name))) if explainer(setup).task.contains(&name) => false,
         (Some(0), _) if run.exceeded_bound().is_some() => {
             setup.cast.count(0) < setup.spec.roles[0].usual
         }

@@ -28,12 +28,12 @@ pub(super) async fn are_timeouts_to_blame(
     let is_tight = headroom(scenario, timeouts).is_some_and(|it| it < 1000);
     let fitting = fitting_factor(scenario, timeouts);
     let is_evidence = |trial: &dyn World| {
-        let (replay, known) = (Record::of(trial, explainer), run.broken(explainer));
+        let (replay, known) = (Record::of(trial, explainer), run.broken());
         // A fault that strikes only during a needless change of leader goes with that change.
         let may_lose = is_tight || before > 0 && replay.acted().count() > 0;
         (may_lose || !run.loses_in(&replay, |_| true))
             && replay.untargeted() <= run.untargeted()
-            && replay.broken(explainer).iter().all(|it| known.contains(it))
+            && replay.broken().iter().all(|it| known.contains(it))
     };
     match sequel {
         _ if timeouts.is_empty() => return false,
@@ -53,7 +53,8 @@ pub(super) async fn are_timeouts_to_blame(
         let patient = longer(&scaled(scenario, timeouts, factor), factor);
         let trial = trials.run(&aligned(world, explainer, patient).await).await;
         let Some(trial) = trial.filter(|it| is_evidence(&**it)) else {
-            return false;
+            // Beyond the budget, the run itself shows that a working leader was replaced.
+            return trials.is_exceeded() && before > 0;
         };
         let needless = leaders::history(&*trial, explainer, trials).await.needless;
         let has_fewer = needless == 0 || is_tight && 2 * needless < before;
@@ -62,7 +63,7 @@ pub(super) async fn are_timeouts_to_blame(
             return false;
         }
     }
-    !trials.is_exceeded()
+    before > 0 || !trials.is_exceeded()
 }
 
 /// Longer timeouts postpone the first election, so the script's later actions move with it.

@@ -1,7 +1,6 @@
 //! Whether more time helps an unfinished run.
 
-use crate::outcome::explainer::Explainer;
-use crate::outcome::measure::work::is_unfinished;
+use crate::outcome::is_unfinished;
 use crate::outcome::time_limit::{COARSE, Search};
 use crate::outcome::trials::Trials;
 use quorumscope_engine::base::time::Time;
@@ -41,7 +40,7 @@ impl Sequel {
 }
 
 /// Replays an unfinished run with later and later time limits.
-pub(crate) async fn sequel(world: &dyn World, explainer: &Explainer, trials: &Trials) -> Sequel {
+pub(crate) async fn sequel(world: &dyn World, trials: &Trials) -> Sequel {
     let scenario = world.scenario();
     if world.now() < scenario.until {
         return Sequel::Idle;
@@ -53,7 +52,7 @@ pub(crate) async fn sequel(world: &dyn World, explainer: &Explainer, trials: &Tr
     let search = Search {
         factors: COARSE,
         max_events: MAX_EXTENDED_EVENTS,
-        is_finished: &|it| !is_unfinished(it, explainer),
+        is_finished: &|it| !is_unfinished(it),
     };
     search.run(scenario, trials).await
 }

@@ -16,6 +16,8 @@ use quorumscope_engine::world::{InFlight, World};
 pub(crate) struct Leaders {
     /// How often a correct, reachable leader was replaced after a timeout.
     pub(crate) needless: u32,
+    /// Each such leader, and when it was replaced. Proposers that compete replace nobody.
+    pub(crate) deposed: Vec<(NodeId, Time)>,
     /// The timeout that began the first such change.
     pub(crate) first_needless: Option<Suspicion>,
     /// The first replacement of a faulty leader since the last fault that one followed.
@@ -302,6 +304,12 @@ impl Reader<'_> {
         };
         if self.returned.is_none() && self.can_lead(past, old) {
             self.leaders.needless += u32::from(suspicion.is_some());
+            self.leaders.deposed.extend(
+                suspicion
+                    .as_ref()
+                    .filter(|_| !self.explainer.collects_votes)
+                    .map(|_| (old, at)),
+            );
             self.leaders.first_needless = self.leaders.first_needless.take().or(suspicion);
         } else if !is_working(past, old) || self.can_lead(past, new) {
             self.failed.get_or_insert(old);

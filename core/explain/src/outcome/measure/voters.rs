@@ -51,6 +51,21 @@ pub(crate) fn roll_for(
         .or_else(|| roll(askers.first().copied()))
 }
 
+/// The first asker that lacks a quorum which the voters have among themselves.
+pub(super) fn cut_off(
+    world: &dyn World,
+    explainer: &Explainer,
+    askers: &[NodeId],
+) -> Option<NodeId> {
+    let is_short =
+        |askers: &[NodeId]| roll_for(world, explainer, askers).is_some_and(|roll| roll.is_short());
+    askers
+        .iter()
+        .copied()
+        .find(|asker| is_short(&[*asker]))
+        .filter(|_| !is_short(&[]))
+}
+
 /// Replays a run up to the last end of a fault. From then on, voters can only be lost.
 pub(super) async fn history(
     world: &dyn World,

@@ -21,7 +21,7 @@ const LATE_DELAYS: u64 = 2;
 /// The run when a story has had all its time.
 pub(super) struct State {
     /// That instant.
-    at: Time,
+    pub(super) at: Time,
     roll: Option<Roll>,
     /// The system's own reason for a stall.
     alert: Option<String>,
@@ -29,7 +29,14 @@ pub(super) struct State {
     is_waiting: bool,
     /// The result, in the system's words, after the last decision or else at that instant.
     conclusion: String,
+    /// The nodes that are up and no traitors.
     pub(super) working: Vec<NodeId>,
+}
+
+impl State {
+    pub(super) fn lacks_quorum(&self) -> bool {
+        self.roll.as_ref().is_some_and(Roll::is_short)
+    }
 }
 
 /// The end of a story's work.
@@ -41,11 +48,6 @@ pub(super) struct Finale {
     pub(super) served: Time,
     /// The request that it is about.
     request: Option<RequestRecord>,
-}
-
-/// When a request got its response, or its client gave up.
-pub(super) fn end_of(request: &RequestRecord) -> Option<Time> {
-    (request.answered.map(|it| it.0)).or(request.failed.map(|it| it.0))
 }
 
 /// The last decision of a run in a span of time, at another node than `except`.
@@ -97,12 +99,17 @@ impl Plot<'_> {
             alert: work::alert(world),
             is_waiting: !waiting.is_empty(),
             conclusion: conclusion.unwrap_or_else(|| work::conclusion(world)),
-            working: nodes.filter(|it| is_working(world, *it)).collect(),
+            working: nodes
+                .filter(|it| {
+                    let status = world.node_status(*it);
+                    status.up && status.honest
+                })
+                .collect(),
         }
     }
 
     /// Whether the run is over at the end of this story.
-    fn is_final(&self) -> bool {
+    pub(super) fn is_final(&self) -> bool {
         self.next == Time::NEVER && self.run.world.ended()
     }
 
@@ -120,18 +127,18 @@ impl Plot<'_> {
             .asked
             .get(request.op.client.index())?;
         let mut earlier = all.iter().take(request.op.number as usize).rev();
-        earlier.find_map(|it| Some(end_of(it)?.since(it.at)))
+        earlier.find_map(|it| Some(it.end()?.since(it.at)))
     }
 
     /// By how much a request is late at its end, or else `now`; `None` if it is not.
     fn lateness(&self, request: &RequestRecord, now: Time) -> Option<Span> {
-        let latency = end_of(request).unwrap_or(now).min(now).since(request.at);
+        let latency = request.end().unwrap_or(now).min(now).since(request.at);
         let late = Span(latency.0.saturating_sub(self.usual_latency(request)?.0));
         (late > self.delay.times(LATE_DELAYS)).then_some(late)
     }
 
     /// Whether a request has failed, and does not without faults.
-    fn has_failed(&self, request: &RequestRecord, now: Time) -> bool {
+    pub(super) fn has_failed(&self, request: &RequestRecord, now: Time) -> bool {
         let all = &self.calm.world.event_log().asked[request.op.client.index()];
         let usual = all.get(request.op.number as usize - 1);
         request.failed.is_some_and(|it| it.0 <= now) && usual.is_none_or(|it| it.failed.is_none())
@@ -142,7 +149,7 @@ impl Plot<'_> {
     fn request(&self, state: &State) -> Option<RequestRecord> {
         let all = issued_requests(&*self.run.world).filter(|it| {
             it.at <= state.at
-                && end_of(it).is_none_or(|at| at >= self.onset.at)
+                && it.end().is_none_or(|at| at >= self.onset.at)
                 && state.working.contains(&it.op.client)
         });
         let all = Vec::from_iter(all);
@@ -151,7 +158,7 @@ impl Plot<'_> {
             let is_awaited = timeout.is_some_and(|timeout| {
                 timeout.node == it.op.client
                     && it.at < timeout.at
-                    && end_of(it).is_none_or(|at| at >= timeout.at)
+                    && it.end().is_none_or(|at| at >= timeout.at)
             });
             (!is_awaited, it.at)
         };
@@ -179,12 +186,14 @@ impl Plot<'_> {
             let first = later.next();
             first.is_some_and(|first| later.any(|it| it.cue == first.cue))
                 && self.waves.iter().all(|it| it.cue.role != Role::Recovery)
-                && self.own_words(Role::Blocked, state).is_some()
+                && self.own_words(Role::Blocked).is_some()
         };
-        if state.roll.as_ref().is_some_and(Roll::is_short) {
+        if self.is_final() {
+            self.unfinished(state).or(Some(Ending::Idle))
+        } else if state.lacks_quorum() {
             Some(Ending::NoQuorum)
         } else {
-            (self.is_final() || has_repeated()).then_some(Ending::Blocked)
+            has_repeated().then_some(Ending::Blocked)
         }
     }
 
@@ -196,17 +205,17 @@ impl Plot<'_> {
             self.decided(state, &mut done)
         } else if let Some(found) = self.request(state) {
             request = Some(found);
-            done = end_of(&found).filter(|at| *at <= state.at).unwrap_or(done);
+            done = found.end().filter(|at| *at <= state.at).unwrap_or(done);
             match self.lateness(&found, state.at) {
                 _ if done == Time::NEVER => self.stall(state),
                 _ if found.failed.is_some() => Some(Ending::Failed),
                 Some(late) => Some(Ending::Late(late)),
                 _ => Some(Ending::OnTime),
             }
-        } else if state.roll.as_ref().is_some_and(Roll::is_short) {
-            Some(Ending::NoQuorum)
+        } else if self.is_final() || state.lacks_quorum() && state.alert.is_some() {
+            self.stall(state)
         } else {
-            self.is_final().then_some(Ending::Idle)
+            None
         };
         let later = issued_requests(&*self.run.world).filter(|it| it.at >= done);
         let responses = later.filter_map(|it| Some(it.answered?.0));
@@ -224,7 +233,8 @@ impl Plot<'_> {
     /// The ending in a system without clients, whose work is its nodes' decisions.
     fn decided(&self, state: &State, done: &mut Time) -> Option<Ending> {
         let span = (self.onset.at, self.next);
-        if state.is_waiting || state.alert.is_some() {
+        let waits = !self.is_final() && (state.is_waiting || state.alert.is_some());
+        if waits || self.unfinished(state).is_some() {
             return self.stall(state);
         }
         let Some(at) = last_decision(self.run, span, &[]) else {
@@ -246,12 +256,12 @@ impl Plot<'_> {
     }
 
     /// The system's sentence for a story in which its subjects are masked, or block the work.
-    fn own_words(&self, role: Role, state: &State) -> Option<String> {
+    fn own_words(&self, role: Role) -> Option<String> {
         let scenario = self.scenario();
         let is_slow = |it: &usize| matches!(scenario.script[*it].fault.name, "slow" | "weaken");
         let mut actions = self.onset.changes.iter().filter_map(|it| it.action);
         let is_repair = self.is_repair();
-        if is_repair || role == Role::Blocked && actions.any(|it| is_slow(&it)) && !state.is_waiting
+        if is_repair || self.loses_some() || role == Role::Blocked && actions.any(|it| is_slow(&it))
         {
             return None;
         }
@@ -274,14 +284,16 @@ impl Plot<'_> {
             None => return beats,
             Some(Ending::Idle) if self.scenario().clients() > 0 => {
                 at = self.onset.at;
-                (Part::Result, words::idle(world))
+                (Part::Result, words::idle(world, state.lacks_quorum()))
             }
             Some(Ending::Idle) => {
                 at = at.min(state.at);
                 (Part::Result, state.conclusion.clone())
             }
-            Some(Ending::OnTime) if !is_repair && self.spares_others(told, finale) => {
-                self.masking(state, request, is_reacting)
+            Some(Ending::OnTime) if self.is_masked(finale, state) => self.masking(state, request),
+            Some(Ending::OutOfTime) => {
+                at = state.at;
+                (Part::Result, words::out_of_time(world))
             }
             Some(ending @ (Ending::OnTime | Ending::Late(_) | Ending::Failed)) => {
                 if let (Ending::Late(late), false) = (ending, is_reacting) {
@@ -308,7 +320,7 @@ impl Plot<'_> {
             Some(ending) => {
                 at = self.stall_time(finale, told).min(state.at);
                 let roll = state.roll.as_ref().filter(|_| ending == Ending::NoQuorum);
-                let own = || self.own_words(Role::Blocked, state);
+                let own = || self.own_words(Role::Blocked);
                 let says = (roll.map(|it| words::no_quorum(self.scenario(), it)))
                     .or_else(own)
                     .unwrap_or_else(|| words::stalled(world, request, state.alert.as_deref()));
@@ -325,34 +337,38 @@ impl Plot<'_> {
         in_order(beats, closing)
     }
 
-    /// The closing beat of work that is done on time: its part and its sentences.
-    fn masking(
-        &self,
-        state: &State,
-        request: Option<&RequestRecord>,
-        is_reacting: bool,
-    ) -> (Part, String) {
-        let (world, is_whole) = (&*self.run.world, !self.loses_some());
-        let roll = state.roll.as_ref().filter(|_| is_whole);
-        let own = self.own_words(Role::Masked, state).filter(|_| is_whole);
-        let witness = request.filter(|_| !is_reacting);
-        match own.or_else(|| words::masked(world, &self.subjects, roll, witness)) {
-            Some(says) => (Part::Masked, says),
-            None if is_reacting => {
-                let conclusion = (state.conclusion.as_str(), false);
-                (
-                    Part::Result,
-                    words::done(world, request, Ending::OnTime, conclusion),
-                )
-            }
-            None => (Part::Result, words::no_timeout(&state.conclusion)),
-        }
+    /// The closing beat of a masked fault: its part and its sentences.
+    fn masking(&self, state: &State, request: Option<&RequestRecord>) -> (Part, String) {
+        let world = &*self.run.world;
+        let roll = state.roll.as_ref().filter(|_| !self.loses_some());
+        let why = self
+            .own_words(Role::Masked)
+            .or_else(|| words::masked(world, &self.subjects, roll?));
+        let part = if why.is_some() || request.is_some() {
+            Part::Masked
+        } else {
+            Part::Result
+        };
+        let done = || words::done(world, request, Ending::OnTime, (&state.conclusion, false));
+        (part, why.unwrap_or_else(done))
     }
 
-    /// Whether only the faulty nodes themselves have timed out before the work was done.
-    fn spares_others(&self, told: &[Wave<'_>], finale: &Finale) -> bool {
-        let mut before = told.iter().filter(|it| it.first.at <= finale.done);
-        before.all(|it| it.nodes.iter().all(|node| self.subjects.contains(node)))
+    /// Whether the other nodes work on time, notice nothing, and decide as they do without faults.
+    pub(super) fn is_masked(&self, finale: &Finale, state: &State) -> bool {
+        let is_other = |node: &NodeId| !self.subjects.contains(node);
+        let mut reactions = self
+            .waves
+            .iter()
+            .filter(|wave| wave.first.at <= finale.done || wave.cue.role == Role::Detection);
+        let mut others = state.working.iter().copied().filter(is_other);
+        finale.ending == Some(Ending::OnTime)
+            && !self.is_repair()
+            && !self.is_violated_by(Time::NEVER)
+            && self.worse_than(finale.ending, state).is_none()
+            && !reactions.any(|wave| wave.nodes.iter().any(is_other))
+            && others.all(|node| {
+                self.run.decided.get(node.index()) == self.calm.decided.get(node.index())
+            })
     }
 
     /// Whether the fault leaves its node neither reachable nor absent.

@@ -2,6 +2,7 @@
 
 use super::ending::State;
 use super::watch::{self, Mark, Onset, Seen};
+use super::whole::Whole;
 use super::{Beat, Ending, Part, Story, words};
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::declarations::cue::{Cue, Role, Sign};
@@ -30,6 +31,7 @@ pub(super) struct Plot<'a> {
     pub(super) run: &'a Seen,
     /// The run without any fault.
     pub(super) calm: &'a Seen,
+    pub(super) whole: &'a Whole<'a>,
     pub(super) cues: &'a [Cue],
     pub(super) onset: &'a Onset,
     /// When the next story begins.
@@ -43,7 +45,12 @@ pub(super) struct Plot<'a> {
 
 impl<'a> Plot<'a> {
     /// The story of an onset. Of random crashes and repairs, only the first of each has one.
-    pub(super) fn new([run, calm]: [&'a Seen; 2], index: usize, cues: &'a [Cue]) -> Option<Self> {
+    pub(super) fn new(
+        [run, calm]: [&'a Seen; 2],
+        whole: &'a Whole<'a>,
+        index: usize,
+        cues: &'a [Cue],
+    ) -> Option<Self> {
         let (onset, scenario) = (&run.onsets[index], run.world.scenario());
         let random = |it: &Onset| {
             let first = it.changes.first().filter(|it| it.action.is_none());
@@ -56,6 +63,7 @@ impl<'a> Plot<'a> {
         let mut plot = Self {
             run,
             calm,
+            whole,
             cues,
             onset,
             next: run.onsets.get(index + 1).map_or(Time::NEVER, |it| it.at),
@@ -206,18 +214,26 @@ impl<'a> Plot<'a> {
         }
         let (set, _) = wave.first.timer.as_ref()?;
         // A client may keep the deadlines of all its requests on one timer.
-        let open = issued_requests(&*self.run.world).filter(|it| {
-            it.op.client == node
-                && it.at < at
-                && super::ending::end_of(it).is_none_or(|it| it >= at)
-        });
+        let open = issued_requests(&*self.run.world)
+            .filter(|it| it.op.client == node && it.at < at && it.end().is_none_or(|it| it >= at));
         Some(open.map(|it| it.at).min().unwrap_or(*set))
     }
 
     pub(super) fn tell(&self, state: &State) -> Story {
         let (scenario, changes) = (self.scenario(), &self.onset.changes);
         let finale = self.finale(state);
-        let told = self.told(finale.served, finale.ending);
+        let mut told = self.told(finale.served, finale.ending);
+        let (worse, last_beat) = self.worse_than(finale.ending, state).unzip();
+        let mut closing = self.closing(&finale, state, &told);
+        // A story ends on its violation, and the step that commits it is no recovery.
+        if worse == Some(Ending::Violated) {
+            told.retain(|wave| {
+                !self.is_violated_by(wave.first.at)
+                    || wave.cue.role == Role::Detection
+                        && !self.is_violated_by(Time(wave.first.at.0.saturating_sub(1)))
+            });
+            closing.retain(|beat| !self.is_violated_by(beat.during.start));
+        }
         let mut beats = Beats {
             all: Vec::new(),
             delay: self.delay,
@@ -229,7 +245,7 @@ impl<'a> Plot<'a> {
         };
         let says = words::onset(scenario, self.onset);
         beats.add(part, self.onset.at, says, &self.subjects);
-        let mut closing = self.closing(&finale, state, &told).into_iter().peekable();
+        let mut closing = closing.into_iter().peekable();
         for (index, wave) in told.iter().enumerate() {
             while let Some(beat) = closing.next_if(|it| it.during.start < wave.first.at) {
                 beats.insert(beat);
@@ -241,22 +257,25 @@ impl<'a> Plot<'a> {
         let suspect = self.living_suspect(&told, state);
         let last = beats.all.last_mut().filter(|_| finale.ending.is_some());
         if let Some(last) = last.filter(|it| !matches!(it.part, Part::Fault | Part::Return)) {
-            let wave = told.last().filter(|_| ends_on_wave && !self.is_repair());
+            let wave = told
+                .last()
+                .filter(|_| ends_on_wave && worse.is_none() && !self.is_repair());
             let note = suspect.or_else(|| Some(words::took(wave?.first.at.since(self.onset.at))));
             last.says.extend(note.map(|it| format!(" {it}")));
         }
+        last_beat.into_iter().for_each(|beat| beats.insert(beat));
         let actions = Vec::from_iter(changes.iter().filter_map(|it| it.action));
         let is_attack = |it: &usize| scenario.script[*it].fault.family == Family::Byzantine;
-        let means = |role| {
-            let mut waves = told.iter().filter(|it| it.cue.role == role);
-            waves.find_map(|it| Some(it.cue.means).filter(|it| !it.is_empty()))
-        };
         Story {
             is_attack: !actions.is_empty() && actions.iter().all(is_attack),
             actions,
             beats: beats.until(self.next),
-            ending: finale.ending,
-            means: means(Role::Recovery).or_else(|| means(Role::Detection)),
+            ending: worse.or(finale.ending),
+            is_masked: self.is_masked(&finale, state),
+            means: told
+                .iter()
+                .map(|wave| wave.cue.means)
+                .find(|it| !it.is_empty()),
             has_false_suspicion: self.living_suspect(&told, state).is_some(),
         }
     }

@@ -4,6 +4,7 @@ use crate::outcome::explainer::{Explainer, Leadership, claimed_leadership, is_wo
 use crate::outcome::replay::{replay_from_start, until};
 use crate::outcome::trials;
 use quorumscope_engine::analysis::staleness;
+use quorumscope_engine::base::rng::mix;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::declarations::cue::{Cue, Role, Sign};
 use quorumscope_engine::fault::FaultInjection;
@@ -28,6 +29,8 @@ pub(super) struct Seen {
     pub(super) holdups: Vec<(NodeId, Range<Time>)>,
     /// When a correct node reached a final stage, such as a decision.
     pub(super) decisions: Vec<(Time, NodeId)>,
+    /// For each node, a checksum of what it decided, in any order.
+    pub(super) decided: Vec<u64>,
 }
 
 /// The faults that begin or end at one instant.
@@ -72,6 +75,7 @@ struct Watcher<'a> {
     marks: Vec<Mark>,
     holdups: Vec<(NodeId, Range<Time>)>,
     decisions: Vec<(Time, NodeId)>,
+    decided: Vec<u64>,
     /// For each node, its running timers, and when each was set.
     timers: Vec<Vec<(&'static str, Time)>>,
     /// For each node, whether it is down.
@@ -92,6 +96,7 @@ pub(super) async fn run(scenario: &Scenario, explainer: &Explainer, cues: &[Cue]
         marks: Vec::new(),
         holdups: Vec::new(),
         decisions: Vec::new(),
+        decided: vec![0; scenario.total_nodes().into()],
         timers: Vec::new(),
         down: Vec::new(),
         suspected: Vec::new(),
@@ -110,11 +115,19 @@ pub(super) async fn run(scenario: &Scenario, explainer: &Explainer, cues: &[Cue]
         marks: watcher.marks,
         holdups: watcher.holdups,
         decisions: watcher.decisions,
+        decided: watcher.decided,
     }
 }
 
 fn lags(world: &dyn World, node: NodeId) -> bool {
     staleness::lags(world, node, world.now()) == Some(true)
+}
+
+fn is_unheard(world: &dyn World, node: NodeId) -> bool {
+    let mut others = (0..world.scenario().total_nodes())
+        .map(NodeId)
+        .filter(|other| *other != node);
+    world.node_status(node).silent || others.all(|other| world.severed(node, other))
 }
 
 impl Watcher<'_> {
@@ -243,13 +256,16 @@ impl Watcher<'_> {
     fn note_progress(&mut self, past: &dyn World, event: &Event, claim: &Claim) {
         let stages = past.scenario().spec.stages;
         match claim {
-            Claim::Reached { stage, .. }
+            Claim::Reached { stage, label, .. }
                 if past.scenario().clients() == 0
                     && stages.get(usize::from(*stage)).is_some_and(|it| it.firm)
                     && self.decisions.len() < MAX_NOTES
                     && past.node_status(event.node).honest =>
             {
                 self.decisions.push((event.at, event.node));
+                if let Some(sum) = self.decided.get_mut(event.node.index()) {
+                    *sum = sum.wrapping_add(mix(mix(label.digest) ^ (u64::from(*stage) + 1)));
+                }
             }
             Claim::Applied { .. } | Claim::TookOver { .. } => {
                 let laggard = self.onsets.last_mut().and_then(|it| it.laggard.as_mut());
@@ -311,6 +327,10 @@ impl Watcher<'_> {
         let Some(cue) = find(sign) else {
             return;
         };
+        // A step of which nobody can hear repairs nothing.
+        if cues[cue].role == Role::Recovery && is_unheard(past, event.node) {
+            return;
+        }
         if cues[cue].role == Role::Detection {
             self.seeks_leader |= !past.scenario().cast.is_client(event.node);
             mark.timer = expired.map(|(timer, set)| (set, self.waiters(past, event, timer)));

@@ -2,6 +2,8 @@
 
 use super::Ending;
 use super::watch::{Change, Mark, Onset};
+use crate::outcome::measure::work;
+use crate::outcome::word::clause;
 use crate::outcome::word::{fields, joined};
 use quorumscope_engine::analysis::operations::Operations;
 use quorumscope_engine::analysis::voters::{Presence, Roll};
@@ -11,7 +13,7 @@ use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::duration;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
-use quorumscope_engine::text::template::{Fields, capital, say};
+use quorumscope_engine::text::template::{Fields, say};
 use quorumscope_engine::trace::event_log::RequestRecord;
 use quorumscope_engine::world::World;
 
@@ -122,47 +124,48 @@ fn request_fields<'a>(world: &'a dyn World, request: &RequestRecord) -> Fields<'
         .text("op", Operations::of(world).name(request.op))
 }
 
-pub(super) fn idle(world: &dyn World) -> String {
-    match world.scenario().spec.is_programmable() {
-        true => t!("What follows is up to the program.").into(),
-        false => t!("No request is open, so nobody waits.").into(),
+pub(super) fn idle(world: &dyn World, lacks_quorum: bool) -> String {
+    if world.scenario().spec.is_programmable() {
+        t!("What follows is up to the program.").into()
+    } else if work::requests(world).open() > 0 {
+        whole_run(world)
+    } else if lacks_quorum {
+        t!("The work is done. Further requests would lack a quorum.").into()
+    } else {
+        t!("No request is open, so nobody waits.").into()
     }
 }
 
-/// Why nobody waits for some nodes, if a quorum or a response shows it.
-pub(super) fn masked(
-    world: &dyn World,
-    subjects: &[NodeId],
-    roll: Option<&Roll>,
-    request: Option<&RequestRecord>,
-) -> Option<String> {
-    let scenario = world.scenario();
-    let others = roll.and_then(|roll| {
-        let is_other = |it: &&(NodeId, Presence)| !subjects.contains(&it.0);
-        let others = Vec::from_iter(roll.members.iter().filter(is_other));
-        let count = others.iter().filter(|it| it.1 == Presence::Correct).count();
-        (others.len() < roll.members.len() && count >= roll.needed).then_some(count)
-    });
-    Some(match (others, request) {
-        (Some(count), _) => {
-            let template = "Nobody waits for {who}: the other {count:one is|# are} a quorum.";
-            let fields = fields(scenario).nodes("who", subjects);
-            tell(scenario, template, &fields.number("count", count as u64))
-        }
-        (None, Some(request)) => {
-            let template = if scenario.spec.stores_keys() {
-                "Nobody times out, and {client} completes {op} on time."
-            } else {
-                "Nobody times out, and {op} is answered on time."
-            };
-            say(template, &request_fields(world, request)).text
-        }
-        (None, None) => return None,
-    })
+pub(super) fn whole_run(world: &dyn World) -> String {
+    let result = work::answered(world).unwrap_or_else(|| work::conclusion(world));
+    t!("In the whole run, {what}", what = clause(&result))
 }
 
-pub(super) fn no_timeout(conclusion: &str) -> String {
-    joined(&[t!("Nobody times out."), conclusion])
+pub(super) fn out_of_time(world: &dyn World) -> String {
+    let limit = duration(Span(world.scenario().until.0));
+    t!(
+        "The time limit of {limit} comes before the work is done.",
+        limit
+    )
+}
+
+/// Why nobody waits for some nodes, if a quorum shows it.
+pub(super) fn masked(world: &dyn World, subjects: &[NodeId], roll: &Roll) -> Option<String> {
+    let others = Vec::from_iter(
+        roll.members
+            .iter()
+            .filter(|(node, _)| !subjects.contains(node)),
+    );
+    let count = others
+        .iter()
+        .filter(|(_, presence)| *presence == Presence::Correct)
+        .count();
+    let template = "Nobody waits for {who}: the other {count:one is|# are} a quorum.";
+    let fields = fields(world.scenario())
+        .nodes("who", subjects)
+        .number("count", count as u64);
+    (others.len() < roll.members.len() && count >= roll.needed)
+        .then(|| tell(world.scenario(), template, &fields))
 }
 
 /// How a request, or else the run's work, has ended. Work `is_extra` if only the faults have made it
@@ -178,10 +181,9 @@ pub(super) fn done(
         _ => None,
     };
     let Some(request) = request else {
-        return match (ending, late) {
-            (Ending::Late(span), _) if is_extra => joined(&[conclusion, &took(span)]),
-            (_, Some(time)) => joined(&[conclusion, &t!("That is {time} late.", time)]),
-            (_, None) => conclusion.into(),
+        return match ending {
+            Ending::Late(span) if is_extra => joined(&[conclusion, &took(span)]),
+            _ => conclusion.into(),
         };
     };
     let (template, time) = match request.failed {
@@ -231,14 +233,13 @@ pub(super) fn stalled(
             let template = "{Op} stays unanswered for the rest of the run.";
             say(template, &request_fields(world, request)).text
         }
-        // The title of the beat already says that the work has stalled.
-        (None, Some(alert)) => capital(alert.split_once(": ").map_or(alert, |it| it.1)),
+        (None, Some(alert)) => alert.into(),
         (None, None) => t!("The work stays unfinished for the rest of the run.").into(),
     }
 }
 
 pub(super) fn held_up(scenario: &Scenario, node: NodeId) -> String {
-    let template = "The work waits for {who}, which is slow. Nobody times out.";
+    let template = "The work waits for {who}, which is slow.";
     about(scenario, template, &[node])
 }
 

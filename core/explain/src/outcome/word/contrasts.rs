@@ -1,54 +1,46 @@
 //! The sentences about replays, and about the faults that no replay singles out.
 
-use super::naming::{self, since_start};
+use super::naming::{self};
 use crate::outcome::compare::Evidence;
 use crate::outcome::compare::causes::{Contrast, Gain};
 use crate::outcome::compare::diagnosis::Finding;
 use crate::outcome::compare::factors::{Cause, is_among};
 use crate::outcome::figure::Figure;
-use crate::outcome::measure::{Fault, Record};
+use crate::outcome::measure::Fault;
 use quorumscope_engine::model::stage::duration;
 use quorumscope_engine::t;
 use quorumscope_engine::text::template::list;
 
-/// The most replays that get a sentence of their own, of faults and of settings each.
+/// The most settings that get a sentence.
 const MAX_TOLD: usize = 2;
 
 pub(super) fn sentences(evidence: &Evidence) -> Vec<String> {
-    let (run, mut all, mut told) = (&evidence.run, Vec::new(), Vec::new());
-    let (mut faults, mut settings): (Vec<_>, Vec<_>) =
+    let (run, mut all) = (&evidence.run, Vec::new());
+    let (faults, mut settings): (Vec<_>, Vec<_>) =
         (evidence.contrasts.iter()).partition(|it| matches!(it.removed[0], Cause::Action(_)));
     // The system's own reason has taken the place of the result that would be compared.
-    faults.retain(|it| evidence.seen.own.is_none() || !matches!(it.gain, Gain::Achieved(_)));
-    for _ in 0..MAX_TOLD {
-        if faults.is_empty() {
-            break;
+    let faults = faults
+        .into_iter()
+        .find(|it| evidence.seen.own.is_none() || !matches!(it.gain, Gain::Achieved(_)));
+    let told = faults.map_or(&[][..], |it| &it.removed);
+    if let Some(contrast) = faults {
+        let named = Vec::from_iter(run.acted().filter(|it| is_among(it, told)));
+        let (count, some, what) = (
+            named.len(),
+            list(&naming::faults(&run.setup, &named)),
+            result(contrast),
+        );
+        if contrast.is_joint {
+            all.push(t!("{count:Fault|Faults}: {some}.", count, some));
+            all.push(t!("Without any fault, {what}", what));
+        } else {
+            all.push(t!("Without {some}, {what}", some, what));
         }
-        let first = faults.remove(0);
-        let count = faults.iter().filter(|it| it.is_cure).count();
-        let some = phrase(run, |it| is_among(it, &first.removed));
-        all.push(t!("Without {some}, {what}", some, what = result(first)));
-        let alike = faults.extract_if(.., |it| {
-            it.is_cure || !first.is_cure && it.gain == first.gain
-        });
-        let alike = Vec::from_iter(alike.flat_map(|it| it.removed.clone()));
-        match phrase(run, |it| is_among(it, &alike)) {
-            _ if first.is_joint && first.is_cure => {
-                all.push(t!("Removing only one of them does not help.").into());
-            }
-            some if some.is_empty() => {}
-            _ if first.is_cure && count > MAX_TOLD => {
-                all.push(t!("The failure also needs {count} other faults.", count));
-            }
-            some if first.is_cure => all.push(t!("The failure also needs {some}.", some)),
-            some => all.push(t!("The same goes for {some}.", some)),
-        }
-        told.extend([&first.removed[..], &alike].concat());
     }
     // What more time does has been told.
     settings.retain(|it| it.removed != [Cause::Setting("until_ms".into())]);
     for contrast in settings.iter().take(MAX_TOLD) {
-        let some = naming::settings([&run.setup, &contrast.replay.setup], &contrast.removed);
+        let some = naming::settings([run, &contrast.replay], &contrast.removed);
         all.push(t!("With {some}, {what}", some, what = result(contrast)));
     }
     // A table of votes shows the traitors. Beside another fault they are named all the same, or
@@ -56,7 +48,7 @@ pub(super) fn sentences(evidence: &Evidence) -> Vec<String> {
     let has_table =
         (evidence.seen.own.iter()).any(|it| matches!(it.figure, Some(Figure::Votes(_))));
     let is_shown = has_table && run.acted().all(Fault::is_traitor);
-    let others = run.acted().filter(|it| !is_shown && !is_among(it, &told));
+    let others = run.acted().filter(|it| !is_shown && !is_among(it, told));
     let others = naming::faults(&run.setup, &Vec::from_iter(others));
     let (count, some) = (others.len(), list(&others));
     match evidence.finding {
@@ -73,21 +65,11 @@ pub(super) fn sentences(evidence: &Evidence) -> Vec<String> {
     all
 }
 
-fn phrase(run: &Record, test: impl Fn(&Fault) -> bool) -> String {
-    list(&naming::faults(
-        &run.setup,
-        &Vec::from_iter(run.faults.iter().filter(|it| test(it))),
-    ))
-}
-
 fn result(contrast: &Contrast) -> String {
     let leader = contrast.replay.setup.spec.words.leads.unwrap_or_default();
     clause(&match contrast.gain {
         Gain::NoViolation => t!("This violation does not occur.").into(),
-        Gain::LaterViolation(at) => t!(
-            "This violation does not occur, though another does at {time}.",
-            time = since_start(at)
-        ),
+        Gain::NoStall => t!("The run does not stall.").into(),
         Gain::Achieved(ref result) => result.clone(),
         Gain::Quorum => t!("There is a quorum.").into(),
         Gain::NoReplacement => t!("No timeout interrupts a correct {leader}.", leader),

@@ -6,7 +6,7 @@ use crate::outcome::compare::Evidence;
 use crate::outcome::compare::diagnosis::Finding;
 use crate::outcome::compare::sequel::Sequel;
 use crate::outcome::explainer::Reason;
-use crate::outcome::figure::{Bar, Figure, Timeline};
+use crate::outcome::figure::{Bar, Figure, Presence, Timeline};
 use crate::outcome::measure::leaders::Suspicion;
 use crate::outcome::measure::{Fault, Record};
 use quorumscope_engine::analysis::requests::Requests;
@@ -24,12 +24,12 @@ const MAX_BARS: usize = 5;
 pub(super) fn reason(evidence: &Evidence) -> Option<Reason> {
     let Evidence { run, seen, .. } = evidence;
     let mut reason = match evidence.finding {
-        Finding::Violated(property, _) => violated(evidence, property)?,
+        Finding::Violated(property) => violated(evidence, property)?,
         Finding::NoQuorum(sequel) => no_quorum(evidence, sequel)?,
         Finding::TimeoutTooShort => timeout_too_short(evidence),
         Finding::OutOfTime(sequel) | Finding::Stuck(sequel) => unfinished(evidence, sequel),
         Finding::RequestsFailed => Reason::new(
-            failed_requests(&run.issued)?,
+            failed_requests(&run.requests)?,
             seen.awaited
                 .as_ref()
                 .map_or(String::new(), |some| t!("At that time: {some}", some)),
@@ -50,7 +50,7 @@ pub(super) fn reason(evidence: &Evidence) -> Option<Reason> {
 
 fn short_timeout(Evidence { run, seen, .. }: &Evidence) -> Option<String> {
     let (trip, name) = seen.short_timeout?;
-    let some = setting(&run.setup, &format!("settings.{name}"));
+    let some = setting(run, &format!("settings.{name}"));
     Some(t!(
         "A round trip can take {time}, but {some}.",
         time = duration(trip),
@@ -110,8 +110,16 @@ fn more_time(run: &Record, sequel: Sequel) -> String {
 
 fn no_quorum(Evidence { run, explainer, .. }: &Evidence, sequel: Sequel) -> Option<Reason> {
     let roll = run.roll.clone()?;
-    let fields = roll_fields(run, &roll).nodes("who", &run.waiting);
+    let fields = roll_fields(run, &roll)
+        .nodes("who", &run.waiting)
+        .nodes("asker", run.cut_off.as_slice());
     let fact = match run.assumptions.liars {
+        _ if run.cut_off.is_some()
+            && roll.count(Presence::Traitor) == 0
+            && !explainer.collects_votes =>
+        {
+            "{Asker} reaches {count} of {n} {many}, and a quorum is {quorum}. There is a quorum beyond its reach."
+        }
         0 => "{count} of {n} {many} {count:answers|answer}, and a quorum is {quorum}.",
         _ => {
             "{count} of {n} {many} {count:is|are} correct and reachable, and a quorum is {quorum}."
@@ -125,8 +133,9 @@ fn no_quorum(Evidence { run, explainer, .. }: &Evidence, sequel: Sequel) -> Opti
             &fact,
         ]);
     }
+    let elsewhere = held::failover(run).filter(|_| run.cut_off.is_some());
     Some(Reason {
-        details: more_time(run, sequel),
+        details: joined(&[&elsewhere.unwrap_or_default(), &more_time(run, sequel)]),
         ..Reason::new(fact, run.achieved.clone()).showing(Figure::Roll(roll))
     })
 }
@@ -143,7 +152,7 @@ fn recovered(run: &Record) -> Option<Reason> {
 }
 
 pub(super) fn failed_requests(requests: &Requests) -> Option<String> {
-    let (asked, time) = (requests.asked, since_start(requests.first_failure?));
+    let (asked, time) = (requests.sent(), since_start(requests.first_failure?));
     Some(
         match (requests.failed - requests.degraded, requests.degraded) {
             (count, 0) => t!(
@@ -200,6 +209,8 @@ fn timeout_too_short(
     };
     let has_lost = run.assumptions.may_have(FaultEffect::Loss);
     let cause = match suspicion.node == suspicion.leader {
+        // Where a fault holds the leader up, its own timer only happens to expire first.
+        true if !explainer.collects_votes && run.acted().count() > 0 => "",
         true if !explainer.collects_votes => "The timer of {who} itself expired after {timeout}.",
         true => "{Who} gave up its own {term} after {timeout}, before enough replies had arrived.",
         false if has_lost => {

@@ -32,7 +32,15 @@ pub(super) fn reason(evidence: &Evidence) -> Reason {
         Some(lead) => (lead, vec![result]),
         None => (run.achieved.clone(), Vec::new()),
     };
+    details.push(evidence.seen.own.as_ref().map(|own| own.details.clone()));
     details.push(idle_traitors(run));
+    details.push(run.deposed().map(|old| {
+        say(
+            "{Old} lost its office as the {leader} while it was running.",
+            &fields(&run.setup).node("old", old),
+        )
+        .text
+    }));
     match &evidence.finding {
         Finding::NotAttacked(index, warning) => {
             fact = idle_traitors(run).unwrap_or_else(|| untested(run, *index));
@@ -53,14 +61,6 @@ pub(super) fn reason(evidence: &Evidence) -> Reason {
         }
         _ => {}
     }
-    let reaction = evidence.seen.reaction.as_ref();
-    details.push(reaction.map(|it| {
-        t!(
-            "Reaction at {time}: {some}",
-            time = since_start(it.from),
-            some = it.says
-        )
-    }));
     details.push(cost(evidence));
     Reason {
         details: joined(&Vec::from_iter(details.iter().filter_map(Option::as_deref))),
@@ -108,7 +108,7 @@ fn untested(run: &Record, index: usize) -> String {
     }
 }
 
-fn failover(run: &Record) -> Option<String> {
+pub(super) fn failover(run: &Record) -> Option<String> {
     let it = run.leaders.failover?;
     let fields = (fields(&run.setup).node("old", it.old).node("new", it.new))
         .number("round", it.round)
@@ -160,22 +160,23 @@ fn possible_attack(run: &Record) -> Option<String> {
     let false_repliers = behaviours.filter(|it| *it == "corrupt-reply").count() as u32;
     // It takes two correct nodes to disagree.
     let can_fork = !run.assumptions.safe() && !sizes.safe_with(traitors) && sizes.n - traitors >= 2;
-    let template = if false_repliers >= sizes.weak() && run.requests.answered > 0 {
-        "But a client accepts a result from {weak:one node|# nodes that agree}, so \
+    let template =
+        if false_repliers >= run.assumptions.accepted_replies() && run.requests.answered > 0 {
+            "But a client accepts a result from {weak:one node|# nodes that agree}, so \
             {traitors:a traitor|# traitors} could fool it; here the true replies came first."
-    } else if can_fork {
-        "But two quorums of {quorum} among {n} {many} may share only {overlap}, so \
+        } else if can_fork {
+            "But two quorums of {quorum} among {n} {many} may share only {overlap}, so \
             {traitors:a traitor|# traitors} could get two values decided."
-    } else if !sizes.live_with(sizes.n - traitors) {
-        "But a quorum of {quorum} among {n} {many} needs a traitor's vote, so \
+        } else if !sizes.live_with(sizes.n - traitors) {
+            "But a quorum of {quorum} among {n} {many} needs a traitor's vote, so \
             {traitors:a silent traitor|# silent traitors} could stop all progress."
-    } else {
-        return None;
-    };
+        } else {
+            return None;
+        };
     let fields = fields(&run.setup)
         .number("quorum", sizes.quorum)
         .number("n", sizes.n)
-        .number("weak", sizes.weak())
+        .number("weak", run.assumptions.accepted_replies())
         .number("overlap", sizes.overlap().unsigned_abs())
         .number("traitors", traitors);
     Some(say(template, &fields).text)

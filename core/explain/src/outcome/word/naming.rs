@@ -1,7 +1,7 @@
 //! Names faults and settings in the terms in which the user entered them.
 
 use crate::outcome::compare::factors::{Cause, role_at};
-use crate::outcome::measure::Fault;
+use crate::outcome::measure::{Fault, Record};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::fault::Family;
 use quorumscope_engine::model::knob::Value;
@@ -54,6 +54,7 @@ fn fault(
     nodes: &[NodeId],
 ) -> String {
     let groups = action.args.groups("groups").iter();
+    let count = groups.len();
     let smallest = if action.is_resolved() {
         groups.min_by_key(|it| it.len())
     } else {
@@ -82,6 +83,7 @@ fn fault(
                 .map(duration)
                 .or(share.map(percent)),
         )
+        .number("groups", count as u64)
         .nodes("who", nodes)
         .nodes("others", smallest.map_or(&[], |it| it))
         .nodes("from", &node("from"))
@@ -90,6 +92,7 @@ fn fault(
     let template = match behaviour {
         Some(_) if !nodes.is_empty() => "{who} as {who:a traitor|traitors} (“{how}”)",
         _ if *has_lost_state => "the crash and loss of state[ of {who}]",
+        _ if count > 2 => "the partition into {groups} groups",
         _ if smallest.is_some() => "the partition that cuts off {others}",
         _ if action.args.number("capacity").is_some() => "the limited queue[ at {who}]",
         _ if action.corrupts_messages() => "the undetected corruption[ at {who}]",
@@ -127,7 +130,7 @@ fn percent(per_mille: i64) -> String {
 }
 
 /// The values that some settings have in a replay, against those of the run.
-pub(super) fn settings([run, replay]: [&Scenario; 2], causes: &[Cause]) -> String {
+pub(super) fn settings([run, replay]: [&Record; 2], causes: &[Cause]) -> String {
     list(&Vec::from_iter(causes.iter().filter_map(|it| {
         let Cause::Setting(path) = it else {
             return None;
@@ -140,7 +143,8 @@ pub(super) fn settings([run, replay]: [&Scenario; 2], causes: &[Cause]) -> Strin
     })))
 }
 
-pub(super) fn setting(setup: &Scenario, path: &str) -> String {
+pub(super) fn setting(run: &Record, path: &str) -> String {
+    let setup = &run.setup;
     let (section, name) = path.split_once('.').unwrap_or(("", path));
     let parameters = if section == "workload" {
         setup.spec.workload
@@ -154,7 +158,7 @@ pub(super) fn setting(setup: &Scenario, path: &str) -> String {
     let title = top_level::find(path).map(|it| it.title).or(title);
     let title = title.filter(|it| !it.is_empty()).unwrap_or(name);
     let role = role_at(setup, path).map(|it| &setup.spec.roles[it]);
-    match (name, value(setup, path), role) {
+    match (name, value(run, path), role) {
         (_, Some(count), Some(role)) => format!(
             "{count} {}",
             t(if count == "1" {
@@ -174,7 +178,8 @@ pub(super) fn setting(setup: &Scenario, path: &str) -> String {
 }
 
 /// The value of a setting, if it is short.
-fn value(setup: &Scenario, path: &str) -> Option<String> {
+fn value(run: &Record, path: &str) -> Option<String> {
+    let setup = &run.setup;
     if let Some(role) = role_at(setup, path) {
         return Some(setup.cast.count(role).to_string());
     }
@@ -187,7 +192,7 @@ fn value(setup: &Scenario, path: &str) -> Option<String> {
                 time = duration(*min),
                 end = duration(*max)
             )),
-            ("quorum", _) => Some(setup.votes().quorum.to_string()),
+            ("quorum", _) => Some(run.roll.as_ref()?.needed.to_string()),
             ("fifo", _) => Some(flag(setup.is_fifo())),
             _ => None,
         };

@@ -2,6 +2,7 @@
 
 use super::Run;
 use crate::spec::properties::Integrity;
+use quorumscope_engine::check::condition::Condition;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::text;
 use quorumscope_engine::text::template::{Fields, say};
@@ -9,7 +10,9 @@ use quorumscope_engine::text::template::{Fields, say};
 /// How many deliveries took place, and who still holds back a message.
 pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
     let counts = run.world.checker::<Integrity>()?;
-    let holds = |node: &NodeId| run.world.node_status(*node).up && run.node(*node).held.len() > 0;
+    let holds = |node: &NodeId| {
+        Condition::of(run.world, *node).takes_part() && run.node(*node).held.len() > 0
+    };
     let holding: Vec<NodeId> = (0..run.membership().total())
         .map(NodeId)
         .filter(holds)

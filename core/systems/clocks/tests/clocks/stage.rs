@@ -184,7 +184,10 @@ fn the_alert_names_why_no_clock_is_synchronized() {
         alert("ntp", &split),
         "Stalled: no node reaches a time server"
     );
-    assert_eq!(alert("berkeley", &split), "");
+    assert_eq!(
+        alert("berkeley", &split),
+        "Stalled: node 2 cannot synchronize"
+    );
 }
 
 #[test]

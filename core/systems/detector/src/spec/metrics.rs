@@ -2,6 +2,7 @@
 
 use quorumscope_engine::base::sorted::ascending;
 use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::check::condition::silences;
 use quorumscope_engine::declarations::metric::{DROPPED, Metric, Unit, rank};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::trace::annotation::Annotation;
@@ -28,13 +29,15 @@ pub(crate) struct Suspicion {
     pub at: Time,
     /// When it was withdrawn, if it was.
     pub until: Option<Time>,
-    /// When the suspected node crashed; `None` for a false positive.
+    /// When the suspected node crashed, if it is down.
     pub down: Option<Time>,
+    /// Whether it is a false positive: both nodes were correct.
+    pub is_false: bool,
 }
 
 /// All suspicions so far, in the order in which they began.
 pub(crate) fn suspicions(world: &dyn World) -> Vec<Suspicion> {
-    let total = world.nodes();
+    let (total, was_silent) = (world.nodes(), silences(world));
     let mut down: Vec<Option<Time>> = vec![None; total];
     let mut open: Vec<Option<usize>> = vec![None; total * total];
     let mut all: Vec<Suspicion> = Vec::new();
@@ -51,6 +54,9 @@ pub(crate) fn suspicions(world: &dyn World) -> Vec<Suspicion> {
                     at: past.at,
                     until: None,
                     down: down[node.index()],
+                    is_false: down[node.index()].is_none()
+                        && !was_silent(node, past.at)
+                        && !was_silent(past.node, past.at),
                 });
             }
             Annotation::Suspects(node, false) => {
@@ -73,7 +79,7 @@ fn detection_times(world: &dyn World) -> Vec<Span> {
 
 pub(crate) fn false_positives(world: &dyn World) -> f64 {
     let all = suspicions(world);
-    all.iter().filter(|one| one.down.is_none()).count() as f64
+    all.iter().filter(|one| one.is_false).count() as f64
 }
 
 const DETECTION_MEAN: Metric = Metric {

@@ -6,6 +6,7 @@ use crate::node::Timer;
 use crate::probes::Probes;
 use crate::spec::Mode;
 use crate::{Algorithm, Monitor};
+use quorumscope_engine::check::condition::Condition;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::protocol::Protocol;
 use quorumscope_engine::model::stage::{
@@ -73,7 +74,7 @@ impl<'a> View<'a> {
     }
 
     fn is_up(&self, peer: NodeId) -> bool {
-        self.run.world.node_status(peer).up
+        Condition::of(self.run.world, peer).takes_part()
     }
 
     /// The peers that pass a test, as `N1, N3` or `N1 +4`; `None` if there are none.
@@ -110,7 +111,12 @@ impl<'a> View<'a> {
             return Text::default();
         }
         let peers_where = |suspected, up| {
-            self.named(&|peer| self.suspects(peer) == suspected && self.is_up(peer) == up)
+            // A silent peer is neither crashed nor wrongly suspected.
+            self.named(&|peer| {
+                self.suspects(peer) == suspected
+                    && self.is_up(peer) == up
+                    && self.run.world.node_status(peer).up == up
+            })
         };
         if let Some(nodes) = peers_where(true, true) {
             let text = Text::from(t!("false positive: {nodes}", nodes));

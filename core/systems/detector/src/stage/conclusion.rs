@@ -2,6 +2,7 @@
 
 use super::Run;
 use crate::spec::metrics::false_positives;
+use quorumscope_engine::check::condition::Condition;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::text;
 use quorumscope_engine::text::template::{Fields, say};
@@ -9,7 +10,9 @@ use quorumscope_engine::text::template::{Fields, say};
 /// Whom live nodes suspect, and how often a live node was suspected.
 pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
     let nodes = || (0..run.membership().total()).map(NodeId);
-    let live: Vec<NodeId> = nodes().filter(|it| run.world.node_status(*it).up).collect();
+    let live: Vec<NodeId> = nodes()
+        .filter(|it| Condition::of(run.world, *it).takes_part())
+        .collect();
     let is_suspected = |peer: &NodeId| live.iter().any(|it| run.node(*it).suspects[peer.index()]);
     let suspected: Vec<NodeId> = nodes().filter(is_suspected).collect();
     let template = match suspected.is_empty() {

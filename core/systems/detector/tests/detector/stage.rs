@@ -49,7 +49,10 @@ fn cards_and_figures_match_node_details_and_metrics() {
         let end = world.scenario().until.0;
         for part in 1..=23 {
             world.run_until(Time(end * part / 23), u64::MAX);
-            let up = |node: u64| world.node_status(NodeId(node as u16)).up;
+            let up = |node: u64| {
+                let status = world.node_status(NodeId(node as u16));
+                status.up && !status.silent
+            };
             for node in (0..world.nodes() as u16).filter(|node| up((*node).into())) {
                 let (card, log) = (card(&*world, node), world.portrait(NodeId(node)).log);
                 let suspects: Vec<bool> = log.iter().map(|cell| cell.stage == Some(1)).collect();
@@ -82,16 +85,16 @@ fn a_meter_shows_the_silence_against_the_timeout() {
 }
 
 #[test]
-fn a_concealed_card_does_not_tell_a_crash_from_a_silence() {
+fn a_concealed_card_does_not_tell_a_crash_from_a_cut_off() {
     for settings in [json!({}), json!({ "mode": "swim", "ack_ms": 90 })] {
-        let [mut crashed, mut silent] = ["crash", "silence"].map(|fault| {
+        let [mut crashed, mut cut_off] = ["crash", "isolate"].map(|fault| {
             let script = json!([{ "at_ms": 250, "do": fault, "node": 3 }]);
             card(&*ended(&settings, &script, 1015), 0)
         });
-        assert_ne!(crashed, silent);
+        assert_ne!(crashed, cut_off);
         crashed.conceal();
-        silent.conceal();
-        assert_eq!(crashed, silent);
+        cut_off.conceal();
+        assert_eq!(crashed, cut_off);
         assert_eq!(crashed.tag.full, "suspects N3");
     }
 }

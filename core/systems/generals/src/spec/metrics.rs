@@ -73,7 +73,7 @@ const FOOLED: Metric = Metric {
     measure: |world| {
         let scenario = world.scenario();
         let settings = settings::read(&scenario.settings, &scenario.cast);
-        let loyal = world.node_status(NodeId(0)).honest && settings.starts.is_none();
+        let loyal = super::faulty::is_bound(world, NodeId(0)) && settings.starts.is_none();
         let counts = Order::ALL.map(|order| obeying(world, order.name()));
         let right = match loyal {
             true => counts[settings.order.index()],
@@ -109,7 +109,7 @@ const HOLD: Metric = Metric {
 
 fn obeying(world: &dyn World, order: &str) -> f64 {
     let nodes = (0..world.scenario().cast.total()).map(NodeId);
-    let loyal = nodes.filter(|node| world.node_status(*node).honest);
+    let loyal = nodes.filter(|node| super::faulty::is_bound(world, *node));
     loyal
         .filter(|node| world.sketch(*node).phase == order)
         .count() as f64

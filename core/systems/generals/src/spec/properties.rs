@@ -47,6 +47,17 @@ fn untolerated_fault(assumptions: &FaultAssumptions) -> Option<Guarantee> {
     None
 }
 
+/// Says why a count of traitors includes generals who did not lie.
+fn counting_failed(assumptions: &FaultAssumptions, mut guarantee: Guarantee) -> Guarantee {
+    if let (Guarantee::NotNow(why), 1..) = (&mut guarantee, assumptions.gone) {
+        why.push(' ');
+        why.push_str(t!(
+            "A general who crashes, restarts or is not heard counts as faulty, like a traitor."
+        ));
+    }
+    guarantee
+}
+
 /// Withdraws the guarantee of OM by the bound n ≥ 3f + 1 [Theorem 1].
 fn oral_bound(traitors: u32) -> Guarantee {
     Guarantee::NotNow(t!(

@@ -40,6 +40,8 @@ pub(crate) struct Delivery {
     is_drained: bool,
     /// Whether the run ended with an update that no live node has, so that their agreement is vacuous.
     has_lost_update: bool,
+    /// The updates of nodes that were silent then. Crashed ones would not have made them.
+    unheard: Vec<UpdateId>,
 }
 
 impl Delivery {
@@ -66,6 +68,7 @@ impl Delivery {
             has_active_fault: false,
             is_drained: false,
             has_lost_update: false,
+            unheard: Vec::new(),
         }
     }
 
@@ -95,7 +98,7 @@ impl Delivery {
         live.map(|it| &*self.states[it.index()])
     }
 
-    /// Whether a crashed node has an update that no live node has.
+    /// Whether a crashed or silent node has an update that no live node has.
     pub(crate) fn has_stranded_update(&self) -> bool {
         // Without this shortcut, a large cluster would compare all pairs in every frame.
         if self.live_states().any(|it| it.seen.len() == self.updates) {
@@ -103,7 +106,7 @@ impl Delivery {
         }
         let down = self.deadline.down.iter();
         let mut held = down.flat_map(|it| &self.states[it.index()].seen);
-        held.any(|id| !self.live_states().any(|it| it.has_seen(*id)))
+        held.any(|id| !self.unheard.contains(id) && !self.live_states().any(|it| it.has_seen(*id)))
     }
 
     /// An update that only some live nodes have seen.
@@ -151,6 +154,8 @@ impl Checker for Delivery {
         }
         if let Cause::Update(id, _) = *cause {
             self.updates += 1;
+            self.unheard
+                .extend(self.deadline.down.contains(&node).then_some(id));
             self.newest = Some((id, now));
             self.infections.fill(None);
         }
@@ -188,8 +193,9 @@ impl Checker for Delivery {
         let is_delivered = self.updates > 0 && undelivered.is_none();
         self.has_lost_update =
             is_delivered && self.live_states().all(|it| it.seen.len() < self.updates);
-        let judged =
-            !self.has_lost_update && (is_delivered || has_died_out || is_due && is_conclusive);
+        let judged = self.updates > 0
+            && !self.has_lost_update
+            && (is_delivered || has_died_out || is_due && is_conclusive);
         Some(Evaluation {
             judged,
             breaks: Vec::from_iter(undelivered.filter(|_| judged)),
@@ -199,6 +205,7 @@ impl Checker for Delivery {
     fn why_unchecked(&self) -> Option<String> {
         Some(match self.settings.period {
             None => t!("Periodic gossip is off.").into(),
+            Some(_) if self.updates == 0 => t!("No update was made.").into(),
             Some(_) if self.has_lost_update => t!("An update is lost: no live node has it.").into(),
             Some(_) => t!(
                 "It is checked at the end of the run. Gossip gets {count} rounds after the last update or fault, or more if messages are slow.",

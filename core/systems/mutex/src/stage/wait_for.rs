@@ -3,6 +3,7 @@
 use super::{Run, algorithm};
 use crate::node::{Node, Status};
 use crate::spec::settings::Algorithm;
+use quorumscope_engine::check::condition::Condition;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::Text;
 use quorumscope_engine::t;
@@ -25,8 +26,9 @@ pub(super) fn deadlock(run: &Run<'_>) -> Vec<Wait> {
     if algorithm(run) != Algorithm::Maekawa || run.world.in_flight_count() > 0 {
         return Vec::new();
     }
-    let is_waiting =
-        |node| run.node(node).status == Status::Wanted && run.world.node_status(node).up;
+    let is_waiting = |node| {
+        run.node(node).status == Status::Wanted && Condition::of(run.world, node).takes_part()
+    };
     let mut edges = Vec::new();
     for Node { granted, queue, .. } in run.nodes {
         if let Some(holder) = granted.map(|it| it.node).filter(|it| is_waiting(*it)) {

@@ -7,6 +7,7 @@ use crate::rules;
 use quorumscope_bft::outcome::contest::{self, Contests, Wording};
 use quorumscope_bft::outcome::guards::{self, Guard};
 use quorumscope_bft::outcome::{Defence, Premise, argue};
+use quorumscope_engine::check::assumptions::FaultAssumptions;
 use quorumscope_engine::fault::behaviours::SILENT;
 use quorumscope_engine::model::protocol::{Claim, NodeId};
 use quorumscope_engine::outcome::explainer::{Reason, fields};
@@ -18,7 +19,7 @@ use std::collections::BTreeSet;
 
 const FALSE_REPLY: Defence = (
     "{Who} sent {count:a false reply|# false replies} to clients.",
-    "A client accepts a result only from {weak} replicas that agree, so at least one of them is \
+    "A client accepts a result only from {replies} replicas that agree, so at least one of them is \
         correct.",
     Premise::FewTraitors,
 );
@@ -130,6 +131,7 @@ pub(super) async fn explain(world: &dyn World) -> Option<Reason> {
     let fields = fields(world)
         .nodes("who", &Vec::from_iter(senders.iter().copied()))
         .number("count", count)
+        .number("replies", FaultAssumptions::of(world).accepted_replies())
         .number("weak", sizes.weak())
         .number("quorum", sizes.quorum);
     Some(argue(world, defence, &fields))

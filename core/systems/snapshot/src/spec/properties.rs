@@ -7,6 +7,7 @@ use crate::spec::{COMPLETE, IN_CHANNEL, RECEIVED, RECORDED, money};
 use litemap::LiteMap;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::check::assumptions::{FaultAssumptions, FaultEffect};
+use quorumscope_engine::check::property::EnvironmentChange;
 use quorumscope_engine::check::property::{
     CheckContext, Checker, ClaimFilter, Evaluation, EvaluationContext, Guarantee, Property,
     RunStatus,
@@ -245,16 +246,28 @@ impl Checker for Conservation {
 struct Termination {
     /// For each snapshot that has begun, the nodes that have finished recording.
     complete: LiteMap<u32, Voters>,
+    /// The nodes that are down or silent. Nobody hears of a snapshot that such a node begins.
+    absent: Vec<NodeId>,
     status: RunStatus,
 }
 
 impl Checker for Termination {
+    fn excuses_silence(&self) -> bool {
+        true
+    }
+
+    fn changed(&mut self, change: &EnvironmentChange<'_>) {
+        self.absent = change.down.to_vec();
+    }
+
     fn boxed(&self) -> Box<dyn Checker> {
         Box::new(self.clone())
     }
 
     fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
-        if let Some((stage @ (RECORDED | COMPLETE), label)) = claimed(claim) {
+        if let Some((stage @ (RECORDED | COMPLETE), label)) = claimed(claim)
+            && (stage == COMPLETE || !self.absent.contains(&context.node))
+        {
             let complete = self.complete.entry(snapshot_in(label)).or_default();
             if stage == COMPLETE {
                 complete.insert(context.sender());

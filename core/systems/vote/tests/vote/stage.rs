@@ -108,8 +108,12 @@ fn a_stall_names_its_cause() {
         "Stalled: only 1 of 3 processes can vote, 2 needed"
     );
     assert_eq!(
-        alert(json!([fault("silence", 0), fault("silence", 1)])).unwrap(),
+        alert(json!([fault("isolate", 0), fault("isolate", 1)])).unwrap(),
         "Stalled: 3 processes wait for lost messages"
+    );
+    assert_eq!(
+        alert(json!([fault("silence", 0), fault("silence", 1)])).unwrap(),
+        "Stalled: only 1 of 3 processes can vote, 2 needed"
     );
 }
 

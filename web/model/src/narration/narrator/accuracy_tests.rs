@@ -7,7 +7,7 @@ mod event_fields;
 mod expected;
 
 use super::filter::Search;
-use super::story::Story;
+use super::story::NarratedLog;
 use super::*;
 use crate::run::marks::Marks;
 use crate::run::session::Session;
@@ -64,7 +64,8 @@ fn the_narration_of_every_preset_is_accurate() {
 fn check_presets(first: usize, step: usize) {
     for preset in presets::known().into_iter().skip(first).step_by(step) {
         with_run(&preset.scenario(), |narrator| {
-            let story = Story::new(narrator, Level::Summary, &|_| true).scale_scan_limit(1_000);
+            let story =
+                NarratedLog::new(narrator, Level::Summary, &|_| true).scale_scan_limit(1_000);
             let lines = story.before(usize::MAX, usize::MAX);
             lines_match_events(narrator, preset.name);
             grouped_lines_cover_each_event_exactly_once(narrator, &lines, preset.name);
@@ -100,7 +101,7 @@ fn grouped_lines_cover_each_event_exactly_once(
 }
 
 fn captions_cover_only_past_events(narrator: Narrator<'_>, preset: &str) {
-    let story = Story::new(narrator, Level::Summary, &|_| true);
+    let story = NarratedLog::new(narrator, Level::Summary, &|_| true);
     let events = narrator.events().len();
     for count in (1..=events).step_by(events / 50 + 1) {
         for line in story.newest(count, 8) {
@@ -115,7 +116,7 @@ fn seeking_to_a_line_preserves_its_time_and_text(
     lines: &[Line],
     preset: &str,
 ) {
-    let story = Story::new(narrator, Level::Summary, &|_| true).scale_scan_limit(1_000);
+    let story = NarratedLog::new(narrator, Level::Summary, &|_| true).scale_scan_limit(1_000);
     let every = lines.len() / 40 + 1;
     for line in lines.iter().step_by(every) {
         let at = format!("{preset}: {}", line.text);

@@ -106,6 +106,7 @@ pub(crate) fn line(beat: &Beat, present: &Present) -> Line {
         Part::Fault | Part::Return => Tone::Action,
         Part::Wait | Part::Detection => Tone::Timer,
         Part::NoRecovery => Tone::Lost,
+        Part::Violation => Tone::Violation,
         _ => Tone::Good,
     };
     let place = (present.events.saturating_sub(1), beat.during.start);

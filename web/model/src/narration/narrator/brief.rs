@@ -2,7 +2,7 @@
 
 use super::participants::Participants;
 use super::steps::{Topic, Viewer};
-use super::story::Story;
+use super::story::NarratedLog;
 use super::{Line, Narrator, Tone};
 use crate::run::phases::Stretch;
 use crate::run::votes::{Ballots, cast, stated};
@@ -112,7 +112,7 @@ impl Narrator<'_> {
             events.retain(|it| it.node == first.node);
             (events, others) = events.iter().partition(|it| kind_of(it) == kind_of(first));
         } else if self.is_narrated(first, Level::Summary) {
-            line = Story::new(narrator, Level::Summary, &is_similar)
+            line = NarratedLog::new(narrator, Level::Summary, &is_similar)
                 .after(id as usize, 1)
                 .pop()?;
             events = Vec::from_iter(line.members.iter().filter_map(|it| log.event(it.id)));

@@ -1,6 +1,6 @@
 //! The candidates for the caption of a paused run: a fresh line, and the violations.
 
-use super::story::Story;
+use super::story::NarratedLog;
 use super::{Line, Narrator};
 use crate::run::sorting::insertion_sort_by_key;
 use crate::ui::Level;
@@ -35,7 +35,7 @@ pub fn fallback(
     event_count: usize,
     newest: Option<&Line>,
 ) -> Option<Line> {
-    let story = |level| Story::new(narrator, level, wanted);
+    let story = |level| NarratedLog::new(narrator, level, wanted);
     let events = narrator.events();
     let past = events[..event_index(events, event_count as EventId)]
         .iter()

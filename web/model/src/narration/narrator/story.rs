@@ -15,7 +15,7 @@ const MAX_GAP_HOPS: u64 = 1;
 const SCAN_LIMIT: usize = 60_000;
 
 /// The narration of a run at one level of detail.
-pub struct Story<'a> {
+pub struct NarratedLog<'a> {
     narrator: Narrator<'a>,
     level: Level,
     max_gap: Span,
@@ -44,7 +44,7 @@ struct GroupKey {
     unbounded_gap: bool,
 }
 
-impl<'a> Story<'a> {
+impl<'a> NarratedLog<'a> {
     /// Narrates the events that pass a filter.
     #[must_use]
     pub fn new(narrator: Narrator<'a>, level: Level, filter: &'a dyn Fn(&Event) -> bool) -> Self {
@@ -212,7 +212,7 @@ fn begins_step(kind: &EventKind) -> bool {
     )
 }
 
-impl Story<'_> {
+impl NarratedLog<'_> {
     /// An event's grouping key; `None` if it is never grouped.
     fn key(&self, event: &Event) -> Option<GroupKey> {
         let key = |tag, sequence: u64, view: u32, digest: u64| GroupKey {
@@ -281,7 +281,7 @@ impl Story<'_> {
     }
 }
 
-impl Story<'_> {
+impl NarratedLog<'_> {
     /// The grouping key of a repeated event.
     fn repeat_key(&self, event: &Event) -> Option<GroupKey> {
         let key = |tag, kind, numbers| GroupKey {

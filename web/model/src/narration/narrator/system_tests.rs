@@ -2,7 +2,7 @@
 
 use super::caption::{fallback, stale_after};
 use super::cells::{self, Terms};
-use super::story::Story;
+use super::story::NarratedLog;
 use super::*;
 use crate::run::session::Session;
 use quorumscope_core::engine::base::time::Span;
@@ -124,7 +124,7 @@ fn check_captions(preset: &str, narrator: Narrator<'_>) -> bool {
     for event in events.iter().step_by(events.len() / 25 + 1) {
         let count = event.id as usize + 1;
         for level in LEVELS {
-            let own = Story::new(narrator, level, &|_| true)
+            let own = NarratedLog::new(narrator, level, &|_| true)
                 .newest(count, 8)
                 .pop();
             let finer = fallback(narrator, level, &|_| true, count, own.as_ref());

@@ -4,6 +4,7 @@ use super::*;
 use crate::run::board::{ActiveNodes, Board};
 use crate::run::exercise::with_faults_hidden;
 use crate::run::present::sampling_shift;
+use quorumscope_core::analysis::situation;
 use quorumscope_core::analysis::staleness;
 use quorumscope_core::engine::model::removable;
 use quorumscope_core::engine::trace::{DropReason, event_index};
@@ -95,6 +96,7 @@ impl Session {
             awaited: crate::run::intercepted::pending(world),
             stats: world.stats().clone(),
             properties: world.properties().into(),
+            trade_off: situation::trade_off(world.scenario()),
             kinds: world.kinds(),
             impairments: world.impairments(),
             one_way: one_way(world),

@@ -73,6 +73,7 @@ pub(crate) fn inject(state: &mut State, entries: &[Value]) {
             at,
             ..it
         }));
+    scenario.until = by_hand::needed_limit(&scenario);
     if !continue_with(state, &scenario, at) {
         return;
     }
@@ -97,6 +98,9 @@ fn end(state: &mut State, indices: &[usize]) {
         if let Some(action) = scenario.script.get_mut(*index) {
             action.until = Some(at);
         }
+    }
+    if is_free(state) {
+        scenario.until = by_hand::needed_limit(&scenario);
     }
     if let Some(index) = indices.first()
         && continue_with(state, &scenario, at)

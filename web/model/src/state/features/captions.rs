@@ -5,7 +5,7 @@ use crate::narration::conclusion::conclusion;
 use crate::narration::narrator::beats::{self, Position};
 use crate::narration::narrator::caption::{Violation, fallback, most_severe, violations};
 use crate::narration::narrator::steps::{Caption, LULL, SKIP, Steps, Viewer};
-use crate::narration::narrator::story::Story;
+use crate::narration::narrator::story::NarratedLog;
 use crate::narration::narrator::{Line, Narrator, Tone};
 use crate::playback::{Command, Tempo, Wait};
 use crate::state::{Controller, Signal, State, follow};
@@ -233,7 +233,7 @@ fn full_caption(
 ) -> Option<Line> {
     let (present, level) = (&state.track.present, state.ui.level());
     let (events, shown) = (present.events as usize, |it: &Event| viewer.sees(it));
-    let story = |level| Story::new(narrator, level, &shown);
+    let story = |level| NarratedLog::new(narrator, level, &shown);
     let step = |level| most_important(story(level).step(events));
     let step = || step(level).or_else(|| step(Level::Paper));
     let mut recent = story(level).newest(events, RECENT_LINES);

@@ -27,6 +27,8 @@ type Found = (Option<Rc<Explanation>>, Option<Time>);
 struct Explained {
     /// The severity and the time of the violation that it is for, if any.
     violation: Option<(u8, Time)>,
+    /// Whether it is for the whole run, whose subject may be another than an early violation.
+    is_final: bool,
     /// The replays, until they are done.
     work: Option<Sliced<'static, Found>>,
     result: Option<Rc<Explanation>>,
@@ -261,13 +263,15 @@ fn explain_outcome(state: &mut State) -> Option<Rc<Explanation>> {
         return None;
     }
     let is_over = present.ended || is_steady;
+    // In consensus, every violation is the subject.
+    let is_final = is_over && !state.view.has_own_reasons();
     let is_asked = ui.bottom.reason == ReasonMode::Asked;
     if track
         .features
         .outcomes
         .present
         .as_ref()
-        .is_none_or(|it| it.violation != violation)
+        .is_none_or(|it| it.violation != violation || it.is_final != is_final)
     {
         let is_shown = is_over && ui.place.study.is_none() || ui.mode.has_sliders;
         let is_unwanted = !is_shown && !state.view.has_own_reasons();
@@ -278,6 +282,7 @@ fn explain_outcome(state: &mut State) -> Option<Rc<Explanation>> {
         let at = if is_over { Time::NEVER } else { present.now };
         state.track.features.outcomes.present = Some(Explained {
             violation,
+            is_final,
             work: Some(Box::pin(explain(Rc::clone(&track.scenario), at))),
             ..Explained::default()
         });
@@ -313,7 +318,8 @@ fn explain_compared(state: &mut State) {
     for (index, (scenario, present)) in runs.enumerate() {
         // A lesson's second run stops with the first, whether or not it is over.
         let is_cut_short = index > 0 && ui.place.study.is_some() && !present.ended;
-        let is_violated = present.properties.iter().any(|it| !it.holds());
+        let is_violated =
+            state.view.has_own_reasons() && present.properties.iter().any(|it| !it.holds());
         if is_cut_short
             || is_violated
             || !present.awaited.is_empty()

@@ -5,7 +5,7 @@ use crate::state::State;
 use crate::state::features::outcome;
 use crate::state::follow;
 use crate::visibility::Fact;
-use quorumscope_core::systems;
+use quorumscope_core::analysis::outcome::bound;
 use quorumscope_core::t;
 use std::rc::Rc;
 
@@ -171,8 +171,7 @@ pub(crate) fn spoken_bound(state: &State) -> String {
     if !state.ui.allows(Fact::Faults) || !state.ui.allows(Fact::Future) {
         return String::new();
     }
-    let scenario = &state.track.visible_scenario;
-    let bound = (systems::overview(scenario.spec.name).bound)(scenario);
+    let bound = state.track.session.reader().with_world(bound);
     bound.map_or_else(String::new, |it| {
         format!("{}.", it.description.trim_end_matches('.'))
     })

@@ -14,7 +14,7 @@ use quorumscope_testkit::expected::expected;
 
 /// The expectations for a system that has none of its own. `ALL` includes the requests that a
 /// stalled client has yet to issue.
-const OF_REQUESTS: [(&str, &str); 5] = [
+const OF_REQUESTS: [(&str, &str); 6] = [
     (
         "count(request) > 0",
         "{{count(response)}} of {{ALL}} request",
@@ -29,9 +29,10 @@ const OF_REQUESTS: [(&str, &str); 5] = [
         ", {{count(failure(degraded = false))}} failed",
     ),
     (
-        "ALL > count(response) + count(failure)",
-        "and {{ALL - count(response) - count(failure)}}",
+        "count(request) > count(response) + count(failure)",
+        "and {{count(request) - count(response) - count(failure)}}",
     ),
+    ("ALL > count(request)", "; {{ALL - count(request)}} w"),
 ];
 
 fn caption(page: &Page) -> &str {
@@ -97,7 +98,8 @@ fn faults(name: &str, scenario: &Scenario) -> Vec<String> {
         let is_bad = view
             .caption
             .as_ref()
-            .is_some_and(|it| it.tone == Tone::Violation);
+            .is_some_and(|it| it.tone == Tone::Violation)
+            || text.ends_with("violated by design.");
         let is_true = !phrases.is_empty() && phrases.iter().all(|it| has_phrase(text, it));
         let is_one_sentence = text.ends_with('.') && !text.contains(". ");
         if !(is_true && is_one_sentence && tells_violations && is_bad != titles.is_empty()) {

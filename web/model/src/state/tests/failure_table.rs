@@ -4,8 +4,9 @@ use super::Page;
 use crate::action::{Change, UiAction, commands};
 use crate::edit::setup::opening_run;
 use crate::edit::variation::Variation;
-use crate::failure_table::{Class, Question, Table, Tone};
+use crate::failure_table::{Class, Question, Table};
 use crate::ui::BottomPanel;
+use quorumscope_core::analysis::outcome::Grade;
 use quorumscope_core::analysis::outcome::slices::finish;
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::model::protocol::NodeId;
@@ -82,8 +83,8 @@ fn in_every_system_the_fault_meets_work_and_five_models_look_like_a_crash() {
         for row in &table.rows[1..=5] {
             assert!(row.is_like_crash, "{}, {:?}", spec.name, row.class);
             assert_ne!(
-                row.cells[0].tone,
-                Tone::Absent,
+                row.cells[0].grade,
+                Grade::Untested,
                 "{}, {:?}",
                 spec.name,
                 row.class
@@ -138,7 +139,7 @@ fn beside_pbft_only_the_traitor_breaks_raft() {
     let raft = Variation::System("raft".into());
     let table = finish(Question::new(&Scenario::default(), None, Some(&raft)).answer()).unwrap();
     for row in &table.rows {
-        let is_bad = Vec::from_iter(row.cells.iter().map(|it| it.tone == Tone::Bad));
+        let is_bad = Vec::from_iter(row.cells.iter().map(|it| it.grade <= Grade::Failed));
         assert_eq!(is_bad, [false, row.class == Class::Byzantine], "{row:?}");
     }
 }

@@ -35,7 +35,7 @@ fn assert_one_result(page: &mut Page, case: &str) {
     let all = heard(page);
     let view = &page.state.view;
     let outcome = &view.explanation.as_ref().expect(case).outcome;
-    let bound = (systems::overview(view.scenario.spec.name).bound)(&view.scenario);
+    let bound = view.bound();
     let bound = bound.map(|it| it.description).unwrap_or_default();
     assert_eq!(all.len(), 1, "{case}: {all:?}");
     for part in [&bound, outcome.title(), outcome.says().trim()] {

@@ -3,9 +3,10 @@
 use super::*;
 use crate::action::{Navigation, UiAction};
 use crate::edit::variation::Variation;
-use crate::narration::verdict::{Known, Tone, Verdict};
+use crate::narration::verdict::{Known, Verdict};
 use crate::run::session::Session;
 use crate::view::totals::verdict_of;
+use quorumscope_core::analysis::outcome::Grade;
 use quorumscope_core::engine::base::time::Span;
 use quorumscope_core::systems;
 
@@ -19,10 +20,10 @@ fn no_system_is_green_without_evidence() {
         let (mut was_checked, mut was_green) = (false, false);
         for _ in 0..400 {
             let present = session.present(Span::ZERO);
-            let Verdict { tone, text, .. } = Verdict::of(&present, Known::default());
+            let Verdict { grade, text, .. } = Verdict::of(&present, Known::default());
             let case = format!("{} at {:?}: {text}", spec.name, present.now);
             let is_checked = present.properties.iter().any(|it| it.judged);
-            assert!(tone != Tone::Good || is_checked, "{case}");
+            assert!(grade != Grade::Good || is_checked, "{case}");
             if text == "Agreement holds" {
                 let mut all = present.properties.iter();
                 assert!(
@@ -35,7 +36,7 @@ fn no_system_is_green_without_evidence() {
                 );
             }
             was_checked |= is_checked;
-            was_green |= tone == Tone::Good;
+            was_green |= grade == Grade::Good;
             let Some(next) = session.due() else { break };
             session.advance(next, &mut || true);
         }
@@ -47,10 +48,10 @@ fn no_system_is_green_without_evidence() {
 fn a_run_without_a_decision_or_a_check_is_neutral() {
     let mut page = Page::open("?n=16&f=5&autoplay=0");
     page.finish(Navigation::PauseAt(Time(36_000)));
-    assert_eq!(page.state.view.verdict().tone, Tone::Neutral);
+    assert_eq!(page.state.view.verdict().grade, Grade::Unchecked);
     let mut page = Page::open("?preset=drift-and-resync&mode=none&autoplay=0");
     page.finish(Navigation::End);
-    assert_eq!(page.state.view.verdict().tone, Tone::Neutral);
+    assert_eq!(page.state.view.verdict().grade, Grade::Unchecked);
 }
 
 #[test]
@@ -59,7 +60,7 @@ fn both_sides_of_a_comparison_have_the_verdict_that_they_have_alone() {
         let mut page = Page::open(path);
         page.finish(Navigation::End);
         let alone = Rc::clone(&page.state.view);
-        assert_eq!(alone.verdict().tone, Tone::Warn, "{path}");
+        assert_eq!(alone.verdict().grade, Grade::Failed, "{path}");
         let causes = alone.explanation.as_ref().expect(path).outcome.remedy();
         page.finish(UiAction::Compare(Some(Variation::without(causes))));
         page.finish(Navigation::PauseAt(Time::ZERO));

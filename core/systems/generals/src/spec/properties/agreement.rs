@@ -43,7 +43,8 @@ fn given(assumptions: &FaultAssumptions) -> Guarantee {
         Algorithm::Sm => too_few_rounds(traitors, m),
         _ => phase_king_bound(&settings, n, traitors).or_else(|| too_few_rounds(traitors, m)),
     };
-    why.or_else(|| untolerated_fault(assumptions))
+    why.map(|it| super::counting_failed(assumptions, it))
+        .or_else(|| untolerated_fault(assumptions))
         .unwrap_or(Guarantee::Promised)
 }
 

@@ -6,6 +6,7 @@
 
 use super::settings;
 use super::tolerated_by_rounds;
+use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::check::assumptions::FaultAssumptions;
 use quorumscope_engine::check::property::{
     CheckContext, Checker, Deed, EnvironmentChange, Evaluation, EvaluationContext,
@@ -16,6 +17,7 @@ use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::shared::decisions::decided;
 use quorumscope_engine::world::World;
 use std::any::Any;
+use std::collections::BTreeSet;
 
 /// Gives a checker only the decisions of correct generals, and lists the others as down.
 #[derive(Clone)]
@@ -26,10 +28,12 @@ pub(super) struct AmongCorrect {
     /// The generals who are faulty by their own behaviour.
     failed: Vec<NodeId>,
     /// For each bad link, the generals of whom any one accounts for it.
-    links: Vec<Vec<NodeId>>,
+    /// They are sorted, since the order in which effects are reported depends on how a run is stepped.
+    links: BTreeSet<Vec<NodeId>>,
     /// Whether those need more faulty generals than are tolerated.
     is_beyond_bound: bool,
     has_decision: bool,
+    last_change: Time,
     /// The failed generals and, within the bound, one at each bad link.
     faulty: Vec<NodeId>,
     /// Those whose decision was not checked.
@@ -51,9 +55,10 @@ impl AmongCorrect {
             generals,
             tolerated: tolerated_by_rounds(&settings).min(most) as usize,
             failed: Vec::new(),
-            links: Vec::new(),
+            links: BTreeSet::new(),
             is_beyond_bound: false,
             has_decision: false,
+            last_change: Time::ZERO,
             faulty: Vec::new(),
             excused: Vec::new(),
         })
@@ -63,6 +68,21 @@ impl AmongCorrect {
         if !self.failed.contains(&node) {
             self.failed.push(node);
         }
+    }
+
+    /// Updates `faulty`, and tells the inner checker.
+    fn count(&mut self) {
+        // A later failure may account for the links, but not for what was decided before it.
+        let is_settled = self.is_beyond_bound && self.has_decision;
+        let with_links = self.accounting_for_links().filter(|_| !is_settled);
+        self.is_beyond_bound = with_links.is_none();
+        self.faulty = with_links.unwrap_or_else(|| self.failed.clone());
+        self.inner.changed(&EnvironmentChange {
+            now: self.last_change,
+            quiet: self.links.is_empty(),
+            down: &self.faulty,
+            work: Span::ZERO,
+        });
     }
 
     /// The failed generals and one at each bad link, if so many are tolerated. Of a link's ends,
@@ -98,7 +118,7 @@ impl Checker for AmongCorrect {
         true
     }
 
-    fn began(&mut self, action: &FaultInjection) {
+    fn took_effect(&mut self, action: &FaultInjection) {
         if !is_on_links(action) {
             return;
         }
@@ -114,8 +134,9 @@ impl Checker for AmongCorrect {
             self.links.extend(cut_off.map(|node| vec![*node]));
         } else {
             let ends = ["from", "to", "peer", "node"].map(|end| action.args.node(end));
-            self.links.push(ends.into_iter().flatten().collect());
+            self.links.insert(ends.into_iter().flatten().collect());
         }
+        self.count();
     }
 
     fn restarted(&mut self, node: NodeId) {
@@ -128,15 +149,8 @@ impl Checker for AmongCorrect {
 
     fn changed(&mut self, change: &EnvironmentChange<'_>) {
         change.down.iter().for_each(|node| self.fail(*node));
-        // A later failure may account for the links, but not for what was decided before it.
-        let is_settled = self.is_beyond_bound && self.has_decision;
-        let with_links = self.accounting_for_links().filter(|_| !is_settled);
-        self.is_beyond_bound = with_links.is_none();
-        self.faulty = with_links.unwrap_or_else(|| self.failed.clone());
-        self.inner.changed(&EnvironmentChange {
-            down: &self.faulty,
-            ..*change
-        });
+        self.last_change = change.now;
+        self.count();
     }
 
     fn overheard(&mut self, traitor: AuthenticatedSender, deed: Deed<'_>) {

@@ -32,6 +32,7 @@ fn given(assumptions: &FaultAssumptions) -> Guarantee {
     }
     let n = u32::from(assumptions.cast.total());
     phase_king_bound(&settings, n, traitors)
+        .map(|it| super::counting_failed(assumptions, it))
         .or_else(|| untolerated_fault(assumptions))
         .unwrap_or(Guarantee::Promised)
 }

@@ -53,7 +53,8 @@ fn given(assumptions: &FaultAssumptions) -> Guarantee {
         }
         _ => phase_king_bound(&settings, n, traitors),
     };
-    why.or_else(|| untolerated_fault(assumptions))
+    why.map(|it| super::counting_failed(assumptions, it))
+        .or_else(|| untolerated_fault(assumptions))
         .unwrap_or(Guarantee::Promised)
 }
 
@@ -131,7 +132,8 @@ impl Checker for Validity {
                 t!("There is no commander: each general starts with his own initial value.").into()
             }
             (_, false) => no_decision(),
-            _ => t!("The commander counts as faulty, so the property requires nothing.").into(),
+            _ => t!("The commander is a traitor or has failed, so the property requires nothing.")
+                .into(),
         })
     }
 }

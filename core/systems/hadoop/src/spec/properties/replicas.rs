@@ -33,8 +33,8 @@ pub(super) const DURABLE: Property = Property {
 
 pub(super) const READABLE: Property = Property {
     name: text!("readable"),
-    says: "Every acknowledged input block and every committed reduce output currently has a replica on \
-        a live DataNode. Corrupted replicas count as stored.",
+    says: "At the end of the run so far, every acknowledged input block and every committed reduce \
+        output has a replica on a live DataNode. An earlier outage does not count. Corrupted replicas count as stored.",
     source: "Ghemawat, Gobioff & Leung, The Google file system, SOSP 2003, section 5.1",
     gravity: 7,
     given: guarantee,

@@ -37,7 +37,6 @@ fn guarantee(assumptions: &FaultAssumptions) -> Guarantee {
     let servers = membership.count(SERVERS);
     let reduced = Load::with_servers(args, workload, membership, servers.saturating_sub(1));
     let settings = &reduced.settings;
-    let never = |why: &str| Guarantee::Never(t(why).into());
     let mut single_points = vec![
         (
             SERVERS,
@@ -58,9 +57,27 @@ fn guarantee(assumptions: &FaultAssumptions) -> Guarantee {
     single_points.retain(|(role, is_needed, _)| *is_needed && membership.count(*role) == 1);
     let has_crashed =
         |role| assumptions.may_have_crashed(|node| membership.role_index(node) == role);
-    if let Some((.., why)) = single_points.iter().min_by_key(|it| !has_crashed(it.0)) {
-        return never(why);
+    let single_point = single_points.iter().min_by_key(|it| !has_crashed(it.0));
+    match (single_point, despite_redundancy(assumptions, &reduced)) {
+        // After another machine's crash, the assumption that this crash breaks comes first.
+        (Some((role, ..)), broken @ Guarantee::Never(_))
+            if assumptions.ever_crashed() > 0 && !has_crashed(*role) =>
+        {
+            broken
+        }
+        (Some((.., why)), _) => never(why),
+        (None, other) => other,
     }
+}
+
+fn never(why: &str) -> Guarantee {
+    Guarantee::Never(t(why).into())
+}
+
+/// The guarantee if every role has several machines. `reduced` has one server fewer.
+fn despite_redundancy(assumptions: &FaultAssumptions, reduced: &Load) -> Guarantee {
+    let (settings, membership) = (&reduced.settings, &assumptions.cast);
+    let servers = membership.count(SERVERS);
     if !reduced.uses_balancer() && membership.clients() < 2 {
         return never("No two clients use different servers.");
     }

@@ -6,7 +6,7 @@ use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::scenario::Scenario;
 
 /// The narration of the default run.
-fn with_story<R>(read: impl FnOnce(Story<'_>, &[Event]) -> R) -> R {
+fn with_story<R>(read: impl FnOnce(NarratedLog<'_>, &[Event]) -> R) -> R {
     let mut session = Session::open(&Scenario::default());
     session.precompute(&mut || true);
     let present = session.present(Span::ZERO);
@@ -20,7 +20,7 @@ fn with_story<R>(read: impl FnOnce(Story<'_>, &[Event]) -> R) -> R {
             event_log: Some(event_log),
         };
         read(
-            Story::new(narrator, Level::Summary, &|_| true),
+            NarratedLog::new(narrator, Level::Summary, &|_| true),
             &event_log.events,
         )
     })
@@ -88,7 +88,7 @@ fn step_covers_all_effects_of_one_event() {
             .iter()
             .find(|event| begins_step(&event.what));
         let after = after.expect("something else").id as usize;
-        let paper = Story {
+        let paper = NarratedLog {
             level: Level::Paper,
             ..story
         };

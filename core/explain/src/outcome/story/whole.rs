@@ -1,0 +1,96 @@
+//! Makes a story end as the run does. A story follows one request, which may be answered while
+//! others fail, or while a property is violated.
+
+use super::ending::State;
+use super::plot::Plot;
+use super::{Beat, Ending, Part, words};
+use crate::outcome::compare::sequel::{Sequel, sequel};
+use crate::outcome::trials::Trials;
+use crate::outcome::{is_unfinished, subject};
+use quorumscope_engine::analysis::situation::Violation;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::world::{World, issued_requests};
+
+/// The facts on which the outcome of the whole run rests.
+pub(super) struct Whole<'a> {
+    pub(super) violation: Option<Violation<'a>>,
+    /// What more time does, if work is left.
+    pub(super) sequel: Option<Sequel>,
+}
+
+impl<'a> Whole<'a> {
+    pub(super) async fn of(run: &'a dyn World, baseline: &dyn World) -> Self {
+        Self {
+            violation: subject::beside(run, baseline),
+            sequel: match run.ended() && is_unfinished(run) {
+                true => Some(sequel(run, &Trials::of(run)).await),
+                false => None,
+            },
+        }
+    }
+}
+
+impl Plot<'_> {
+    /// Whether a property is violated by an instant.
+    pub(super) fn is_violated_by(&self, at: Time) -> bool {
+        self.whole.violation.is_some_and(|it| it.witness.at <= at)
+    }
+
+    /// The ending of the last story, if the run has work left.
+    pub(super) fn unfinished(&self, state: &State) -> Option<Ending> {
+        let sequel = self.whole.sequel.filter(|_| self.is_final())?;
+        Some(match sequel {
+            Sequel::Finishes(_) | Sequel::Advances(_) => Ending::OutOfTime,
+            _ if state.lacks_quorum() => Ending::NoQuorum,
+            Sequel::Unknown => Ending::OutOfTime,
+            _ => Ending::Blocked,
+        })
+    }
+
+    /// The ending and the last beat, if the run went worse than the work that the story follows.
+    pub(super) fn worse_than(
+        &self,
+        followed: Option<Ending>,
+        state: &State,
+    ) -> Option<(Ending, Beat)> {
+        let world = &*self.run.world;
+        let beat = |part, at: Time, says, nodes| Beat {
+            part,
+            during: at..at,
+            says,
+            nodes,
+        };
+        let has_failed = matches!(
+            followed,
+            Some(Ending::Failed | Ending::NoQuorum | Ending::Blocked)
+        );
+        // A story that ends on failed work needs no worse ending.
+        if let Some(Violation { witness, .. }) = self.whole.violation
+            && (self.onset.at..self.next).contains(&witness.at)
+            && !has_failed
+        {
+            let says = crate::outcome::compare::told(world, witness);
+            return Some((
+                Ending::Violated,
+                beat(Part::Violation, witness.at, says, witness.nodes.clone()),
+            ));
+        }
+        if has_failed
+            || followed == Some(Ending::OutOfTime)
+            || self.scenario().spec.is_programmable()
+        {
+            return None;
+        }
+        let mut later = issued_requests(world).filter(|it| it.at >= self.onset.at);
+        let has_losses = !self.is_repair() && later.any(|it| self.has_failed(it, state.at));
+        let ending = has_losses
+            .then_some(Ending::Failed)
+            .or(self.unfinished(state))?;
+        let (part, says) = match ending {
+            Ending::OutOfTime => (Part::Result, words::out_of_time(world)),
+            Ending::Failed => (Part::Result, words::whole_run(world)),
+            _ => (Part::NoRecovery, words::whole_run(world)),
+        };
+        Some((ending, beat(part, self.onset.at, says, Vec::new())))
+    }
+}

@@ -1,0 +1,72 @@
+//! Which violation a run is about, if any.
+//!
+//! A cache serves stale reads by design. That is the subject of a run in which nothing else
+//! happens, but it must not hide a crash or failed requests.
+
+use super::explainer;
+use super::measure::{violated_at, work};
+use super::trials::Trials;
+use quorumscope_engine::analysis::situation::Violation;
+use quorumscope_engine::check::assumptions::FaultAssumptions;
+use quorumscope_engine::check::property::{Guarantee, Property};
+use quorumscope_engine::fault::ActionKind;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::world::World;
+
+/// Whether a scenario's settings give a property up, before any fault.
+pub(super) fn is_given_up(scenario: &Scenario, property: &Property) -> bool {
+    let design = FaultAssumptions::with_byzantine(scenario, 0);
+    !explainer(scenario).is_consensus
+        && !scenario.spec.is_programmable()
+        && design.broken.is_none()
+        && matches!(design.guarantee(property), Guarantee::Never(_))
+}
+
+/// A service trades a property for its responses. Without clients the properties are the work
+/// itself, so two leaders are never incidental, however short the timeouts are.
+fn may_yield(scenario: &Scenario, property: &Property) -> bool {
+    scenario.clients() > 0 && is_given_up(scenario, property)
+}
+
+/// The violation that a run is about.
+pub(super) async fn of(world: &dyn World) -> Option<Violation<'_>> {
+    let (leading, scenario) = (Violation::leading(world)?, world.scenario());
+    if !may_yield(scenario, leading.property) {
+        return Some(leading);
+    }
+    if !has_failure(world) {
+        return beside(world, world);
+    }
+    // The baseline is about as long as the run. A budget would decide the verdict.
+    let baseline = Trials::with_budget(u64::MAX)
+        .run(&scenario.baseline())
+        .await?;
+    beside(world, &*baseline)
+}
+
+/// [`of`], given the run without faults.
+pub(super) fn beside<'a>(world: &'a dyn World, baseline: &dyn World) -> Option<Violation<'a>> {
+    let scenario = world.scenario();
+    let is_incidental = |property: &Property| {
+        let is_calm = || {
+            scenario
+                .script
+                .iter()
+                .all(|it| it.kind() != ActionKind::Stress || it.at > world.now())
+        };
+        violated_at(baseline.properties(), property).is_some()
+            && may_yield(scenario, property)
+            // A load spike that causes both, as in a retry storm, has the violation as its subject.
+            && (has_failure(world) || work::requests(world).failed > 0 && is_calm())
+    };
+    Violation::gravest(world.properties(), &|it| {
+        it.may_lead(scenario) && !is_incidental(it.property)
+    })
+}
+
+fn has_failure(world: &dyn World) -> bool {
+    world
+        .begun_actions()
+        .iter()
+        .any(|it| it.has_acted && it.action.is_failure())
+}

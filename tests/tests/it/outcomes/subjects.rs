@@ -1,0 +1,116 @@
+//! An outcome is about the subject of its run, and its sentences read the run's own settings.
+
+use super::evidence::{at, check};
+use serde_json::json;
+
+#[test]
+fn what_is_given_up_by_design_hides_no_fault_and_no_failed_request() {
+    let (service, cache) = ("?preset=one-slow-server", "?preset=hit-miss-stale");
+    check(service, &[], "requests-failed", "No duplicate work", &[]);
+    check(
+        service,
+        &[at(1500, "crash", 0)],
+        "requests-failed",
+        "the crash",
+        &[],
+    );
+    check(cache, &[], "violated", "No stale reads", &[]);
+    check(
+        cache,
+        &[at(700, "crash", 0)],
+        "requests-failed",
+        "the crash",
+        &[],
+    );
+}
+
+#[test]
+fn duplicate_work_leads_only_where_it_does_harm() {
+    check("?preset=rpc-at-least-once", &[], "violated", "", &[]);
+    check(
+        "?preset=rpc-idempotent",
+        &[],
+        "tolerated",
+        "design accepts",
+        &[],
+    );
+}
+
+#[test]
+fn a_sentence_takes_no_default_for_a_fact() {
+    let split = |groups| [json!({ "do": "partition", "groups": groups })];
+    check(
+        "?protocol=service&scale_every_ms=1000&probe_ms=200&requests=30",
+        &[at(2000, "crash", 1)],
+        "violated",
+        "Autoscaling",
+        &["load balancer"],
+    );
+    check(
+        "?protocol=raft",
+        &split(json!([[0, 1], [2, 3], [4]])),
+        "no-quorum",
+        "3 groups",
+        &["cuts off"],
+    );
+    check(
+        "?n=6&f=2&attack=corrupt-reply&reply_quorum=true",
+        &[],
+        "unguaranteed",
+        "",
+        &["came first", "from 2"],
+    );
+    let withhold = json!({ "do": "corrupt", "node": 0, "behaviour": "withhold", "to": [2, 3] });
+    check(
+        "?protocol=generals&algorithm=sm",
+        &[withhold],
+        "tolerated",
+        "relays",
+        &["forge"],
+    );
+    check(
+        "?protocol=paxos&n=4&quorum=2&starters=2",
+        &split(json!([[0, 1, 4], [2, 3, 5]])),
+        "violated",
+        "3 instead of 2",
+        &[],
+    );
+}
+
+#[test]
+fn a_client_in_the_minority_is_told_beside_the_new_leader() {
+    let split =
+        [json!({ "at_ms": 2000, "do": "partition", "groups": [["leader", "follower", 5]] })];
+    for said in ["Client 5 reaches 2 of 5", "took over in term 2"] {
+        check(
+            "?protocol=raft&clients=2&requests=10",
+            &split,
+            "no-quorum",
+            said,
+            &[],
+        );
+    }
+}
+
+#[test]
+fn a_run_that_is_merely_out_of_time_blames_no_setting() {
+    let query = "?n=7&processing_ms=0.8&arrivals=even&rate_per_s=40&requests=100";
+    check(
+        query,
+        &[],
+        "out-of-time",
+        "time limit",
+        &["instead of 7", "no processing time"],
+    );
+}
+
+#[test]
+fn split_brain_is_no_design_even_if_the_timeouts_alone_cause_it() {
+    check(
+        "?protocol=election&latency=150..450",
+        &[at(1200, "isolate", 3)],
+        "violated",
+        "",
+        &["accepts"],
+    );
+}
