@@ -62,7 +62,7 @@ test('a student adds a traitor, reads the reason, and resets the frame', async (
   await frame.locator('.caption.reason:not(.bad)').waitFor();
 });
 
-const RUNS = [...SYSTEMS.map((it) => `protocol=${it}`), 'preset=two-of-four', 'preset=hotstuff-fork', 'preset=crashed-primary'];
+const RUNS = [...SYSTEMS.map((it) => `protocol=${it}`), 'preset=two-of-four', 'preset=hotstuff-fork', 'preset=crashed-primary', 'preset=too-many-crashes'];
 /** By the frame's width, the least height of the stage with its phase bar during playback. */
 const LEAST_STAGE = { 640: 280, 320: 230 };
 

@@ -213,7 +213,8 @@ impl Bound {
         Self::by_formula(n, faults.traitors, factor, extra).by_quorums(&faults)
     }
 
-    /// The bound at the present instant of a run, with the nodes that are absent then.
+    /// The bound at the present instant of a run, with the nodes that are absent then. Its sentences
+    /// fit one line of a narrow frame, so that a crash does not move the stage.
     #[doc(hidden)]
     #[must_use]
     pub fn amid(self, world: &dyn World, electorates: fn(&dyn World) -> Vec<Electorate>) -> Self {
@@ -269,16 +270,8 @@ impl Bound {
             threshold: Some(most.saturating_sub(others)),
             holds,
             description: match holds {
-                true => t!(
-                    "The bound holds: f = {f}, counting {others:a failed node|# failed nodes}.",
-                    f,
-                    others
-                ),
-                false => t!(
-                    "No guarantee: f = {f}, counting {others:a failed node|# failed nodes}.",
-                    f,
-                    others
-                ),
+                true => t!("The bound holds: f = {f} ({others} failed).", f, others),
+                false => t!("No guarantee: f = {f} ({others} failed).", f, others),
             },
             ..self
         }
@@ -364,7 +357,7 @@ impl Bound {
 
 fn enough(left: u32, quorum: u32) -> String {
     t!(
-        "The bound holds: {left} correct for a quorum of {quorum}.",
+        "The bound holds: {left} correct, quorum {quorum}.",
         left,
         quorum
     )
@@ -372,7 +365,7 @@ fn enough(left: u32, quorum: u32) -> String {
 
 fn too_few(left: u32, quorum: u32) -> String {
     t!(
-        "Guaranteed progress needs {quorum:# correct node|# correct nodes}; {left:# is|# are} left.",
+        "{left:# correct node|# correct nodes}, but a quorum is {quorum}.",
         quorum,
         left
     )

@@ -62,15 +62,15 @@ fn the_line_names_what_decides() {
     let line = |system, n, faults: &[&str]| bound(&document(system, n, faults)).description;
     assert_eq!(
         line("pbft", 6, &["two-faced", "crash"]),
-        "The bound holds: 4 correct for a quorum of 4."
+        "The bound holds: 4 correct, quorum 4."
     );
     assert_eq!(
         line("pbft", 4, &["two-faced", "crash"]),
-        "Guaranteed progress needs 3 correct nodes; 2 are left."
+        "2 correct nodes, but a quorum is 3."
     );
     assert_eq!(
         line("generals", 6, &["flip", "crash"]),
-        "No guarantee: f = 2, counting a failed node."
+        "No guarantee: f = 2 (1 failed)."
     );
     assert_eq!(
         bound(&json!({ "quorum": 2 })).description,
