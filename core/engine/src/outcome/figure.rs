@@ -27,6 +27,8 @@ pub struct VoteTable {
     pub voters: Vec<NodeId>,
     /// The Byzantine ones among them.
     pub traitors: Vec<NodeId>,
+    /// Those who count as faulty for another reason, such as a crash.
+    pub faulty: Vec<NodeId>,
     /// The counts.
     pub rows: Vec<VoteRow>,
     /// The voters on whom the reason turns, such as those in both quorums.
@@ -88,6 +90,7 @@ impl VoteTable {
             values,
             voters,
             traitors,
+            faulty: Vec::new(),
             rows,
             marked: Vec::new(),
             mark: String::new(),

@@ -240,7 +240,11 @@ fn table(world: &dyn World, shown: &[&Count]) -> VoteTable {
     };
     let values = Order::ALL.map(|order| t(order.name()).to_owned());
     let rows = shown.iter().map(row).collect();
-    let table = VoteTable::new(world, heading.into(), values.into(), rows);
+    let mut table = VoteTable::new(world, heading.into(), values.into(), rows);
+    table.faulty.clone_from(&table.voters);
+    table
+        .faulty
+        .retain(|node| is_faulty(world, *node) && world.node_status(*node).honest);
     table.marking(t!("two different orders"), |rows, voter| match rows {
         [first, second] => {
             let (one, other) = (first.votes_of(voter).next(), second.votes_of(voter).next());

@@ -13,6 +13,8 @@ pub struct Column {
     pub voters: Vec<NodeId>,
     /// Whether they are Byzantine.
     pub is_traitor: bool,
+    /// Whether they are faulty in another way.
+    is_faulty: bool,
     /// Whether the table marks them.
     pub is_marked: bool,
     /// For each row, the values that each of them voted for.
@@ -40,6 +42,8 @@ impl Column {
         match (self.is_traitor, self.voters.len()) {
             (true, 1) => t!("traitor").into(),
             (true, count) => t!("{count} traitors", count),
+            (false, 1) if self.is_faulty => t!("faulty").into(),
+            (false, count) if self.is_faulty => t!("{count} faulty", count),
             (false, 1) => t!("correct").into(),
             (false, count) => t!("{count} correct", count),
         }
@@ -56,11 +60,13 @@ pub fn columns(table: &VoteTable, max: usize) -> Vec<Column> {
         let own = Column {
             voters: vec![voter],
             is_traitor: table.traitors.contains(&voter),
+            is_faulty: table.faulty.contains(&voter),
             is_marked: table.marked.contains(&voter),
             cells: cells.collect(),
         };
         let is_alike = |it: &&mut Column| {
             (it.is_traitor, it.is_marked, &it.cells) == (own.is_traitor, own.is_marked, &own.cells)
+                && it.is_faulty == own.is_faulty
         };
         match all.iter_mut().find(is_alike) {
             Some(column) if table.voters.len() > max => column.voters.push(voter),
@@ -79,6 +85,20 @@ mod tests {
     use quorumscope_core::engine::scenario::Scenario;
     use quorumscope_core::engine::world::open;
     use quorumscope_core::systems::attack::{leading, with_servers, with_traitors};
+
+    #[test]
+    fn a_crashed_general_is_not_called_correct() {
+        let text =
+            r#"{"protocol": "generals", "script": [{"do": "crash", "node": 3, "at_ms": 0}]}"#;
+        let scenario = Scenario::parse(text).unwrap();
+        let outcome = outcome::of(&*outcome::finished(&scenario, u64::MAX).unwrap()).unwrap();
+        let Some(Figure::Votes(table)) = outcome.figure() else {
+            panic!("{outcome:?}");
+        };
+        for column in columns(table, 7) {
+            assert_eq!(column.note() == "faulty", column.voters == [NodeId(3)]);
+        }
+    }
 
     #[test]
     fn a_large_fork_has_a_column_for_the_traitors_and_one_for_each_side() {
