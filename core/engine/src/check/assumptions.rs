@@ -12,7 +12,7 @@ use crate::base::time::{Span, Time};
 use crate::check::condition::Condition;
 use crate::check::property::{Guarantee, Property};
 use crate::fault::{Family, FaultInjection};
-use crate::model::knob::{Args, ParameterType};
+use crate::model::knob::{Args, DefaultValue, Parameter, ParameterType};
 use crate::model::membership::Membership;
 use crate::model::protocol::NodeId;
 use crate::model::removable;
@@ -28,6 +28,18 @@ const MAX_PAIRS: usize = 128;
 /// Why nothing is guaranteed if any node's messages may be corrupted undetected.
 const UNDETECTED_CORRUPTION: &str =
     "Messages are corrupted in transit, and no checksum detects it: any node may appear Byzantine.";
+
+/// The setting that changes how many traitors it takes to fool a client.
+#[doc(hidden)]
+pub const REPLY_QUORUM: Parameter = Parameter::setting(
+    "reply_quorum",
+    "Reply quorum",
+    "Clients wait for a quorum of matching replies instead of f + 1, so a read-only request sees \
+            every completed write. The cost is waiting for slower replicas. Default: on with read-only \
+            requests.",
+    ParameterType::Flag,
+    DefaultValue::Flag(false),
+);
 
 /// Whether liveness is guaranteed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -322,7 +334,7 @@ impl FaultAssumptions {
     #[doc(hidden)]
     #[must_use]
     pub fn accepted_replies(&self) -> u32 {
-        match self.settings.flag("reply_quorum") {
+        match self.settings.flag(REPLY_QUORUM.name) {
             true => self.quorums.quorum,
             false => self.quorums.weak().min(self.quorums.quorum),
         }

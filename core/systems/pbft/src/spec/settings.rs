@@ -4,6 +4,7 @@ use super::behaviours::UNVERIFIABLE;
 use quorumscope_engine::audit;
 use quorumscope_engine::base::quorum::Quorums;
 use quorumscope_engine::base::time::Span;
+use quorumscope_engine::check::assumptions::REPLY_QUORUM;
 use quorumscope_engine::fault::FaultInjection;
 use quorumscope_engine::model::knob::{
     Args, DefaultValue, Parameter, ParameterType, ValidationError, Value,
@@ -116,15 +117,10 @@ pub(super) const PARAMETERS: &[Parameter] = &[
         ParameterType::Flag,
         DefaultValue::Flag(false),
     ),
-    Parameter::setting(
-        "reply_quorum",
-        "Reply quorum",
-        "Clients wait for a quorum of matching replies instead of f + 1, so a read-only request sees \
-            every completed write. The cost is waiting for slower replicas. Default: on with read-only \
-            requests.",
-        ParameterType::Flag,
-        DefaultValue::Of(default_reply_quorum),
-    ),
+    Parameter {
+        usual: DefaultValue::Of(default_reply_quorum),
+        ..REPLY_QUORUM
+    },
     Parameter::setting(
         "status_ms",
         "STATUS interval",
