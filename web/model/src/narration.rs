@@ -5,7 +5,6 @@
 pub mod comparison;
 pub mod conclusion;
 pub mod critical_path;
-pub mod look;
 pub mod narrator;
 pub mod ongoing;
 pub mod puppet;

@@ -16,6 +16,8 @@ pub mod layout;
 
 pub mod legend;
 
+pub mod look;
+
 pub mod measure;
 
 pub mod node_button;

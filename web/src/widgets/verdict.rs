@@ -5,8 +5,8 @@ use crate::widgets::PageContext;
 use quorumscope_core::analysis::outcome::Grade;
 use quorumscope_core::t;
 use quorumscope_model::action::{Action, Navigation, UiAction};
-use quorumscope_model::narration::look::Look;
 use quorumscope_model::narration::verdict::Verdict;
+use quorumscope_model::scene::look::Look;
 use quorumscope_model::ui::{PageRegion, Target};
 use yew::prelude::*;
 

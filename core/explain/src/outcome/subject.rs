@@ -9,7 +9,7 @@ use super::trials::Trials;
 use quorumscope_engine::analysis::situation::Violation;
 use quorumscope_engine::check::assumptions::FaultAssumptions;
 use quorumscope_engine::check::property::{Guarantee, Property};
-use quorumscope_engine::fault::ActionKind;
+use quorumscope_engine::fault::{ActionKind, Family};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::World;
 
@@ -64,9 +64,9 @@ pub(super) fn beside<'a>(world: &'a dyn World, baseline: &dyn World) -> Option<V
     })
 }
 
+/// Whether a node has failed, or a fault of the network has met a message.
 fn has_failure(world: &dyn World) -> bool {
-    world
-        .begun_actions()
-        .iter()
-        .any(|it| it.has_acted && it.action.is_failure())
+    world.begun_actions().iter().any(|it| {
+        it.action.is_failure() && (it.has_acted || it.action.fault.family == Family::Node)
+    })
 }

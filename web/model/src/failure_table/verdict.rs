@@ -2,7 +2,7 @@
 
 use super::Class;
 use super::hearing::until;
-use crate::narration::look::Look;
+use crate::scene::look::Look;
 use quorumscope_core::analysis::outcome::story::{self, Beat, Ending, Part, Story};
 use quorumscope_core::analysis::outcome::trials::Trials;
 use quorumscope_core::analysis::outcome::{self, Grade, Judgement, OutcomeKind};

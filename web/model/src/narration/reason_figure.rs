@@ -3,7 +3,7 @@
 mod pictures;
 
 use crate::geometry::{Point, at};
-use crate::narration::look::Look;
+use crate::scene::look::Look;
 use crate::scene::measure;
 use crate::scene::{Align, Ink, Mark, Scene, figure};
 use quorumscope_core::analysis::outcome::Outcome;

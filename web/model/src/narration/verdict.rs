@@ -98,7 +98,9 @@ fn without_violation(present: &Present, known: Known<'_>) -> (Grade, &'static st
             false => (Grade::Unchecked, t!("No decision")),
         },
         _ if !is_checked => (Grade::Unchecked, t!("Not checked")),
+        // Absences bound progress; only traitors endanger agreement.
         None if known.is_beyond_bound
+            && present.actors.iter().any(|it| !it.status.honest)
             && (present.spec.is_programmable()
                 || tells_agreement && explains_outcomes(present.spec.name)) =>
         {

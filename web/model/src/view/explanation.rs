@@ -3,8 +3,8 @@
 use super::totals::verdict_of;
 use super::{ComparisonRun, View};
 use crate::edit::next_step::NextStep;
-use crate::narration::look::Look;
 use crate::narration::verdict::{Known, Verdict};
+use crate::scene::look::Look;
 use crate::scene::phase_bar::PhaseBar;
 use crate::ui::BottomPanel;
 use crate::visibility::Fact;
@@ -65,8 +65,8 @@ impl View {
         Verdict::of(&self.present, known)
     }
 
-    /// What may be shown of the main run or of `other`. A lesson rests before there is an outcome,
-    /// so its verdict counts the failed requests.
+    /// What may be shown of the main run or of `other`. Failed requests count before there is an
+    /// outcome in a lesson, which rests there, and where the verdict would say "by design".
     pub(super) fn known<'a>(
         &self,
         other: Option<&ComparisonRun>,
@@ -74,7 +74,12 @@ impl View {
     ) -> Known<'a> {
         let reader = other.map_or(&self.reader, |it| &it.reader);
         let is_wanted = |fact| outcome.is_none() && self.ui.allows(fact);
-        let counts = is_wanted(Fact::OtherNodes) && self.ui.place.study.is_some();
+        let present = other.map_or(&self.present, |it| &it.present);
+        let has_traded = present
+            .properties
+            .iter()
+            .any(|it| !it.holds() && present.trade_off == Some(it.promise.name));
+        let counts = is_wanted(Fact::OtherNodes) && (has_traded || self.ui.place.study.is_some());
         let requests = counts.then(|| reader.with_world(Requests::of));
         Known {
             outcome,

@@ -15,7 +15,7 @@ use quorumscope_core::t;
 use quorumscope_model::action::{Action, Change, Edit, Navigation, UiAction, commands};
 use quorumscope_model::edit::next_step::{NextStep, Promise};
 use quorumscope_model::edit::variation::Variation;
-use quorumscope_model::narration::look::Look;
+use quorumscope_model::scene::look::Look;
 use quorumscope_model::state::Controller;
 use quorumscope_model::state::features::outcome::Explaining;
 use quorumscope_model::ui::{PageRegion, Part};

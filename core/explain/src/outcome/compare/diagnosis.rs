@@ -13,7 +13,7 @@ use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::check::assumptions::FaultAssumptions;
 use quorumscope_engine::check::common_properties::PROGRESS;
 use quorumscope_engine::check::property::{Property, PropertyStatus};
-use quorumscope_engine::fault::Family;
+use quorumscope_engine::fault::{Family, FaultInjection};
 use quorumscope_engine::model::programmable;
 use quorumscope_engine::network::latency::Latency;
 use quorumscope_engine::scenario::Scenario;
@@ -213,7 +213,7 @@ async fn is_done_before(
     trials: &Trials,
 ) -> bool {
     let mut later = world.scenario().script.iter().filter(|it| it.at >= at);
-    let has_input = later.any(|it| it.is_in_baseline());
+    let has_input = later.any(FaultInjection::is_in_baseline);
     if at == Time::ZERO || has_input || work::requests(world).last_response >= Some(at) {
         return false;
     }

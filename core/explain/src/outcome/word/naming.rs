@@ -3,7 +3,7 @@
 use crate::outcome::compare::factors::{Cause, role_at};
 use crate::outcome::measure::{Fault, Record};
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::fault::Family;
+use quorumscope_engine::fault::{Family, FaultInjection};
 use quorumscope_engine::model::knob::Value;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::removable;
@@ -104,7 +104,12 @@ fn fault(
         }
         _ => "{fault}[ of {amount}][ of {who}][ from {from}][ to {to}]",
     };
-    let (mut some, time) = (say(template, &fields).text, since_start(action.at));
+    with_scope(scenario, action, say(template, &fields).text)
+}
+
+/// A fault's name, followed by the kinds of messages and the time to which it is limited.
+fn with_scope(scenario: &Scenario, action: &FaultInjection, mut some: String) -> String {
+    let time = since_start(action.at);
     let kinds = scenario
         .spec
         .kinds
@@ -115,6 +120,7 @@ fn fault(
         some = t!("{some} for {kinds}", some, kinds = kinds.join("/"));
     }
     match action.until.map(since_start) {
+        Some(end) if end == time => t!("{some} at {time}", some, time),
         Some(end) => t!("{some} ({time} to {end})", some, time, end),
         None if action.at == Time::ZERO => some,
         None if action.fault.lasts => t!("{some} since {time}", some, time),

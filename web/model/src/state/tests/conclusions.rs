@@ -5,6 +5,7 @@ use super::*;
 use crate::action::{Navigation, UiAction};
 use crate::narration::narrator::Tone;
 use crate::ui::{StepDirection, StepUnit};
+use quorumscope_core::analysis::outcome::Grade;
 use quorumscope_core::analysis::requests::unissued;
 use quorumscope_core::course::lesson::Query;
 use quorumscope_core::engine::model::protocol::NodeId;
@@ -189,4 +190,14 @@ fn the_reply_to_a_heartbeat_is_no_log_entry() {
             .count();
     }
     assert!(replies > 0);
+}
+
+#[test]
+fn a_trade_off_is_not_green_while_requests_fail() {
+    let mut page = Page::open("?autoplay=0&preset=retry-storm");
+    let end = finished(&page.state.view.scenario).now();
+    page.finish(Navigation::Seek(Time(end.0 / 4 * 3)));
+    let view = &page.state.view;
+    assert!(view.present.properties.iter().any(|it| !it.holds()));
+    assert_eq!(view.verdict().grade, Grade::Failed);
 }
