@@ -208,9 +208,12 @@ fn timeout_too_short(
         false => "A correct, reachable {leader} was replaced {count:once|# times}.",
     };
     let has_lost = run.assumptions.may_have(FaultEffect::Loss);
+    let is_held_up = run
+        .acted()
+        .any(|fault| fault.action.subjects().contains(&suspicion.leader));
     let cause = match suspicion.node == suspicion.leader {
         // Where a fault holds the leader up, its own timer only happens to expire first.
-        true if !explainer.collects_votes && run.acted().count() > 0 => "",
+        true if !explainer.collects_votes && is_held_up => "",
         true if !explainer.collects_votes => "The timer of {who} itself expired after {timeout}.",
         true => "{Who} gave up its own {term} after {timeout}, before enough replies had arrived.",
         false if has_lost => {

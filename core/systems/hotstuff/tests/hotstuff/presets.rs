@@ -179,3 +179,11 @@ fn a_timeout_is_blamed_on_the_leader_whose_turn_it_is() {
         }
     }
 }
+
+#[test]
+fn a_slowed_leader_is_not_blamed_for_its_own_timer() {
+    let slow = json!({ "at_ms": 1489, "do": "slow", "from": 2, "extra_ms": 1000 });
+    let world = recorded(&json!({ "protocol": "hotstuff", "seed": 941, "script": [slow] }));
+    assert_outcome(&*world, "timeout-too-short", "slowdown");
+    assert!(!outcome::of(&*world).unwrap().says().contains("itself"));
+}
