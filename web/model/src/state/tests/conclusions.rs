@@ -196,7 +196,7 @@ fn the_reply_to_a_heartbeat_is_no_log_entry() {
 fn a_trade_off_is_not_green_while_requests_fail() {
     let mut page = Page::open("?autoplay=0&preset=retry-storm");
     let end = finished(&page.state.view.scenario).now();
-    page.finish(Navigation::Seek(Time(end.0 / 4 * 3)));
+    page.finish(Navigation::Seek(Time(end.0 / 2)));
     let view = &page.state.view;
     assert!(view.present.properties.iter().any(|it| !it.holds()));
     assert_eq!(view.verdict().grade, Grade::Failed);
