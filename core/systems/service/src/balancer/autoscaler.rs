@@ -10,7 +10,9 @@ use std::collections::VecDeque;
 /// The autoscaler's state.
 #[derive(Clone, Debug)]
 pub(super) struct Autoscaler {
-    pub(super) provisioned: u16,
+    provisioned: u16,
+    /// For each server, whether it is one of those.
+    pub(super) rented: Vec<bool>,
     /// For each server, whether it has booted.
     ready: Vec<bool>,
     /// For each server, how long its ready message has been awaited, in whole check intervals.
@@ -37,6 +39,7 @@ impl Autoscaler {
         };
         Self {
             provisioned,
+            rented: (0..servers).map(|index| index < provisioned).collect(),
             ready: (0..servers).map(|index| index < provisioned).collect(),
             boot_wait: vec![Span::ZERO; servers.into()],
             arrivals: 0,
@@ -72,7 +75,7 @@ impl Autoscaler {
 
     /// Whether a server is provisioned and has booted.
     pub(super) fn is_running(&self, index: u16) -> bool {
-        index < self.provisioned && self.ready.get(usize::from(index)) == Some(&true)
+        self.ready.get(usize::from(index)) == Some(&true)
     }
 
     /// The name-value pairs shown in the node inspector; none without autoscaling.
@@ -137,11 +140,14 @@ impl Balancer {
             .max()
             .unwrap_or(current);
         self.retry_overdue_starts(interval, out);
-        match recommendation {
-            recommendation if recommendation > current => self.scale_out(recommendation, out),
-            _ if largest < current => self.scale_in(largest, out),
-            _ => {}
+        if recommendation > current {
+            out.because(rules::GROW, NO_LABEL);
+            self.autoscaler.provisioned = recommendation;
+        } else if largest < current {
+            out.because(rules::SHRINK, NO_LABEL);
+            self.autoscaler.provisioned = largest;
         }
+        self.choose_servers(out);
         self.autoscaler.record_size();
         self.schedule_autoscaling(out);
     }
@@ -151,8 +157,8 @@ impl Balancer {
     fn retry_overdue_starts(&mut self, interval: Span, out: &mut Out<Service>) {
         let timeout = self.context.settings.boot + self.context.settings.timeout;
         let first = self.context.cast.nodes_of(SERVERS).start;
-        for index in 0..self.autoscaler.provisioned {
-            if self.autoscaler.is_running(index) {
+        for index in 0..self.context.cast.count(SERVERS) {
+            if !self.has_provisioned(index) || self.autoscaler.is_running(index) {
                 continue;
             }
             let boot_wait = &mut self.autoscaler.boot_wait[usize::from(index)];
@@ -164,33 +170,34 @@ impl Balancer {
         }
     }
 
-    fn scale_out(&mut self, to: u16, out: &mut Out<Service>) {
-        out.because(rules::GROW, NO_LABEL);
-        let first = self.context.cast.nodes_of(SERVERS).start;
-        for index in self.autoscaler.provisioned..to {
-            self.autoscaler.boot_wait[usize::from(index)] = Span::ZERO;
-            out.send(NodeId(first + index), Msg::Start);
-        }
-        self.autoscaler.provisioned = to;
-    }
-
-    /// Removes the highest-numbered servers, which finish their requests.
-    fn scale_in(&mut self, to: u16, out: &mut Out<Service>) {
-        debug_assert!(
-            to <= self.autoscaler.provisioned,
-            "scaling in adds no server"
-        );
-        out.because(rules::SHRINK, NO_LABEL);
-        self.autoscaler.provisioned = to;
-        for ready in self.autoscaler.ready.iter_mut().skip(to.into()) {
-            *ready = false;
+    /// Rents as many servers as are wanted, the healthy ones first, so that a spare replaces one
+    /// that is out of rotation. A released server finishes its requests.
+    fn choose_servers(&mut self, out: &mut Out<Service>) {
+        let (servers, scale) = (self.context.cast.nodes_of(SERVERS), &mut self.autoscaler);
+        let (before, mut wanted) = (scale.rented.clone(), scale.provisioned);
+        for (is_healthy, was_rented) in [(true, true), (true, false), (false, true), (false, false)]
+        {
+            for (index, node) in servers.clone().enumerate() {
+                if self.probes.is_unhealthy(index as u16) == is_healthy
+                    || before[index] != was_rented
+                {
+                    continue;
+                }
+                scale.rented[index] = wanted > 0;
+                scale.ready[index] &= wanted > 0;
+                if wanted > 0 && !was_rented {
+                    scale.boot_wait[index] = Span::ZERO;
+                    out.send(NodeId(node), Msg::Start);
+                }
+                wanted = wanted.saturating_sub(1);
+            }
         }
         self.update_rotation();
     }
 
     /// Marks a server as booted, unless it was released meanwhile.
     pub(super) fn on_server_ready(&mut self, index: u16) {
-        if index < self.autoscaler.provisioned
+        if self.has_provisioned(index)
             && let Some(ready) = self.autoscaler.ready.get_mut(usize::from(index))
         {
             *ready = true;

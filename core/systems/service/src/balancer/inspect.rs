@@ -34,8 +34,8 @@ impl Balancer {
         }
     }
 
-    pub(crate) const fn has_provisioned(&self, index: u16) -> bool {
-        index < self.autoscaler.provisioned
+    pub(crate) fn has_provisioned(&self, index: u16) -> bool {
+        self.autoscaler.rented.get(usize::from(index)) == Some(&true)
     }
 
     pub(crate) const fn in_rotation(&self) -> usize {

@@ -1,5 +1,6 @@
 //! Tests of the service: rules, properties, planted bugs and presets.
 
+mod autoscaling;
 mod cases;
 mod charts;
 mod closed_forms;
