@@ -127,11 +127,15 @@ impl<S> NodeContext<S> {
         self.concurrency
     }
 
-    /// Whether the size of a message costs time.
+    /// For how long these bytes occupy a server's uplink, rounded down; zero without a limit.
     #[doc(hidden)]
     #[must_use]
-    pub const fn has_limited_bandwidth(&self) -> bool {
-        self.cast.bandwidth > 0
+    pub fn transmission_time(&self, bytes: u64) -> Span {
+        Span(
+            (bytes * 8000)
+                .checked_div(self.cast.bandwidth.into())
+                .unwrap_or(0),
+        )
     }
 
     /// This node's ID.

@@ -1,7 +1,7 @@
 //! The leader: appends commands, replicates its log and advances the commit index [10, 12-15].
 
 use super::members::Configuration;
-use super::progress::{Extent, FollowerProgress, Occasion, Payload};
+use super::progress::{CHEAP_REPEATS, Extent, FollowerProgress, Occasion, Payload, SMALL_BACKLOG};
 use super::reads::PendingRead;
 use super::{Role, Server};
 use crate::history::ElectionEvent;
@@ -190,12 +190,14 @@ impl Server {
     }
 
     fn extent(&self) -> Extent {
+        let repeats = CHEAP_REPEATS * SMALL_BACKLOG * u64::from(self.context.cast.servers() - 1);
         Extent {
             snapshot_index: self.log.snapshot_index(),
             snapshot_bytes: RECORD * self.snapshot.machine.records(),
             last_index: self.log.last_index(),
             entry_bytes: RECORD + self.context.settings.request_bytes,
-            is_bandwidth_limited: self.context.has_limited_bandwidth(),
+            is_repeating_costly: self.context.transmission_time(repeats)
+                > self.context.settings.heartbeat,
         }
     }
 

@@ -3,7 +3,9 @@
 use crate::Settings;
 
 /// Unacknowledged data up to this many bytes is repeated in every AppendEntries [10].
-const SMALL_BACKLOG: u64 = 256;
+pub(crate) const SMALL_BACKLOG: u64 = 256;
+/// Repeating it to all is cheap if the uplink could do so this often between two heartbeats [10].
+pub(crate) const CHEAP_REPEATS: u64 = 500;
 /// The bytes of the first batch to a follower that is behind [17].
 const FIRST_BATCH: u64 = 4096;
 /// The most entries in one AppendEntries [17].
@@ -39,7 +41,7 @@ pub(crate) struct Extent {
     pub(crate) last_index: u64,
     pub(crate) entry_bytes: u64,
     /// Whether repeated entries would take bandwidth from new ones [10].
-    pub(crate) is_bandwidth_limited: bool,
+    pub(crate) is_repeating_costly: bool,
 }
 
 /// An unacknowledged batch or snapshot [17].
@@ -160,7 +162,7 @@ impl FollowerProgress {
         let entries = log.last_index - log.snapshot_index.max(self.next_index - 1);
         let snapshots = u64::from(self.next_index <= log.snapshot_index);
         entries * log.entry_bytes + snapshots * log.snapshot_bytes <= SMALL_BACKLOG
-            && (entries <= 1 || !log.is_bandwidth_limited)
+            && (entries <= 1 || !log.is_repeating_costly)
     }
 
     /// Whether the follower is behind, and no batch is on its way [17].

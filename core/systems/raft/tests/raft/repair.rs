@@ -67,13 +67,15 @@ fn a_fault_at_most_doubles_the_bytes_of_a_light_load() {
 
 #[test]
 fn a_huge_bandwidth_is_as_fast_as_an_unlimited_one() {
-    let median = |bandwidth: Value| {
+    let median = |bandwidth: Value, bytes: u64| {
         let world = run(&json!({ "bandwidth_mbit": bandwidth,
             "latency": { "model": "uniform", "min_ms": 20, "max_ms": 60 },
-            "workload": { "requests": 400, "concurrency": 16, "gap_ms": 0, "request_bytes": 1000 } }));
+            "workload": { "requests": 400, "concurrency": 16, "gap_ms": 0, "request_bytes": bytes } }));
         metric(&*world, "latency_p50_ms")
     };
-    assert!(median(json!(100_000)) < 1.03 * median(json!("unlimited")));
+    for bytes in [0, 1000] {
+        assert!(median(json!(100_000), bytes) < 1.03 * median(json!("unlimited"), bytes));
+    }
 }
 
 #[test]
