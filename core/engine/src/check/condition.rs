@@ -6,7 +6,6 @@
 use crate::base::time::Time;
 use crate::fault::behaviours::SILENT;
 use crate::model::protocol::NodeId;
-use crate::model::reserved::FORMER_FAULT_MODEL;
 use crate::scenario::Scenario;
 use crate::world::World;
 
@@ -64,15 +63,15 @@ impl Scenario {
     /// version 0.17.0 were earned under that rule.
     #[doc(hidden)]
     #[must_use]
-    pub fn with_former_fault_model(mut self) -> Self {
-        FORMER_FAULT_MODEL.set(&mut self.settings, true);
+    pub const fn with_former_fault_model(mut self) -> Self {
+        self.cast.has_former_fault_model = true;
         self
     }
 
     /// Whether it comes from [`Self::with_former_fault_model`].
     #[doc(hidden)]
     #[must_use]
-    pub fn has_former_fault_model(&self) -> bool {
-        FORMER_FAULT_MODEL.is_set(&self.settings)
+    pub const fn has_former_fault_model(&self) -> bool {
+        self.cast.has_former_fault_model
     }
 }

@@ -140,6 +140,8 @@ pub struct Membership {
     pub(crate) processing: u32,
     /// The bandwidth of a server's uplink in kbit/s; 0 if it is unlimited.
     pub(crate) bandwidth: u32,
+    /// Whether only crashed and Byzantine nodes count as faulty. No document holds it.
+    pub(crate) has_former_fault_model: bool,
 }
 
 impl PartialEq for Membership {
@@ -164,6 +166,7 @@ impl Membership {
         request_names: "",
         processing: 0,
         bandwidth: 0,
+        has_former_fault_model: false,
     };
 
     #[doc(hidden)]
@@ -214,6 +217,7 @@ impl Membership {
             request_names: self.request_names,
             processing: self.processing,
             bandwidth: self.bandwidth,
+            has_former_fault_model: self.has_former_fault_model,
             ..Self::of(self.roles, counts)
         };
         if self.names.is_empty() {

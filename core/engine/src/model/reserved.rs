@@ -11,7 +11,6 @@ use std::marker::PhantomData;
 
 // In the settings of a `Scenario`.
 pub(crate) const FIFO: Key<bool> = Key::new("$fifo");
-pub(crate) const FORMER_FAULT_MODEL: Key<bool> = Key::new("$former_fault_model");
 pub(crate) const TITLE: Key<String> = Key::new("$title");
 pub(crate) const DESCRIPTION: Key<String> = Key::new("$description");
 /// The texts of all notes, concatenated.
