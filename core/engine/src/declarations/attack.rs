@@ -4,7 +4,9 @@
 //! so the order in which these are set does not matter. It consists of ordinary script actions and
 //! settings, and is recognized by them.
 
+use crate::base::table::lookup;
 use crate::base::time::Time;
+use crate::fault::behaviours::TWO_FACED;
 use crate::fault::{FaultInjection, actions};
 use crate::model::knob::{Args, NodeFilter, Value};
 use crate::model::protocol::NodeId;
@@ -20,6 +22,8 @@ pub struct Attacks {
     pub occasions: &'static [Occasion],
     /// For a behaviour that can stay idle, a sentence that says what it needs.
     pub needs: &'static [(&'static str, &'static str)],
+    /// A lie that needs no office, for a traitor that cannot act on the chosen behaviour.
+    pub follower_lie: Option<&'static str>,
 }
 
 /// Which servers become Byzantine.
@@ -166,12 +170,39 @@ impl Attacks {
         leading: &["silent"],
         occasions: &[],
         needs: &[],
+        follower_lie: None,
     };
 
     fn occasion(&self, behaviour: &str) -> &'static Occasion {
         let mut all = self.occasions.iter();
         let found = all.find(|it| it.behaviours.contains(&behaviour));
         found.unwrap_or(&Occasion::NONE)
+    }
+
+    /// The behaviour for one server: `wanted` if its role lets it act on that, beside the
+    /// scenario's traitors.
+    #[must_use]
+    pub fn behaviour_for(
+        &self,
+        scenario: &Scenario,
+        node: NodeId,
+        wanted: &'static str,
+    ) -> &'static str {
+        let traitors = self.occasion(wanted).traitors;
+        let needs_office =
+            !matches!(traitors, Traitors::Last) && lookup(self.needs, wanted).is_some();
+        // The twins of a follower hear different proposals only from a two-faced leader.
+        let is_led = traitors
+            .choose(scenario, NodeFilter::Any, 1)
+            .iter()
+            .any(|leader| {
+                *leader == node
+                    || wanted == TWO_FACED.name
+                        && scenario.behaviour_of(*leader, Time::ZERO) == Some(wanted)
+            });
+        self.follower_lie
+            .filter(|_| needs_office && !is_led)
+            .unwrap_or(wanted)
     }
 
     /// The scenario without its initial traitors and their occasion.

@@ -61,6 +61,7 @@ pub(super) const OVERVIEW: Overview = Overview {
 
 pub(super) const ATTACKS: Attacks = Attacks {
     leading: STRATEGIES,
+    follower_lie: None,
     occasions: &[Occasion {
         behaviours: STRATEGIES,
         traitors: Traitors::LedBy(|it| attackers_miner(it).0),

@@ -22,6 +22,7 @@ pub(super) const OVERVIEW: Overview = Overview {
 
 pub(super) const ATTACKS: Attacks = Attacks {
     leading: &["two-faced", "silent", "program"],
+    follower_lie: None,
     occasions: &[
         Occasion {
             behaviours: &["withhold"],

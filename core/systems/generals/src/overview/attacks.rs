@@ -7,6 +7,7 @@ use quorumscope_engine::text;
 
 pub(crate) const ATTACKS: Attacks = Attacks {
     leading: &["split", "flip", "silent"],
+    follower_lie: None,
     occasions: OCCASIONS,
     needs: &[
         ("split", UNSIGNED),

@@ -8,6 +8,7 @@ use quorumscope_engine::text;
 
 pub(crate) const ATTACKS: Attacks = Attacks {
     leading: &["two-faced", "silent", "fork"],
+    follower_lie: Some("double-vote"),
     occasions: OCCASIONS,
     needs: &[
         (

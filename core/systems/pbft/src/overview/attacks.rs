@@ -10,6 +10,7 @@ use serde_json::json;
 
 pub(crate) const ATTACKS: Attacks = Attacks {
     leading: &["two-faced", "silent", "corrupt-reply"],
+    follower_lie: Some("double-vote"),
     occasions: OCCASIONS,
     needs: &[
         (

@@ -6,6 +6,7 @@ use serde_json::{Value, json};
 
 pub(crate) const ATTACKS: Attacks = Attacks {
     leading: &["two-stories", "silent", "false-answer"],
+    follower_lie: None,
     occasions: OCCASIONS,
     needs: &[
         ("two-stories", AS_LEADER),

@@ -12,6 +12,7 @@ use serde_json::json;
 
 pub(crate) const ATTACKS: Attacks = Attacks {
     leading: &["two-faced", "silent", "amnesia"],
+    follower_lie: Some("double-vote"),
     occasions: OCCASIONS,
     needs: &[
         (
