@@ -20,7 +20,7 @@ const NOTES: &[(&str, &str)] = &[
     ),
     (
         "omit",
-        "`checksum` requires `\"cause\": \"corruption\"`. `capacity` and `service_ms` must be given \
+        "Only pBFT, HotStuff, Hadoop and the generals deliver corrupted messages; elsewhere `checksum: false` gets a warning. `checksum` requires `\"cause\": \"corruption\"`. `capacity` and `service_ms` must be given \
          together, and exclude `per_mille`, `peer` and `kinds`.",
     ),
     (

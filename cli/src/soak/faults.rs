@@ -41,7 +41,10 @@ pub(super) fn any(rng: &mut SeededRng, cluster: &Cluster) -> Value {
     script.extend(byzantine_client(rng, cluster));
     for _ in 0..rng.random_range(0..7) {
         let node = rng.random_range(0..cluster.total());
-        let fault = match rng.random_range(0..10) {
+        let fault = match rng.random_range(0..11) {
+            10 => {
+                json!({ "do": "weaken", "node": node, "per_mille": rng.random_range(100..=1000) })
+            }
             4 => json!({ "do": "tamper", "message": rng.random_range(0..300), "to": node,
                 "how": pick(rng, &["drop", "duplicate"]) }),
             5 => json!({ "do": "dictate", "message": rng.random_range(0..300), "to": node,

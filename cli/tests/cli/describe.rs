@@ -195,7 +195,7 @@ fn a_topic_is_a_section_or_an_entry_and_letter_case_does_not_matter() {
     assert!(!settings.contains("crash"), "{settings}");
     assert_eq!(entries(&printed(&["describe", "RAFT", "Crash"])), ["crash"]);
     assert_eq!(printed(&["new", "pBFT"]), printed(&["new", "pbft"]));
-    let unknown = rejection(&["describe", "raft", "weaken"]);
+    let unknown = rejection(&["describe", "raft", "set-clock"]);
     assert!(
         unknown.contains("choose from file, cast, settings"),
         "{unknown}"

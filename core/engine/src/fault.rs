@@ -101,6 +101,17 @@ pub struct Behaviour {
     pub plan: fn(&Scope<'_>) -> crate::network::ByzantinePlan,
 }
 
+impl Fault {
+    /// Whether it is done to a single message.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn targets_message(&self) -> bool {
+        self.knobs
+            .iter()
+            .any(|parameter| parameter.name == "message")
+    }
+}
+
 impl Behaviour {
     /// A behaviour of servers, to chain the builder methods to.
     #[must_use]
@@ -225,6 +236,13 @@ impl FaultInjection {
     #[doc(hidden)]
     pub fn corrupts_messages(&self) -> bool {
         self.args.0.contains_key("checksum") && !self.args.flag("checksum")
+    }
+
+    /// Whether such messages arrive in a system, and are not just lost.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn delivers_corruption(&self, spec: &Spec) -> bool {
+        self.corrupts_messages() && spec.delivers_corruption()
     }
 
     #[doc(hidden)]

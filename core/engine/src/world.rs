@@ -31,6 +31,8 @@ pub struct BegunAction<'a> {
     pub ended: Option<Time>,
     /// Whether it has affected a message or a node so far.
     pub has_acted: bool,
+    /// Whether its two-faced node has withheld messages, but sent none that conflict.
+    pub has_only_withheld: bool,
 }
 
 /// A message in flight to one recipient, for drawing.

@@ -114,6 +114,22 @@ pub fn best_roll(
     rolls.min_by_key(|it| it.answering() as i64 - it.needed as i64)
 }
 
+/// Whether a node is a client that reaches no server. That says nothing about their quorum.
+#[must_use]
+pub fn is_lone_client(world: &dyn World, node: NodeId) -> bool {
+    let (scenario, network) = (world.scenario(), Connectivity::of(world));
+    let is_struck = || {
+        let mut lasting = world
+            .begun_actions()
+            .into_iter()
+            .filter(|it| it.ended.is_none());
+        lasting.any(|it| it.action.is_failure() && it.action.subjects().contains(&node))
+    };
+    scenario.cast.is_client(node)
+        && (0..scenario.servers()).all(|server| !network.connected(node, NodeId(server)))
+        && is_struck()
+}
+
 /// Whether a node is up and not silent. The votes of a traitor that lies can complete a quorum.
 #[must_use]
 pub fn may_vote(world: &dyn World, node: NodeId) -> bool {
@@ -168,7 +184,11 @@ pub fn shortage(
     groups: Vec<Electorate>,
     collector: Option<NodeId>,
 ) -> Option<Text> {
-    let asker = collector.or_else(|| waiting_clients(world).first().copied());
+    let asker = collector.or_else(|| {
+        waiting_clients(world)
+            .into_iter()
+            .find(|it| !is_lone_client(world, *it))
+    });
     let roll = best_roll(world, groups, asker, collector.is_some()).filter(Roll::is_short)?;
     let (count, n, needed) = (roll.answering(), roll.members.len(), roll.needed);
     let many = world.scenario().cast.role(roll.members.first()?.0).nouns();

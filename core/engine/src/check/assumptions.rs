@@ -452,7 +452,7 @@ fn is_corruption_unbounded(scenario: &Scenario, acted: &[BegunAction<'_>], now: 
     for action in acted
         .iter()
         .map(|it| it.action)
-        .filter(|it| it.corrupts_messages())
+        .filter(|it| it.delivers_corruption(scenario.spec))
     {
         let Some(node) = action.args.node("node") else {
             return true;

@@ -70,6 +70,15 @@ pub fn inputs(scenario: &Scenario) -> Vec<Ignored> {
         found.push(Ignored { path, reason });
     }
     for (index, action) in scenario.script.iter().enumerate() {
+        if action.corrupts_messages() && !scenario.spec.delivers_corruption() {
+            found.push(Ignored {
+                path: format!("script[{index}].checksum"),
+                reason: t!(
+                    "No effect: in this system a corrupted message cannot be parsed, so it is lost."
+                )
+                .into(),
+            });
+        }
         let prefix = format!("{}.", action.fault.name);
         for (name, reason) in unmet(scenario, [own, needs::OF_REQUESTS], &prefix, &action.args) {
             let path = format!("script[{index}].{name}");

@@ -6,11 +6,12 @@ mod node;
 
 use crate::base::json::MAX_WHOLE;
 use crate::fault::{Fault, Scope};
-use crate::model::knob::{NodeFilter, Parameter, ParameterType};
+use crate::model::knob::{Args, NodeFilter, Parameter, ParameterType, ValidationError};
 use crate::model::protocol::NodeId;
 use crate::model::spec::Spec;
 use crate::network::{LinkEffect, LinkRule, MessagePattern, Network};
 use crate::registry;
+use crate::t;
 
 /// The script actions that belong to no single system, in menu order.
 pub const ALL: &[&Fault] = &[
@@ -116,6 +117,21 @@ const PER_MILLE: Parameter = Parameter::optional(
     ParameterType::Number { min: 0, max: 1000 },
     "Fraction of messages affected. Default: all.",
 );
+
+/// The number of an action's message; one that no message has if only a pattern names it.
+fn message_number(args: &Args) -> u64 {
+    args.number("message").map_or(u64::MAX, i64::unsigned_abs)
+}
+
+/// An action on one message must say which.
+fn check_message(args: &Args) -> Result<(), ValidationError> {
+    let names = ["message", SENDER.name, KIND.name, VIEW.name, SEQUENCE.name];
+    if names.iter().any(|name| args.0.contains_key(name)) {
+        return Ok(());
+    }
+    let why = t!("is missing: give its number, or any of from, kinds, view and sequence");
+    Err(ValidationError::new("message", why))
+}
 
 /// A message's sender. With `KIND`, `VIEW` and `SEQUENCE`, it identifies a message whose number has
 /// changed.

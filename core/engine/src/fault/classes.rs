@@ -26,63 +26,90 @@ pub struct Failure {
 
 /// All classes, from the mildest to the most severe.
 pub const ALL: &[Failure] = &[
-    Failure {
-        title: "Crash (fail-stop)",
-        says: "A node crashes and stays down.",
-        told_apart: "Other nodes see only that its messages stop. In an asynchronous network, they cannot \
-            distinguish it from a slow node.",
-        order: |node, _, _| Some(json!({ "do": "crash", "node": node.0 })),
-    },
-    Failure {
-        title: "Fail-restart",
-        says: "A node crashes and restarts from the state on its disk.",
-        told_apart: "Its messages resume, but its state may be stale. Other nodes cannot see which state it lost.",
-        order: |node, _, _| Some(json!({ "do": "restart", "node": node.0 })),
-    },
-    Failure {
-        title: "Fail-silent",
-        says: "A node keeps running, but sends nothing.",
-        told_apart: "Other nodes cannot distinguish this from a crash.",
-        order: |node, _, _| Some(json!({ "do": "silence", "node": node.0 })),
-    },
-    Failure {
-        title: "Omission: router queue full",
-        says: "Some of a node's outgoing messages are lost because its router's queue overflows.",
-        told_apart: "Other messages still arrive, so it is not a crash. Recipients cannot tell what caused an omission.",
-        order: |node, _, _| Some(omission(node, "router-queue-overflow", "send")),
-    },
-    Failure {
-        title: "Omission: message corrupted",
-        says: "Some of a node's outgoing messages are corrupted in transit and discarded.",
-        told_apart: "The recipient's checksum detects the corruption. To the protocol it is a lost message.",
-        order: |node, _, _| Some(omission(node, "corruption", "send")),
-    },
-    Failure {
-        title: "Omission: receive buffer full",
-        says: "Some of a node's incoming messages are lost because its receive buffer overflows.",
-        told_apart: "The sender cannot distinguish this from a loss in transit.",
-        order: |node, _, _| Some(omission(node, "receive-buffer-overflow", "receive")),
-    },
-    Failure {
-        title: "Timing failure",
-        says: "A node responds correctly, but too late.",
-        told_apart: "Its messages arrive eventually. Until they do, it is indistinguishable from a crash.",
-        order: |node, _, _| Some(json!({ "do": "slow", "from": node.0, "extra_ms": LATE_MS })),
-    },
-    Failure {
-        title: "Network partition",
-        says: "The network splits into subnetworks that cannot communicate. The nodes in each keep running.",
-        told_apart: "To each side, the other appears to have crashed, until the partition heals.",
-        order: partition,
-    },
-    Failure {
-        title: "Byzantine failure",
-        says: "A node behaves arbitrarily, or even maliciously.",
-        told_apart: "If messages are signed, two conflicting ones prove it. A node that received only one of \
-            them cannot tell.",
-        order: byzantine,
-    },
+    FAIL_STOP,
+    FAIL_RESTART,
+    FAIL_SILENT,
+    ROUTER_QUEUE,
+    CORRUPTION,
+    RECEIVE_BUFFER,
+    TIMING,
+    PARTITION,
+    BYZANTINE,
 ];
+
+#[doc(hidden)]
+pub const FAIL_STOP: Failure = Failure {
+    title: "Crash (fail-stop)",
+    says: "A node crashes and stays down.",
+    told_apart: "Other nodes see only that its messages stop. In an asynchronous network, they cannot \
+        distinguish it from a slow node.",
+    order: |node, _, _| Some(json!({ "do": "crash", "node": node.0 })),
+};
+
+#[doc(hidden)]
+pub const FAIL_RESTART: Failure = Failure {
+    title: "Fail-restart",
+    says: "A node crashes and restarts from the state on its disk.",
+    told_apart: "Its messages resume, but its state may be stale. Other nodes cannot see which state it lost.",
+    order: |node, _, _| Some(json!({ "do": "restart", "node": node.0 })),
+};
+
+#[doc(hidden)]
+pub const FAIL_SILENT: Failure = Failure {
+    title: "Fail-silent",
+    says: "A node keeps running, but sends nothing.",
+    told_apart: "Other nodes cannot distinguish this from a crash.",
+    order: |node, _, _| Some(json!({ "do": "silence", "node": node.0 })),
+};
+
+#[doc(hidden)]
+pub const ROUTER_QUEUE: Failure = Failure {
+    title: "Omission: router queue full",
+    says: "Some of a node's outgoing messages are lost because its router's queue overflows.",
+    told_apart: "Other messages still arrive, so it is not a crash. Recipients cannot tell what caused an omission.",
+    order: |node, _, _| Some(omission(node, "router-queue-overflow", "send")),
+};
+
+#[doc(hidden)]
+pub const CORRUPTION: Failure = Failure {
+    title: "Omission: message corrupted",
+    says: "Some of a node's outgoing messages are corrupted in transit and discarded.",
+    told_apart: "The recipient's checksum detects the corruption. To the protocol it is a lost message.",
+    order: |node, _, _| Some(omission(node, "corruption", "send")),
+};
+
+#[doc(hidden)]
+pub const RECEIVE_BUFFER: Failure = Failure {
+    title: "Omission: receive buffer full",
+    says: "Some of a node's incoming messages are lost because its receive buffer overflows.",
+    told_apart: "The sender cannot distinguish this from a loss in transit.",
+    order: |node, _, _| Some(omission(node, "receive-buffer-overflow", "receive")),
+};
+
+#[doc(hidden)]
+pub const TIMING: Failure = Failure {
+    title: "Timing failure",
+    says: "A node responds correctly, but too late.",
+    told_apart: "Its messages arrive eventually. Until they do, it is indistinguishable from a crash.",
+    order: |node, _, _| Some(json!({ "do": "slow", "from": node.0, "extra_ms": LATE_MS })),
+};
+
+#[doc(hidden)]
+pub const PARTITION: Failure = Failure {
+    title: "Network partition",
+    says: "The network splits into subnetworks that cannot communicate. The nodes in each keep running.",
+    told_apart: "To each side, the other appears to have crashed, until the partition heals.",
+    order: partition,
+};
+
+#[doc(hidden)]
+pub const BYZANTINE: Failure = Failure {
+    title: "Byzantine failure",
+    says: "A node behaves arbitrarily, or even maliciously.",
+    told_apart: "If messages are signed, two conflicting ones prove it. A node that received only one of \
+        them cannot tell.",
+    order: byzantine,
+};
 
 /// The added latency of a timing failure.
 const LATE_MS: u64 = 1_000;

@@ -1,8 +1,11 @@
 //! What a script action is to the judgement of a run, and the run without faults.
 
 use super::{Family, FaultInjection};
-use crate::base::time::Time;
+use crate::base::time::{Span, Time};
 use crate::scenario::Scenario;
+
+/// The start of an action that is not to begin.
+const POSTPONED: Time = Time(Span::MAX.0);
 
 /// The part that a script action plays.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -42,6 +45,24 @@ impl FaultInjection {
         self.kind() == ActionKind::Failure
     }
 
+    /// Whether [`Scenario::without_faults_after`] has moved it.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_postponed(&self) -> bool {
+        self.at == POSTPONED
+    }
+
+    /// Whether it makes random draws, which depend on its index in the script.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_random(&self) -> bool {
+        self.args
+            .number("per_mille")
+            .is_some_and(|share| share < 1000)
+            || self.args.span("spread_ms").is_some()
+            || matches!(self.fault.name, "wear" | "reorder")
+    }
+
     /// Whether the run without faults has it.
     #[doc(hidden)]
     #[must_use]
@@ -51,6 +72,24 @@ impl FaultInjection {
 }
 
 impl Scenario {
+    /// The same run, in which no fault or repair begins after an instant. Those that would are
+    /// moved past every time limit, since the draws of a random fault depend on its index.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn without_faults_after(&self, now: Time) -> Self {
+        let mut changed = self.clone();
+        for action in &mut changed.script {
+            if !matches!(action.kind(), ActionKind::Failure | ActionKind::Repair) {
+                continue;
+            }
+            if action.at > now {
+                action.at = POSTPONED;
+            }
+            action.until.take_if(|end| *end > now);
+        }
+        changed
+    }
+
     /// The same run without faults, against which their effects are measured.
     #[doc(hidden)]
     #[must_use]

@@ -39,12 +39,23 @@ pub fn sentence(
     sending: Option<Sending>,
     over: bool,
 ) -> Rendered {
-    let template = if over {
-        (action.fault.ends)(&action.args)
+    say(
+        template(action, scenario.spec, over),
+        &fields(action, scenario, sending),
+    )
+}
+
+fn template(action: &FaultInjection, spec: &Spec, over: bool) -> &'static str {
+    let mut args = action.args.clone();
+    if !action.delivers_corruption(spec) {
+        args.0.remove("checksum");
+    }
+    let words = if over {
+        action.fault.ends
     } else {
-        (action.fault.tells)(&action.args)
+        action.fault.tells
     };
-    say(template, &fields(action, scenario, sending))
+    words(&args)
 }
 
 fn fields<'a>(

@@ -103,6 +103,9 @@ pub struct Extensions {
     pub applied_no_op: Option<&'static str>,
     /// Whether sentences call its requests jobs.
     pub jobs: bool,
+    /// Whether any of its messages has a [`garbled`](super::protocol::Message::garbled) form.
+    #[doc(hidden)]
+    pub has_garbled_messages: bool,
     /// Whether it declares votings. The stage leaves room for their tally before they have loaded.
     #[doc(hidden)]
     pub has_votings: bool,
@@ -156,6 +159,7 @@ impl Extensions {
         elected: None,
         applied_no_op: None,
         jobs: false,
+        has_garbled_messages: false,
         has_votings: false,
         numbers_requests: false,
         view_schedules: false,
@@ -180,6 +184,14 @@ impl Extensions {
     #[must_use]
     pub const fn values(mut self, values: &'static Values) -> Self {
         self.values = Some(values);
+        self
+    }
+
+    /// Declares that corrupted messages can arrive.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn with_garbled_messages(mut self) -> Self {
+        self.has_garbled_messages = true;
         self
     }
 

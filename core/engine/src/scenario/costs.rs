@@ -6,6 +6,7 @@ use super::Scenario;
 use crate::base::json::{Field, Object, ms};
 use crate::base::problem::Problem;
 use crate::base::time::Span;
+use crate::model::protocol::NodeId;
 use crate::model::spec::Spec;
 use crate::model::workload::{self, CONCURRENCY, REQUEST_BYTES};
 use crate::registry::linked::registry;
@@ -47,6 +48,13 @@ impl Scenario {
     #[must_use]
     pub const fn has_message_costs(&self) -> bool {
         self.cast.processing > 0 || self.cast.bandwidth > 0
+    }
+
+    /// Whether a node spends time on work or on messages, which a slow CPU would lengthen.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn uses_cpu(&self, node: NodeId) -> bool {
+        self.spec.uses.work || self.cast.processing > 0 && !self.cast.is_client(node)
     }
 
     /// How many requests a client may have in flight.

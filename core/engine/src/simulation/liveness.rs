@@ -65,7 +65,7 @@ impl Reachability for Uptimes<'_> {
 fn light_load(scenario: &Scenario) -> Option<Span> {
     let adds_no_load = scenario.script.iter().all(|it| {
         it.fault.family != Family::Byzantine
-            && !it.corrupts_messages()
+            && !it.delivers_corruption(scenario.spec)
             && matches!(effect(it), None | Some(FaultEffect::Loss))
     });
     let servers = u64::from(scenario.servers());

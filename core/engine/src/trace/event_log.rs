@@ -152,6 +152,8 @@ pub enum ActionWarning {
     NoAlternative,
     /// The node took the action, and did nothing.
     Ignored,
+    /// It slows the CPU of a node that computes in no time.
+    NoWork,
 }
 
 impl ActionWarning {
@@ -169,6 +171,9 @@ impl ActionWarning {
                 t!("No effect: the node has no such message to send, so it follows the protocol.")
             }
             Self::Ignored => t!("No effect: in its present state, the node does nothing."),
+            Self::NoWork => {
+                t!("No effect: only a server with a processing time (processing_ms) can be slower.")
+            }
             Self::NoConflict => {
                 t!("No effect: the node sent no conflicting messages, and at most omitted some.")
             }

@@ -95,10 +95,11 @@ pub(super) fn basis(search: &Search, world: &dyn World, property: &Property) -> 
     }
     let scenario = world.scenario();
     let claims = Claims::of(scenario);
-    let voids_guarantees = scenario
-        .script
-        .iter()
-        .any(FaultInjection::corrupts_all_messages);
+    let voids_guarantees = scenario.spec.delivers_corruption()
+        && scenario
+            .script
+            .iter()
+            .any(FaultInjection::corrupts_all_messages);
     let given = claims.basis(property, &FaultAssumptions::of(world));
     let basis = given.filter(|_| !voids_guarantees).or_else(|| {
         let is_claimed = claims.properties.iter().any(|it| it.name == property.name);

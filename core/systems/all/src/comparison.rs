@@ -123,7 +123,7 @@ impl ScriptMapper<'_> {
         if !(order.fault.fits)(spec) {
             return Err(t!("this fault does not apply to {system}", system));
         }
-        if order.args.0.contains_key("message") {
+        if order.fault.targets_message() {
             return Err(t!("it concerns one message that exists only in this run").into());
         }
         let fault = order.fault;

@@ -39,6 +39,7 @@ pub(super) const STAGING: Staging<General> = Staging {
 
 /// A card has a third row only for the vector of interactive consistency.
 pub(super) const EXTENSIONS: &Extensions = &Extensions::NONE
+    .with_garbled_messages()
     .assumptions(faulty::count_faulty)
     .phrases(crate::spec::PHRASES)
     .values(&VALUES)

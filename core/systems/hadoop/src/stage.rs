@@ -37,10 +37,13 @@ pub(super) const STAGING: Staging<Hadoop> = Staging {
 };
 
 /// Task progress bars appear only when a node's card is expanded.
-pub(super) const EXTENSIONS: &Extensions = &Extensions::NONE.jobs(true).summary_rows(|card| {
-    let is_shown = |row: &&Row| !matches!(row, Row::Meter { .. });
-    card.rows.iter().take_while(is_shown).count()
-});
+pub(super) const EXTENSIONS: &Extensions = &Extensions::NONE
+    .with_garbled_messages()
+    .jobs(true)
+    .summary_rows(|card| {
+        let is_shown = |row: &&Row| !matches!(row, Row::Meter { .. });
+        card.rows.iter().take_while(is_shown).count()
+    });
 
 pub(crate) const OPENING: Opening = Opening {
     preset: Some("fifteen-words"),

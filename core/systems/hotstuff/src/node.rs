@@ -42,6 +42,7 @@ pub enum Timer {
 }
 
 const EXTENSIONS: Extensions = Extensions::NONE
+    .with_garbled_messages()
     .with_votings()
     .numbers_requests(true)
     .value_hue(quorumscope_bft::stage::message_hue)

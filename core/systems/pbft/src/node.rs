@@ -65,6 +65,7 @@ impl Protocol for Pbft {
     type Settings = Settings;
     const SPEC: &'static Spec = SPEC;
     const EXTENSIONS: &'static Extensions = &Extensions::NONE
+        .with_garbled_messages()
         .with_votings()
         .numbers_requests(true)
         .value_hue(quorumscope_bft::stage::message_hue)

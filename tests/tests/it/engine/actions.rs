@@ -146,6 +146,7 @@ fn every_lasting_fault_can_be_lifted_and_healed() {
         json!({ "do": "partition", "groups": [[0], [1]] }),
         json!({ "do": "isolate", "node": 2 }),
         json!({ "do": "cut", "from": 0, "to": 1 }),
+        json!({ "do": "weaken", "node": 0, "per_mille": 500 }),
         json!({ "do": "duplicate" }),
         json!({ "do": "reorder" }),
         json!({ "do": "surge", "per_mille": 2000 }),

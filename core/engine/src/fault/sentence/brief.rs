@@ -1,6 +1,6 @@
 //! A script action in the few words of a caption.
 
-use super::fields;
+use super::{fields, template};
 use crate::fault::{FaultInjection, NodeReference};
 use crate::model::protocol::NodeId;
 use crate::scenario::Scenario;
@@ -54,14 +54,13 @@ pub fn brief(
         ("omit", false) if has(&"service_ms") => {
             "The router's queue of {node|each node} holds only {capacity:one message|# messages}."
         }
-        ("omit", false) if is_whole && !action.corrupts_messages() && receives => {
+        ("omit", false) if is_whole && !action.delivers_corruption(scenario.spec) && receives => {
             "{Node} loses {per_mille|all} of its incoming messages."
         }
-        ("omit", false) if is_whole && !action.corrupts_messages() => {
+        ("omit", false) if is_whole && !action.delivers_corruption(scenario.spec) => {
             "{Node} loses {per_mille|all} of its outgoing messages."
         }
-        (_, true) => return first_clause(&say((action.fault.ends)(args), &fields).text),
-        (_, false) => return first_clause(&say((action.fault.tells)(args), &fields).text),
+        _ => return first_clause(&say(template(action, scenario.spec, over), &fields).text),
     };
     say(template, &fields).counting(cast, 2)
 }

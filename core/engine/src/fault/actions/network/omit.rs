@@ -9,8 +9,10 @@ use crate::fault::actions::{KINDS, PER_MILLE, add_link_rule};
 use crate::fault::{Family, Fault, Scope};
 use crate::model::knob::{Args, Parameter, ParameterType, ValidationError};
 use crate::model::protocol::NodeId;
+use crate::model::spec::Spec;
 use crate::network::drop_reason::DropReason;
 use crate::network::{LinkEffect, Network, Queue, QueueAt};
+use crate::registry::linked::registry;
 use crate::t;
 
 const ROUTER: &str = "router-queue-overflow";
@@ -51,7 +53,7 @@ pub(crate) const OMIT: Fault = Fault {
         Parameter::optional(
             "checksum",
             ParameterType::Flag,
-            "For corruption: with a checksum, corrupted messages are discarded; without one, they are delivered.",
+            "For corruption: with a checksum, corrupted messages are discarded; without one, they are delivered if they can still be parsed.",
         ),
         Parameter::optional(
             "capacity",
@@ -122,6 +124,16 @@ fn unchecked(args: &Args) -> bool {
     args.0.contains_key("checksum") && !args.flag("checksum")
 }
 
+impl Spec {
+    /// Whether a corrupted message can arrive. If none can be parsed, corruption is loss even
+    /// without a checksum. A system of another program need not declare that.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn delivers_corruption(&self) -> bool {
+        self.extensions().has_garbled_messages || !registry().names.contains(&self.name)
+    }
+}
+
 fn receives(args: &Args) -> bool {
     args.name("direction") == Some("receive")
 }
@@ -140,7 +152,9 @@ fn add_random_loss(scope: &Scope<'_>, network: &mut Network) {
         (node, peer)
     };
     let effect = match cause(scope.args) {
-        CORRUPTION if unchecked(scope.args) => LinkEffect::Garble,
+        CORRUPTION if unchecked(scope.args) && scope.spec.delivers_corruption() => {
+            LinkEffect::Garble
+        }
         CORRUPTION => LinkEffect::Lose(DropReason::Corruption),
         BUFFER => LinkEffect::Lose(DropReason::ReceiveBufferOverflow),
         _ => LinkEffect::Lose(DropReason::RouterQueueOverflow),

@@ -1,7 +1,9 @@
 //! The `tamper` action: drops, delays or duplicates one message in flight.
 
 use crate::base::json::MAX_WHOLE;
-use crate::fault::actions::{KIND, SENDER, SEQUENCE, VIEW, message_pattern};
+use crate::fault::actions::{
+    KIND, SENDER, SEQUENCE, VIEW, check_message, message_number, message_pattern,
+};
 use crate::fault::{Family, Fault};
 use crate::model::knob::{Args, NodeFilter, Parameter, ParameterType, ValidationError};
 use crate::network::{NodeAction, Tampering};
@@ -24,13 +26,13 @@ pub(crate) const TAMPER: Fault = Fault {
     ends: |_| "",
     family: Family::Omission,
     knobs: &[
-        Parameter::required(
+        Parameter::optional(
             "message",
             ParameterType::Number {
                 min: 0,
                 max: MAX_WHOLE,
             },
-            "The message, by its number in the trace.",
+            "The message, by its number in the trace. Default: the first that matches.",
         ),
         Parameter::required(
             "to",
@@ -63,7 +65,7 @@ pub(crate) const TAMPER: Fault = Fault {
             _ => Tampering::Delay(args.span("extra_ms")?),
         };
         Some(NodeAction::Tamper {
-            message: args.number("message")?.unsigned_abs(),
+            message: message_number(args),
             to: args.node("to")?,
             like: message_pattern(scope),
             how,
@@ -72,6 +74,7 @@ pub(crate) const TAMPER: Fault = Fault {
 };
 
 fn check(args: &Args) -> Result<(), ValidationError> {
+    check_message(args)?;
     let delays = args.name("how") == Some("delay");
     match args.span("extra_ms") {
         None if delays => Err(ValidationError::new(

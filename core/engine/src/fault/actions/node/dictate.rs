@@ -1,7 +1,9 @@
 //! The `dictate` action: what a user-controlled Byzantine node sends in place of a held message.
 
 use crate::base::json::MAX_WHOLE;
-use crate::fault::actions::{KIND, SENDER, SEQUENCE, VIEW, message_pattern};
+use crate::fault::actions::{
+    KIND, SENDER, SEQUENCE, VIEW, check_message, message_number, message_pattern,
+};
 use crate::fault::{Family, Fault};
 use crate::model::knob::{NodeFilter, Parameter, ParameterType};
 use crate::network::NodeAction;
@@ -25,13 +27,13 @@ pub(crate) const DICTATE: Fault = Fault {
     ends: |_| "",
     family: Family::Byzantine,
     knobs: &[
-        Parameter::required(
+        Parameter::optional(
             "message",
             ParameterType::Number {
                 min: 0,
                 max: MAX_WHOLE,
             },
-            "The message that it holds back: in a script, its number.",
+            "The message that it holds back: in a script, its number. Default: the first that matches.",
         ),
         Parameter::required("to", ParameterType::Node(NodeFilter::Any), "The recipient."),
         Parameter::required(
@@ -46,10 +48,10 @@ pub(crate) const DICTATE: Fault = Fault {
     ],
     lasts: false,
     fits: |spec| !spec.choices.is_empty(),
-    check: |_| Ok(()),
+    check: check_message,
     apply: |scope, _| {
         Some(NodeAction::Dictate {
-            message: scope.args.number("message")?.unsigned_abs(),
+            message: message_number(scope.args),
             to: scope.args.node("to")?,
             like: message_pattern(scope),
             choice: scope.args.name("choice")?,

@@ -8,7 +8,7 @@ pub(crate) const WEAKEN: Fault = Fault {
     name: "weaken",
     title: "Slow CPU",
     noun: "the slow CPU",
-    says: "The node processes work more slowly. Network latency is unchanged.",
+    says: "The node processes its work and its messages more slowly. Network latency is unchanged.",
     tells: |_| "The CPU of {node} runs at {per_mille} of its speed.",
     ends: |_| "The CPU of {node} runs at normal speed again.",
     family: Family::Timing,
@@ -25,7 +25,7 @@ pub(crate) const WEAKEN: Fault = Fault {
         ),
     ],
     lasts: true,
-    fits: |spec| spec.uses.work,
+    fits: |_| true,
     check: always_valid,
     apply: |scope, network| {
         let weak = scope.args.node("node").zip(scope.args.number("per_mille"));
