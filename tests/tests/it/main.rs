@@ -25,6 +25,7 @@ mod echo;
 #[cfg(test)]
 mod engine;
 mod exports;
+mod fault_options;
 mod fifo;
 mod glossary;
 mod goldens;

@@ -3,6 +3,9 @@
 //! A cue says only what a recorded event means, and how to tell it. Which events belong to a fault,
 //! who waits for them and what they cost is the same computation for every system.
 
+use crate::model::protocol::NodeId;
+use crate::world::World;
+
 /// What a cue is about.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Sign {
@@ -15,6 +18,8 @@ pub enum Sign {
     /// A node begins to suspect another, which is the field `node`. Its timeout runs for as long as
     /// that node is silent.
     Suspects,
+    /// A node's timer expires before it has heard from another, which is the field `node`.
+    Misses,
     /// A node stops suspecting another, which is the field `node`.
     Trusts,
     /// A working leader takes office after a timeout. It is the field `who`.
@@ -46,6 +51,7 @@ pub struct Cue {
     pub again: &'static str,
     pub means: &'static str,
     pub is_minor: bool,
+    pub missed: fn(&dyn World, NodeId) -> Option<NodeId>,
 }
 
 impl Cue {
@@ -58,6 +64,7 @@ impl Cue {
             again: "",
             means: "",
             is_minor: false,
+            missed: |_, _| None,
         }
     }
 
@@ -68,6 +75,19 @@ impl Cue {
         Self {
             waits,
             ..Self::new(Role::Detection, sign, says)
+        }
+    }
+
+    /// A detection that leaves no event. After a node's timer, `missed` reads from its state whom it
+    /// has not heard.
+    #[must_use]
+    pub const fn missing(
+        missed: fn(&dyn World, NodeId) -> Option<NodeId>,
+        says: &'static str,
+    ) -> Self {
+        Self {
+            missed,
+            ..Self::new(Role::Detection, Sign::Misses, says)
         }
     }
 

@@ -10,14 +10,14 @@ use super::replay::{replay, until};
 use super::story::{Beat, Part, Story};
 use super::trials::Trials;
 use super::word::{self, clause, joined};
-use super::{Outcome, OutcomeKind, explainer, subject};
+use super::{Grade, Outcome, OutcomeKind, explainer, subject};
 use quorumscope_engine::analysis::situation::Violation;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::fault::Family;
 use quorumscope_engine::scenario::Scenario;
-use quorumscope_engine::t;
 use quorumscope_engine::trace::{Event, EventKind};
 use quorumscope_engine::world::{World, issued_requests};
+use quorumscope_engine::{t, text};
 
 /// The events that a run, and the one without the last action, may take together.
 const BUDGET: u64 = 1_000_000;
@@ -75,7 +75,6 @@ pub async fn deciding_event(
         ));
     }
     let mut evidence = Evidence::of_end(world).await;
-    evidence.seen.given_up.take_if(|_| old.is_some());
     let changes = match action {
         Some(_) => added,
         None => actions(evidence.run.acted()),
@@ -84,18 +83,43 @@ pub async fn deciding_event(
         .await
         .unwrap_or(world.now());
     let at = story_of(stories, action, at).map_or(at, Story::end);
-    // The stage counts only up to that event.
-    if evidence.run.requests.last_response > Some(at) {
-        let what = clause(&evidence.run.achieved);
+    // A fault or a repair that is still to come must not decide the verdict at this instant.
+    let so_far = scenario.without_faults_after(at);
+    let has_future = action.is_some() && so_far != *scenario;
+    if has_future {
+        evidence = Evidence::of_end(&*trials.run(&so_far).await?).await;
+    }
+    evidence.run.leaders.failover.take_if(|it| it.at < since);
+    Some((at, outcome_at(evidence, at, has_future, old)))
+}
+
+/// The outcome of a whole run, worded for an instant of it. `old` is a violation that the last action
+/// has not caused.
+fn outcome_at(
+    mut evidence: Evidence,
+    at: Time,
+    has_future: bool,
+    old: Option<Violation<'_>>,
+) -> Outcome {
+    evidence.seen.given_up.take_if(|_| old.is_some());
+    // The stage counts only up to that instant.
+    let what = clause(&evidence.run.achieved);
+    if has_future {
+        evidence.run.achieved = t!("Without the later faults and repairs, {what}", what);
+    } else if evidence.run.requests.last_response > Some(at) {
         evidence.run.achieved = t!("In the whole run, {what}", what);
     }
     let mut outcome = word::outcome(&evidence);
-    if let Some(Violation { property, .. }) = old {
-        let title = scenario.spec.property_title(property.name);
+    if let Some(old) = old {
+        let title = evidence.run.setup.spec.property_title(old.property.name);
         let also = t!("“{title}” is violated with or without this action.", title);
         outcome.reason.cause = joined(&[&outcome.reason.cause, &also]);
+        if old.witness.at <= at && !outcome.kind.is_failure() {
+            (outcome.property, outcome.grade) = (Some(old.index), Grade::Violated);
+            outcome.title = text!("Property violated");
+        }
     }
-    Some((at, outcome))
+    outcome
 }
 
 /// The story that begins with an action, or else the one that is under way at an instant. If a

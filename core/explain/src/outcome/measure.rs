@@ -19,7 +19,7 @@ use quorumscope_engine::model::protocol::NodeId;
 pub(super) use quorumscope_engine::outcome::work;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::World;
-use voters::Voters;
+use voters::{BrokenClient, Voters};
 
 /// What a run did.
 pub(crate) struct Record {
@@ -43,6 +43,7 @@ pub(crate) struct Record {
     pub(super) roll: Option<Roll>,
     /// That node, if it lacks a quorum that other nodes have.
     pub(super) cut_off: Option<NodeId>,
+    pub(super) broken_client: Option<BrokenClient>,
     /// These two take a replay: see [`Record::add_history`].
     pub(super) voters: Voters,
     pub(super) leaders: Leaders,
@@ -53,9 +54,10 @@ pub(crate) struct Record {
 pub(crate) struct Fault {
     /// Its index in the script, and those of the actions that continue it, such as a restart.
     pub(super) indices: Vec<usize>,
-    /// Its `until` is when it really ended.
+    /// Its `until` is when it really ended, or will.
     pub(super) action: FaultInjection,
     pub(super) has_acted: bool,
+    pub(super) has_only_withheld: bool,
     pub(super) has_lost_state: bool,
 }
 
@@ -93,6 +95,7 @@ impl Record {
             faults: faults(world),
             roll: voters::roll_for(world, explainer, &waiting),
             cut_off: voters::cut_off(world, explainer, &waiting),
+            broken_client: BrokenClient::of(world, &waiting),
             waiting,
             voters: Voters::default(),
             leaders: Leaders::default(),
@@ -199,10 +202,13 @@ pub(super) fn faults(world: &dyn World) -> Vec<Fault> {
             faults.push(Fault {
                 indices: vec![begun.index],
                 action: FaultInjection {
-                    until: begun.ended,
+                    until: begun
+                        .ended
+                        .or(action.until.filter(|end| *end <= world.scenario().until)),
                     ..action.clone()
                 },
                 has_acted: begun.has_acted && !is_moot,
+                has_only_withheld: begun.has_only_withheld,
                 has_lost_state,
             });
         }

@@ -9,6 +9,7 @@
 //!
 //! A beat that the run lacks is never made up: its absence is told instead.
 
+mod beats;
 mod ending;
 mod plot;
 mod watch;
@@ -24,6 +25,7 @@ use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::registry::deferred;
 use quorumscope_engine::registry::linked::registry;
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::text::template::capital;
 use quorumscope_engine::world::open;
 use quorumscope_engine::{t, text};
 use std::ops::Range;
@@ -91,7 +93,13 @@ impl Beat {
     /// Its title and its sentences.
     #[must_use]
     pub fn caption(&self) -> String {
-        format!("{}: {}", t(self.part.title()), self.says)
+        // An alert begins with a title of its own, such as "Stalled".
+        let titled = self
+            .says
+            .split_once(": ")
+            .filter(|(title, _)| self.part == Part::NoRecovery && !title.contains(' '));
+        let says = titled.map_or_else(|| self.says.clone(), |(_, rest)| capital(rest));
+        format!("{}: {says}", t(self.part.title()))
     }
 }
 

@@ -14,10 +14,12 @@ use super::compare::factors::{self, Cause};
 pub(super) use super::explainer::scenario_fields as fields;
 use super::figure::Roll;
 use super::measure::Record;
+use super::measure::voters::BrokenClient;
 use super::{Grade, Outcome, OutcomeKind};
 pub(super) use contrasts::clause;
 use quorumscope_engine::check::property::Property;
-use quorumscope_engine::text::template::Fields;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::text::template::{Fields, say};
 use quorumscope_engine::{t, text};
 use serde_json::json;
 
@@ -102,6 +104,7 @@ fn title(
         Finding::Stuck(_) | Finding::OutOfTime(_) if finding.property(run).is_some() => {
             text!("Liveness violated")
         }
+        Finding::Stuck(_) if run.broken_client.is_some() => text!("Client failed"),
         Finding::RequestsFailed if run.requests.failed == run.requests.degraded => {
             text!("Fallbacks served")
         }
@@ -118,6 +121,24 @@ pub(super) fn joined(sentences: &[&str]) -> String {
     let mut sentences = sentences.to_vec();
     sentences.retain(|it| !it.is_empty());
     sentences.join(" ")
+}
+
+/// Says that a client has failed, and that the voters have not, if there are any.
+pub(super) fn broken_client(
+    scenario: &Scenario,
+    client: BrokenClient,
+    roll: Option<&Roll>,
+) -> String {
+    let fields = fields(scenario).node("client", client.node);
+    let fact = match client.is_down {
+        true => "{Client} is down, so it sends and receives nothing.",
+        false => "{Client} is cut off, so it gets no response.",
+    };
+    let rest = match roll {
+        Some(roll) if !roll.is_short() => "The {many} still have a quorum.",
+        _ => "",
+    };
+    joined(&[&say(fact, &fields).text, &say(rest, &fields).text])
 }
 
 fn roll_fields<'a>(run: &'a Record, roll: &Roll) -> Fields<'a> {

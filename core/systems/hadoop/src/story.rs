@@ -45,7 +45,7 @@ pub(crate) const CUES: &[Cue] = &[
         .means(text!("new NameNode")),
     Cue::recovery(
         Sign::Rule("again"),
-        "{Who} {who:schedules|schedule} the lost tasks again, on other DataNodes.",
+        "{Who} {who:schedules|schedule} the lost tasks again.",
     ),
     Cue::recovery(
         Sign::Rule("mend"),
@@ -65,6 +65,6 @@ pub(crate) const CUES: &[Cue] = &[
     ),
     Cue::blocked(
         NAMENODES,
-        "No task is scheduled and no block is found until the NameNode returns.",
+        "No task is scheduled and no block is found while the NameNode is unreachable.",
     ),
 ];

@@ -261,7 +261,7 @@ impl<'a> Trace<'a> {
                 let all =
                     issued_requests(self.world).filter_map(|it| Some(it.answered?.0.since(it.at)));
                 return ensure(all.max().map(duration).as_ref() == Some(&time), time);
-            } else if before.ends_with("it waited") {
+            } else if before.ends_with("longest wait was") {
                 return ensure(self.waits().contains(&time), time);
             }
             return ensure(self.durations().contains(&time), time);

@@ -252,6 +252,8 @@ fn cost(world: &dyn World, stories: &[Story]) -> Option<String> {
     match stories.iter().filter_map(lateness).max() {
         Some(late) if asked > 0 => Some(t!("{long} late", long = duration(late))),
         _ if failed > 0 => Some(t!("{failed:# request|# requests} timed out", failed)),
+        // Of decisions that come on time, the result says more.
+        _ if asked == 0 && stories.iter().any(|it| it.ending == Some(Ending::OnTime)) => None,
         _ => {
             let first = stories.first().filter(|it| !it.is_masked)?;
             let detection = first

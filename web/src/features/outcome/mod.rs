@@ -41,7 +41,7 @@ fn panel(context: &PageContext, Explanation { outcome, next }: &Explanation) -> 
     let (view, [fact, cause]) = (&context.view, outcome.sentences());
     let figure = outcome.figure().map(|figure| match figure {
         Figure::Votes(table) => votes::table(view, table),
-        Figure::Roll(roll) => roll::roll(view, roll),
+        Figure::Roll(roll) => roll::roll(view, roll, outcome.kind()),
         Figure::Timeline(timeline) => timeline::timeline(timeline),
     });
     let tone = Look::of(outcome.grade()).class;

@@ -1,5 +1,6 @@
 //! The voters in a row, those that answer first, with a line where a quorum is complete.
 
+use quorumscope_core::analysis::outcome::OutcomeKind;
 use quorumscope_core::analysis::outcome::figure::{Presence, Roll};
 use quorumscope_core::{t, text};
 use quorumscope_model::view::View;
@@ -17,7 +18,7 @@ const PRESENCES: [(Presence, &str, &str); 4] = [
     (Presence::Down, "down", text!("crashed")),
 ];
 
-pub(super) fn roll(view: &View, roll: &Roll) -> Html {
+pub(super) fn roll(view: &View, roll: &Roll, kind: OutcomeKind) -> Html {
     let n = roll.members.len();
     let present = || PRESENCES.into_iter().filter(|it| roll.count(it.0) > 0);
     let boxes = |(presence, class, _): (Presence, &'static str, _)| {
@@ -32,9 +33,20 @@ pub(super) fn roll(view: &View, roll: &Roll) -> Html {
     let key = |(presence, class, title): (Presence, &'static str, &'static str)| {
         html! { <li><i {class}></i>{ format!("{}: {}", t(title), roll.count(presence)) }</li> }
     };
+    // After a restart or a repair, the row no longer matches the stage.
+    let is_past = kind == OutcomeKind::Recovered
+        || roll.members.iter().any(|(node, presence)| {
+            let actor = view.present.actors.get(node.index());
+            actor.is_some_and(|it| it.status.up == (*presence == Presence::Down))
+        });
+    let when = match kind {
+        OutcomeKind::Recovered => t!("During the outage"),
+        _ => t!("At the worst moment"),
+    };
     let at = format!("--needed:{};--all:{n}", roll.needed.min(n));
     html! {
         <figure class="roll" style={at}>
+            if is_past { <figcaption>{ when }</figcaption> }
             <div class="boxes" aria-hidden="true">{ for present().map(boxes) }</div>
             <p class="line">{ t!("quorum: {needed} of {all}", needed = roll.needed, all = n) }</p>
             <ul>{ for present().map(key) }</ul>

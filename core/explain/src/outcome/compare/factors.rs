@@ -136,8 +136,7 @@ pub(crate) fn postponed(scenario: &Scenario, causes: &[Cause]) -> Option<Scenari
         if causes.contains(&Cause::Action(index)) {
             (action.at, action.until, has_gap) = (scenario.until + Span(1), None, true);
         } else {
-            let is_random = action.args.number("per_mille").is_some_and(|it| it < 1000);
-            is_redrawn |= has_gap && (is_random || action.fault.name == "wear");
+            is_redrawn |= has_gap && action.is_random();
         }
     }
     is_redrawn.then_some(changed)

@@ -4,7 +4,7 @@ use super::Record;
 use crate::outcome::explainer::Explainer;
 use crate::outcome::replay::{replay, until};
 use crate::outcome::trials::{LONGEST_RUN, Trials};
-use quorumscope_engine::analysis::voters::{Roll, best_roll};
+use quorumscope_engine::analysis::voters::{Roll, best_roll, is_lone_client};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::trace::EventKind::{Lifted, Ordered, Repaired, WornOut};
@@ -45,10 +45,36 @@ pub(crate) fn roll_for(
             explainer.collects_votes,
         )
     };
-    let mut rolls = askers.iter().filter_map(|it| roll(Some(*it)));
-    rolls
-        .find(Roll::is_short)
-        .or_else(|| roll(askers.first().copied()))
+    let mut askers = askers
+        .iter()
+        .copied()
+        .filter(|it| !is_lone_client(world, *it));
+    let mut rolls = askers.clone().filter_map(|it| roll(Some(it)));
+    rolls.find(Roll::is_short).or_else(|| roll(askers.next()))
+}
+
+/// A client whose own failure is all that keeps work from being done.
+#[derive(Clone, Copy)]
+pub(crate) struct BrokenClient {
+    pub(crate) node: NodeId,
+    /// Otherwise it is cut off.
+    pub(crate) is_down: bool,
+}
+
+impl BrokenClient {
+    pub(crate) fn of(world: &dyn World, waiting: &[NodeId]) -> Option<Self> {
+        let scenario = world.scenario();
+        let is_down = |node: &NodeId| !world.node_status(*node).up;
+        let mut clients = (scenario.servers()..scenario.total_nodes()).map(NodeId);
+        let node = waiting.first().copied().or_else(|| clients.find(is_down))?;
+        waiting
+            .iter()
+            .all(|it| is_lone_client(world, *it))
+            .then(|| Self {
+                node,
+                is_down: is_down(&node),
+            })
+    }
 }
 
 /// The first asker that lacks a quorum which the voters have among themselves.

@@ -4,9 +4,11 @@ use super::plot::{Plot, Wave};
 use super::watch::Seen;
 use super::{Beat, Ending, Part, words};
 use crate::outcome::explainer::{Explainer, is_working};
+use crate::outcome::measure::voters::BrokenClient;
 use crate::outcome::measure::{voters, work};
 use crate::outcome::slices::pause;
 use crate::outcome::trials::SLICE;
+use crate::outcome::word::broken_client;
 use quorumscope_engine::analysis::voters::Roll;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::declarations::cue::{Role, Sign};
@@ -23,6 +25,7 @@ pub(super) struct State {
     /// That instant.
     pub(super) at: Time,
     roll: Option<Roll>,
+    broken_client: Option<BrokenClient>,
     /// The system's own reason for a stall.
     alert: Option<String>,
     /// Whether a running node waits for work to finish.
@@ -96,6 +99,7 @@ impl Plot<'_> {
         State {
             at,
             roll: voters::roll_for(world, explainer, asker.as_slice()),
+            broken_client: BrokenClient::of(world, &waiting),
             alert: work::alert(world),
             is_waiting: !waiting.is_empty(),
             conclusion: conclusion.unwrap_or_else(|| work::conclusion(world)),
@@ -271,10 +275,20 @@ impl Plot<'_> {
         Some(words::about(scenario, cue.says, &self.subjects))
     }
 
+    /// The sentences for a story whose subject is a client that stays down or cut off.
+    fn client_words(&self, state: &State) -> Option<String> {
+        let client = state
+            .broken_client
+            .filter(|it| self.subjects.contains(&it.node))?;
+        Some(broken_client(self.scenario(), client, state.roll.as_ref()))
+    }
+
     /// The beats that close the story, in order.
     pub(super) fn closing(&self, finale: &Finale, state: &State, told: &[Wave<'_>]) -> Vec<Beat> {
         let mut beats = self.catching_up(state);
-        let is_reacting = told.iter().any(|it| it.first.at <= finale.done);
+        let is_reacting = told
+            .iter()
+            .any(|it| it.is_reaction() && it.first.at <= finale.done);
         let (world, request) = (&*self.run.world, finale.request.as_ref());
         let (mut at, subjects) = (finale.done, &self.subjects[..]);
         let is_repair = self.is_repair();
@@ -284,7 +298,8 @@ impl Plot<'_> {
             None => return beats,
             Some(Ending::Idle) if self.scenario().clients() > 0 => {
                 at = self.onset.at;
-                (Part::Result, words::idle(world, state.lacks_quorum()))
+                let idle = || words::idle(world, state.lacks_quorum());
+                (Part::Result, self.client_words(state).unwrap_or_else(idle))
             }
             Some(Ending::Idle) => {
                 at = at.min(state.at);
@@ -300,8 +315,7 @@ impl Plot<'_> {
                     beats.extend(self.holdup(finale, late));
                 }
                 let has_given_up = request.is_some_and(|it| matches!(it.failed, Some((_, false))));
-                let recovers = |it: &Wave<'_>| it.cue.role == Role::Recovery && it.first.at > at;
-                let part = if has_given_up && told.iter().any(recovers) {
+                let part = if has_given_up && told.iter().any(|wave| wave.first.at > at) {
                     Part::Result
                 } else if has_given_up {
                     Part::NoRecovery
@@ -320,7 +334,10 @@ impl Plot<'_> {
             Some(ending) => {
                 at = self.stall_time(finale, told).min(state.at);
                 let roll = state.roll.as_ref().filter(|_| ending == Ending::NoQuorum);
-                let own = || self.own_words(Role::Blocked);
+                let own = || {
+                    self.client_words(state)
+                        .or_else(|| self.own_words(Role::Blocked))
+                };
                 let says = (roll.map(|it| words::no_quorum(self.scenario(), it)))
                     .or_else(own)
                     .unwrap_or_else(|| words::stalled(world, request, state.alert.as_deref()));
@@ -359,6 +376,7 @@ impl Plot<'_> {
         let mut reactions = self
             .waves
             .iter()
+            .filter(|wave| wave.is_reaction())
             .filter(|wave| wave.first.at <= finale.done || wave.cue.role == Role::Detection);
         let mut others = state.working.iter().copied().filter(is_other);
         finale.ending == Some(Ending::OnTime)

@@ -1,5 +1,6 @@
-//! Chooses the events that one story tells, and gives each beat its time.
+//! Chooses the events that one story tells.
 
+use super::beats::Beats;
 use super::ending::State;
 use super::watch::{self, Mark, Onset, Seen};
 use super::whole::Whole;
@@ -10,7 +11,6 @@ use quorumscope_engine::fault::Family;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::issued_requests;
-use std::ops::Range;
 
 /// A story tells at most this many events, apart from waits, its fault and its ending.
 const MAX_WAVES: usize = 6;
@@ -22,8 +22,32 @@ pub(super) struct Wave<'a> {
     pub(super) cue: &'a Cue,
     pub(super) first: &'a Mark,
     pub(super) nodes: Vec<NodeId>,
+    /// When each of them acts.
+    times: Vec<Time>,
     /// Whether the story has told this cue already.
     pub(super) is_again: bool,
+}
+
+impl Wave<'_> {
+    /// Whether its nodes do something that they would not do otherwise. A round ends anyway.
+    pub(super) fn is_reaction(&self) -> bool {
+        self.cue.sign != Sign::Misses
+    }
+
+    /// When its last node acts.
+    fn end(&self) -> Time {
+        self.times.iter().copied().max().unwrap_or(self.first.at)
+    }
+
+    /// The nodes that have acted by an instant.
+    fn nodes_by(&self, at: Time) -> Vec<NodeId> {
+        let acted = self
+            .nodes
+            .iter()
+            .zip(&self.times)
+            .filter(|(_, time)| **time <= at);
+        acted.map(|(node, _)| *node).collect()
+    }
 }
 
 /// One story in the making.
@@ -111,15 +135,31 @@ impl<'a> Plot<'a> {
                 Some(wave) => {
                     let place = wave.nodes.partition_point(|it| *it < mark.node);
                     wave.nodes.insert(place, mark.node);
+                    wave.times.insert(place, mark.at);
                 }
                 None => waves.push(Wave {
                     cue: &self.cues[mark.cue],
                     first: mark,
                     nodes: vec![mark.node],
+                    times: vec![mark.at],
                     is_again: false,
                 }),
             }
         }
+        // Where a cue concerns the story's own nodes, its waves about others belong to other faults.
+        let is_own = |wave: &Wave<'_>| {
+            wave.first
+                .other
+                .is_some_and(|it| self.subjects.contains(&it))
+        };
+        let mut has_own = vec![false; self.cues.len()];
+        for wave in &waves {
+            has_own[wave.first.cue] |= is_own(wave);
+        }
+        let violation = self.whole.violation.map(|it| it.witness.at);
+        waves.retain(|wave| {
+            is_own(wave) || !has_own[wave.first.cue] || violation == Some(wave.first.at)
+        });
         waves
     }
 
@@ -180,6 +220,7 @@ impl<'a> Plot<'a> {
             if is_told && told.len() < MAX_WAVES {
                 told.push(Wave {
                     nodes: wave.nodes.clone(),
+                    times: wave.times.clone(),
                     is_again: times > 0 && !has_recovered,
                     ..*wave
                 });
@@ -223,6 +264,14 @@ impl<'a> Plot<'a> {
         let (scenario, changes) = (self.scenario(), &self.onset.changes);
         let finale = self.finale(state);
         let mut told = self.told(finale.served, finale.ending);
+        // Other clients' timeouts after a failure only repeat it.
+        if finale.ending == Some(Ending::Failed) {
+            told.retain(|wave| {
+                wave.first.at <= finale.done
+                    || wave.cue.role == Role::Recovery
+                    || wave.first.other.is_some()
+            });
+        }
         let (worse, last_beat) = self.worse_than(finale.ending, state).unzip();
         let mut closing = self.closing(&finale, state, &told);
         // A story ends on its violation, and the step that commits it is no recovery.
@@ -234,42 +283,12 @@ impl<'a> Plot<'a> {
             });
             closing.retain(|beat| !self.is_violated_by(beat.during.start));
         }
-        let mut beats = Beats {
-            all: Vec::new(),
-            delay: self.delay,
-        };
-        let part = if self.is_repair() {
-            Part::Return
-        } else {
-            Part::Fault
-        };
-        let says = words::onset(scenario, self.onset);
-        beats.add(part, self.onset.at, says, &self.subjects);
-        let mut closing = closing.into_iter().peekable();
-        for (index, wave) in told.iter().enumerate() {
-            while let Some(beat) = closing.next_if(|it| it.during.start < wave.first.at) {
-                beats.insert(beat);
-            }
-            self.add_wave(&mut beats, wave, has_recovery(&told[..index]));
-        }
-        let ends_on_wave = closing.peek().is_none();
-        closing.for_each(|it| beats.insert(it));
-        let suspect = self.living_suspect(&told, state);
-        let last = beats.all.last_mut().filter(|_| finale.ending.is_some());
-        if let Some(last) = last.filter(|it| !matches!(it.part, Part::Fault | Part::Return)) {
-            let wave = told
-                .last()
-                .filter(|_| ends_on_wave && worse.is_none() && !self.is_repair());
-            let note = suspect.or_else(|| Some(words::took(wave?.first.at.since(self.onset.at))));
-            last.says.extend(note.map(|it| format!(" {it}")));
-        }
-        last_beat.into_iter().for_each(|beat| beats.insert(beat));
         let actions = Vec::from_iter(changes.iter().filter_map(|it| it.action));
         let is_attack = |it: &usize| scenario.script[*it].fault.family == Family::Byzantine;
         Story {
             is_attack: !actions.is_empty() && actions.iter().all(is_attack),
             actions,
-            beats: beats.until(self.next),
+            beats: self.beats(&told, closing, last_beat, finale.ending, state),
             ending: worse.or(finale.ending),
             is_masked: self.is_masked(&finale, state),
             means: told
@@ -280,8 +299,54 @@ impl<'a> Plot<'a> {
         }
     }
 
-    fn add_wave(&self, beats: &mut Beats, wave: &Wave<'_>, has_recovered: bool) {
-        let (world, at) = (&*self.run.world, wave.first.at);
+    /// The fault, the waves and the `closing` beats in order, and then the beat of a worse ending.
+    fn beats(
+        &self,
+        told: &[Wave<'_>],
+        closing: Vec<Beat>,
+        worse: Option<Beat>,
+        ending: Option<Ending>,
+        state: &State,
+    ) -> Vec<Beat> {
+        let mut beats = Beats {
+            all: Vec::new(),
+            delay: self.delay,
+        };
+        let part = if self.is_repair() {
+            Part::Return
+        } else {
+            Part::Fault
+        };
+        let says = words::onset(self.scenario(), self.onset);
+        beats.add(part, self.onset.at, says, &self.subjects);
+        let mut closing = closing.into_iter().peekable();
+        for (index, wave) in told.iter().enumerate() {
+            while let Some(beat) = closing.next_if(|it| it.during.start < wave.first.at) {
+                beats.insert(beat);
+            }
+            // Playback rests on the last beat, which so waits for all of its nodes.
+            let is_last = index + 1 == told.len() && closing.peek().is_none() && worse.is_none();
+            let at = if is_last { wave.end() } else { wave.first.at };
+            self.add_wave(&mut beats, wave, at, has_recovery(&told[..index]));
+        }
+        let ends_on_wave = closing.peek().is_none();
+        closing.for_each(|it| beats.insert(it));
+        let suspect = self.living_suspect(told, state);
+        let last = beats.all.last_mut().filter(|_| ending.is_some());
+        if let Some(last) = last.filter(|it| !matches!(it.part, Part::Fault | Part::Return)) {
+            let wave = told
+                .last()
+                .filter(|_| ends_on_wave && worse.is_none() && !self.is_repair());
+            let note = suspect.or_else(|| Some(words::took(wave?.end().since(self.onset.at))));
+            last.says.extend(note.map(|it| format!(" {it}")));
+        }
+        let last_beat = worse.or_else(|| self.summary(beats.all.last()?, ending?));
+        last_beat.into_iter().for_each(|beat| beats.insert(beat));
+        beats.until(self.next)
+    }
+
+    fn add_wave(&self, beats: &mut Beats, wave: &Wave<'_>, at: Time, has_recovered: bool) {
+        let world = &*self.run.world;
         if let Some(since) = self
             .waited_since(wave)
             .filter(|_| !wave.cue.waits.is_empty())
@@ -309,8 +374,11 @@ impl<'a> Plot<'a> {
         } else {
             wave.cue.says
         };
-        let says = words::cue(world, template, wave.first, &wave.nodes);
-        beats.add(part, at, says, &wave.nodes);
+        beats.add(part, at, String::new(), &[]);
+        if let Some(beat) = beats.all.last_mut() {
+            beat.nodes = wave.nodes_by(beat.during.start);
+            beat.says = words::cue(world, template, wave.first, &beat.nodes);
+        }
     }
 
     /// The sentence that a node on which another has timed out was running all the time.
@@ -320,6 +388,7 @@ impl<'a> Plot<'a> {
         };
         let blames = |it: &Wave<'_>| {
             it.cue.role == Role::Detection
+                && it.is_reaction()
                 && !it.nodes.contains(&node)
                 && it.first.other.is_none_or(|other| other == node)
         };
@@ -334,63 +403,4 @@ fn has_recovery(waves: &[Wave<'_>]) -> bool {
     waves
         .iter()
         .any(|it| it.cue.role == Role::Recovery && !it.cue.is_minor)
-}
-
-/// Beats in order, each of which lasts long enough to be seen.
-struct Beats {
-    all: Vec<Beat>,
-    delay: Span,
-}
-
-impl Beats {
-    fn add(&mut self, part: Part, at: Time, says: String, nodes: &[NodeId]) {
-        self.insert(Beat {
-            part,
-            during: at..at,
-            says,
-            nodes: nodes.to_vec(),
-        });
-    }
-
-    /// Adds a beat after the others. A wait keeps its end, and is left out if it has no room.
-    fn insert(&mut self, mut beat: Beat) {
-        let (is_wait, turn) = (beat.part == Part::Wait, Span(self.delay.0 / 4));
-        let Range { mut start, mut end } = beat.during;
-        if let Some(last) = self.all.last() {
-            let room = end.since(last.during.start);
-            let lead = if is_wait {
-                // The messages of the last beat arrive first, unless the wait is as short as that.
-                start = start.min(Time(end.0 - room.min(self.delay).0 / 2));
-                self.delay.min(Span(room.0 / 2))
-            } else {
-                turn
-            };
-            start = start.max(last.during.start + lead);
-            if last.part == Part::Wait {
-                start = start.max(last.during.end);
-            }
-        }
-        if !is_wait {
-            end = start + self.delay;
-        } else if end.since(start) < turn {
-            return;
-        }
-        // A short gap would only make another caption flicker.
-        if let Some(last) = self.all.last_mut()
-            && start.since(last.during.end) < self.delay
-        {
-            last.during.end = start;
-        }
-        beat.during = start..end;
-        self.all.push(beat);
-    }
-
-    /// The beats that begin before an instant, cut short there.
-    fn until(mut self, end: Time) -> Vec<Beat> {
-        self.all.retain(|it| it.during.start < end);
-        for beat in &mut self.all {
-            beat.during.end = beat.during.end.min(end);
-        }
-        self.all
-    }
 }

@@ -10,6 +10,7 @@ use quorumscope_engine::declarations::cue::{Cue, Role, Sign};
 use quorumscope_engine::fault::FaultInjection;
 use quorumscope_engine::model::protocol::{Claim, Label, NodeId};
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::trace::event_log::ActionWarning;
 use quorumscope_engine::trace::{Event, EventKind};
 use quorumscope_engine::world::World;
 use std::ops::Range;
@@ -109,6 +110,22 @@ pub(super) async fn run(scenario: &Scenario, explainer: &Explainer, cues: &[Cue]
         until(watcher.marks.len() > MAX_NOTES)
     })
     .await;
+    // A system that runs once gets an added fault at its start. The traitors were there before.
+    if let Some(first) = watcher
+        .onsets
+        .first_mut()
+        .filter(|onset| onset.at == Time::ZERO)
+    {
+        let is_news = |change: &Change| {
+            change
+                .action
+                .is_none_or(|it| scenario.script[it].fault.name != "corrupt")
+        };
+        let is_last = |change: &Change| change.action == Some(scenario.script.len() - 1);
+        if scenario.clients() == 0 && first.changes.iter().any(|it| is_news(it) && is_last(it)) {
+            first.changes.retain(is_news);
+        }
+    }
     Seen {
         world,
         onsets: watcher.onsets,
@@ -169,6 +186,9 @@ impl Watcher<'_> {
             let may_have_cue = match event.what {
                 EventKind::Because(..) | EventKind::Claimed(_) => true,
                 EventKind::Sent { .. } => expired.is_some() && past.scenario().cast.is_client(node),
+                EventKind::TimerFired { .. } => {
+                    self.cues.iter().any(|cue| cue.sign == Sign::Misses)
+                }
                 _ => false,
             };
             if may_have_cue && past.node_status(node).honest {
@@ -200,7 +220,10 @@ impl Watcher<'_> {
             _ => (None, false),
         };
         let fault = action.map(|it| &past.scenario().script[it]);
-        let is_idle = |index: usize| past.event_log().idle.contains_key(&(index as u32));
+        let is_idle = |index: usize| {
+            let (log, index) = (past.event_log(), &(index as u32));
+            log.idle.contains_key(index) || log.warnings.get(index) == Some(&ActionWarning::NoWork)
+        };
         if fault.is_some_and(|it| !it.is_failure() || !it.is_resolved() || it.fault.name == "wear")
             || action.is_some_and(is_idle)
         {
@@ -293,6 +316,15 @@ impl Watcher<'_> {
                 self.suspected.push((event.node, *node));
                 (Sign::Suspects, Label::default(), Some(*node))
             }
+            EventKind::TimerFired { .. } => {
+                let missed = self
+                    .cues
+                    .iter()
+                    .find_map(|cue| (cue.missed)(past, event.node))?;
+                let pair = Some((event.node, missed)).filter(|it| !self.suspected.contains(it))?;
+                self.suspected.push(pair);
+                (Sign::Misses, Label::default(), Some(missed))
+            }
             // A first registration ends no suspicion.
             EventKind::Claimed(Claim::Suspects { node, on: false }) => {
                 let pair = (event.node, *node);
@@ -332,8 +364,14 @@ impl Watcher<'_> {
             return;
         }
         if cues[cue].role == Role::Detection {
+            // What a node does as it restarts follows from no timeout.
+            let onset = self.onsets.last().filter(|onset| onset.at == event.at);
+            let mut changes = onset.iter().flat_map(|onset| &onset.changes);
+            if changes.any(|change| change.node == event.node && !change.is_lifted) {
+                return;
+            }
             self.seeks_leader |= !past.scenario().cast.is_client(event.node);
-            mark.timer = expired.map(|(timer, set)| (set, self.waiters(past, event, timer)));
+            mark.timer = expired.map(|(timer, set)| (set, self.waiters(past, event, timer, set)));
         }
         (mark.cue, mark.label, mark.other) = (cue, label, other);
         self.marks.push(mark);
@@ -356,8 +394,8 @@ impl Watcher<'_> {
         Some((round, leader))
     }
 
-    /// The node of an event, and the servers of its role that are running the same timeout.
-    fn waiters(&self, past: &dyn World, event: &Event, timer: &str) -> Vec<NodeId> {
+    /// The node of an event, and the servers of its role whose same timeout has run about as long.
+    fn waiters(&self, past: &dyn World, event: &Event, timer: &str, set: Time) -> Vec<NodeId> {
         let (scenario, node) = (past.scenario(), event.node);
         let is_shared = scenario.spec.alarms.contains(&timer) && !scenario.cast.is_client(node);
         // One mark of an instant is enough for that.
@@ -366,8 +404,11 @@ impl Watcher<'_> {
             return vec![node];
         }
         let peers = scenario.cast.nodes_of(scenario.cast.role_index(node));
-        let runs = |it: &NodeId| {
-            self.timers[it.index()].iter().any(|it| it.0 == timer) && is_working(past, *it)
+        let latest = set + delay(scenario);
+        let runs = |peer: &NodeId| {
+            let mut timers = self.timers[peer.index()].iter();
+            timers.any(|(name, since)| *name == timer && *since <= latest)
+                && is_working(past, *peer)
         };
         Vec::from_iter(peers.map(NodeId).filter(|it| *it == node || runs(it)))
     }

@@ -47,6 +47,18 @@ impl Plot<'_> {
         })
     }
 
+    /// The beat after a detection that comes last, which leaves open what became of the requests.
+    pub(super) fn summary(&self, last: &Beat, ending: Ending) -> Option<Beat> {
+        let at = last.during.end;
+        let is_open = last.part == Part::Detection && self.scenario().clients() > 0;
+        (is_open && self.is_final() && ending != Ending::Idle).then(|| Beat {
+            part: Part::Result,
+            during: at..at,
+            says: words::whole_run(&*self.run.world),
+            nodes: Vec::new(),
+        })
+    }
+
     /// The ending and the last beat, if the run went worse than the work that the story follows.
     pub(super) fn worse_than(
         &self,

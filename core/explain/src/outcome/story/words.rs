@@ -137,7 +137,8 @@ pub(super) fn idle(world: &dyn World, lacks_quorum: bool) -> String {
 }
 
 pub(super) fn whole_run(world: &dyn World) -> String {
-    let result = work::answered(world).unwrap_or_else(|| work::conclusion(world));
+    let answered = work::answered(world).filter(|_| !world.scenario().spec.extensions().jobs);
+    let result = answered.unwrap_or_else(|| work::conclusion(world));
     t!("In the whole run, {what}", what = clause(&result))
 }
 

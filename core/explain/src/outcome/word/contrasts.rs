@@ -25,13 +25,10 @@ pub(super) fn sentences(evidence: &Evidence) -> Vec<String> {
     let told = faults.map_or(&[][..], |it| &it.removed);
     if let Some(contrast) = faults {
         let named = Vec::from_iter(run.acted().filter(|it| is_among(it, told)));
-        let (count, some, what) = (
-            named.len(),
-            list(&naming::faults(&run.setup, &named)),
-            result(contrast),
-        );
+        let (some, what) = (list(&naming::faults(&run.setup, &named)), result(contrast));
         if contrast.is_joint {
-            all.push(t!("{count:Fault|Faults}: {some}.", count, some));
+            // They are not all to blame, so the sentence only says that they occurred.
+            all.push(t!("The run had {some}.", some));
             all.push(t!("Without any fault, {what}", what));
         } else {
             all.push(t!("Without {some}, {what}", some, what));

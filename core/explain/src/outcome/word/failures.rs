@@ -1,7 +1,7 @@
 //! The sentences and the picture for a run that has violated a property, stalled or lost requests.
 
 use super::naming::{setting, since_start};
-use super::{fields, held, joined, not_guaranteed, roll_fields};
+use super::{broken_client, fields, held, joined, not_guaranteed, roll_fields};
 use crate::outcome::compare::Evidence;
 use crate::outcome::compare::diagnosis::Finding;
 use crate::outcome::compare::sequel::Sequel;
@@ -40,6 +40,8 @@ pub(super) fn reason(evidence: &Evidence) -> Option<Reason> {
     let more = [
         short_timeout(evidence),
         too_many_traitors(evidence),
+        held::withholding_traitors(run)
+            .filter(|_| !matches!(evidence.finding, Finding::Violated(_))),
         held::cost(evidence),
     ];
     for sentence in more.iter().flatten() {
@@ -269,7 +271,10 @@ fn unfinished(Evidence { run, seen, .. }: &Evidence, sequel: Sequel) -> Reason {
         0 => (late.unwrap_or_else(|| run.achieved.clone()), awaited),
         _ => (run.achieved.clone(), awaited.or(late)),
     };
-    let awaited = awaited.unwrap_or_default();
+    let client = run
+        .broken_client
+        .map(|it| broken_client(&run.setup, it, run.roll.as_ref()));
+    let awaited = client.or(awaited).unwrap_or_default();
     let (cause, details) = match (more_time(run, sequel), sequel) {
         (more, Sequel::Finishes(_)) => (more, awaited),
         (more, _) => (joined(&[&awaited, &more]), String::new()),

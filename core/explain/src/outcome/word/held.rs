@@ -34,6 +34,7 @@ pub(super) fn reason(evidence: &Evidence) -> Reason {
     };
     details.push(evidence.seen.own.as_ref().map(|own| own.details.clone()));
     details.push(idle_traitors(run));
+    details.push(withholding_traitors(run));
     details.push(run.deposed().map(|old| {
         say(
             "{Old} lost its office as the {leader} while it was running.",
@@ -88,8 +89,7 @@ pub(super) fn cost(
             .text("timer", timer)
             .node("who", node);
     }
-    let template =
-        "The slowest request took {time}[: it waited {timeout} for the {timer} timer of {who}].";
+    let template = "The slowest request took {time}[: its longest wait was {timeout}, for the {timer} timer of {who}].";
     Some(say(template, &fields).text)
 }
 
@@ -145,6 +145,14 @@ fn idle_traitors(run: &Record) -> Option<String> {
     idle.dedup();
     let template = "{Who} {who:is|are} Byzantine, but never deviated.";
     (!idle.is_empty()).then(|| say(template, &fields(&run.setup).nodes("who", &idle)).text)
+}
+
+/// Names the two-faced traitors that found no occasion to equivocate.
+pub(super) fn withholding_traitors(run: &Record) -> Option<String> {
+    let faults = run.faults.iter().filter(|fault| fault.has_only_withheld);
+    let who = Vec::from_iter(faults.filter_map(|fault| fault.action.args.fixed_node("node")));
+    let template = "{Who} only withheld messages, and sent none that conflict.";
+    (!who.is_empty()).then(|| say(template, &fields(&run.setup).nodes("who", &who)).text)
 }
 
 /// What this many traitors could do to quorums of this size, beyond a bound such as n ≥ 3f + 1.

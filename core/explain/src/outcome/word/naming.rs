@@ -95,7 +95,7 @@ fn fault(
         _ if count > 2 => "the partition into {groups} groups",
         _ if smallest.is_some() => "the partition that cuts off {others}",
         _ if action.args.number("capacity").is_some() => "the limited queue[ at {who}]",
-        _ if action.corrupts_messages() => "the undetected corruption[ at {who}]",
+        _ if action.delivers_corruption(scenario.spec) => "the undetected corruption[ at {who}]",
         _ if action.args.flag("both") && !node("from").is_empty() && !node("to").is_empty() => {
             "{fault}[ of {amount}] between {from} and {to}"
         }

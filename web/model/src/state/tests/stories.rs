@@ -65,7 +65,7 @@ fn an_update_that_only_a_crashed_node_has_is_told_as_no_recovery() {
     let all = stories(&json!({ "protocol": "gossip", "script": script }));
     assert_eq!(
         told(&all[0]),
-        "Fault: Node 0 crashes.\nNo recovery: Stalled: only failed nodes have the update."
+        "Fault: Node 0 crashes.\nNo recovery: Only failed nodes have the update."
     );
 }
 

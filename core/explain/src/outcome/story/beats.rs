@@ -1,0 +1,65 @@
+//! Gives each beat of a story its time.
+
+use super::{Beat, Part};
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::model::protocol::NodeId;
+use std::ops::Range;
+
+/// Beats in order, each of which lasts long enough to be seen.
+pub(super) struct Beats {
+    pub(super) all: Vec<Beat>,
+    pub(super) delay: Span,
+}
+
+impl Beats {
+    pub(super) fn add(&mut self, part: Part, at: Time, says: String, nodes: &[NodeId]) {
+        self.insert(Beat {
+            part,
+            during: at..at,
+            says,
+            nodes: nodes.to_vec(),
+        });
+    }
+
+    /// Adds a beat after the others. A wait keeps its end, and is left out if it has no room.
+    pub(super) fn insert(&mut self, mut beat: Beat) {
+        let (is_wait, turn) = (beat.part == Part::Wait, Span(self.delay.0 / 4));
+        let Range { mut start, mut end } = beat.during;
+        if let Some(last) = self.all.last() {
+            let room = end.since(last.during.start);
+            let lead = if is_wait {
+                // The messages of the last beat arrive first, unless the wait is as short as that.
+                start = start.min(Time(end.0 - room.min(self.delay).0 / 2));
+                self.delay.min(Span(room.0 / 2))
+            } else {
+                turn
+            };
+            start = start.max(last.during.start + lead);
+            if last.part == Part::Wait {
+                start = start.max(last.during.end);
+            }
+        }
+        if !is_wait {
+            end = start + self.delay;
+        } else if end.since(start) < turn {
+            return;
+        }
+        // A short gap would only make another caption flicker.
+        if let Some(last) = self.all.last_mut()
+            && start.since(last.during.end) < self.delay
+        {
+            last.during.end = start;
+        }
+        beat.during = start..end;
+        self.all.push(beat);
+    }
+
+    /// The beats that begin before an instant, cut short there.
+    pub(super) fn until(mut self, end: Time) -> Vec<Beat> {
+        self.all.retain(|it| it.during.start < end);
+        for beat in &mut self.all {
+            beat.during.end = beat.during.end.min(end);
+        }
+        self.all
+    }
+}
