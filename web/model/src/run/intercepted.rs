@@ -11,9 +11,23 @@ pub fn pending(world: &dyn World) -> Vec<Awaited> {
     let mut awaited = world.awaited();
     let script = &world.scenario().script;
     let resolves = |action: &FaultInjection, held: &Awaited| {
-        action.args.name("choice").is_some()
-            && action.args.number("message") == i64::try_from(held.transit.message.0).ok()
-            && action.args.node("to") == Some(held.transit.to)
+        let (args, transit) = (&action.args, held.transit);
+        let allows = |name, value: u64| {
+            args.number(name)
+                .is_none_or(|it| it.unsigned_abs() == value)
+        };
+        let matches_pattern = || {
+            let kind = world.kinds()[usize::from(transit.kind)].name;
+            action.at >= transit.sent
+                && args.node("from").is_none_or(|from| from == transit.from)
+                && args.names("kinds").iter().all(|name| *name == kind)
+                && allows("view", transit.label.view.into())
+                && allows("sequence", transit.label.sequence)
+        };
+        args.name("choice").is_some()
+            && args.node("to") == Some(transit.to)
+            && allows("message", transit.message.0)
+            && (args.number("message").is_some() || matches_pattern())
     };
     awaited.retain(|held| !script.iter().any(|action| resolves(action, held)));
     awaited

@@ -6,10 +6,17 @@ use crate::playback::Tempo;
 use crate::run::present::Present;
 use quorumscope_core::analysis::outcome::story::{Beat, Part, Story};
 use quorumscope_core::engine::base::time::{Span, Time};
-use quorumscope_core::systems;
+use quorumscope_core::{systems, t};
 
 /// The class of a beat's topic.
 const BEAT: &str = "beat:";
+
+/// The topic of the ordinary steps for which a long story has no time.
+const SHORTCUT: Topic = (BEAT, "shortcut", 0);
+/// The wall time after which a story tells only its beats, and what each of those takes, in
+/// milliseconds.
+const STORY_MS: f64 = 25_000.0;
+const BEAT_MS: f64 = 3_000.0;
 
 /// The beats that captions tell. A traitor's attack is told by the phases, so its story begins with
 /// the wait for its first timeout.
@@ -55,6 +62,35 @@ impl<'a> Position<'a> {
     pub(crate) fn main_beat(&self) -> Option<&'a Beat> {
         let is_attack = self.latest.is_some_and(|it| it.0.is_attack);
         self.beat().filter(|it| !is_attack || it.part != Part::Wait)
+    }
+
+    /// The caption that leads straight to the next beat, in place of a `step` that would make the
+    /// story too long. The `previous` caption is never cut short.
+    pub(crate) fn shortcut(
+        &self,
+        step: &Caption,
+        previous: &Caption,
+        played_ms: f64,
+    ) -> Option<Caption> {
+        let ((story, _), (next, goes_on)) = (self.latest?, self.next);
+        let later = story.beats.iter().filter(|beat| beat.during.start > next);
+        let is_late = played_ms + BEAT_MS * later.count() as f64 > STORY_MS;
+        let is_due = match previous.during.contains(&self.now) {
+            true => previous.topic == SHORTCUT,
+            false => is_late && step.line.beat.is_none() && step.during.end < next,
+        };
+        (goes_on && is_due).then(|| Caption {
+            line: Line::summary(
+                (step.line.last.0, self.now),
+                Tone::Step,
+                t!("Skipping ahead.").into(),
+            ),
+            topic: SHORTCUT,
+            during: self.now..next,
+            clearest: self.now,
+            tempo: Tempo::Wait,
+            is_sequel: true,
+        })
     }
 
     /// The caption during playback. `ordinary` gives that of the present step.

@@ -163,8 +163,7 @@ impl Narrator<'_> {
             _ => return None,
         };
         let action = self.scenario.script.get(index as usize)?;
-        let is_plain =
-            action.fault.family != Family::Control && action.args.number("message").is_none();
+        let is_plain = action.fault.family != Family::Control && !action.fault.targets_message();
         is_plain.then(|| fault::brief(action, self.scenario, is_over, None))
     }
 
@@ -222,6 +221,7 @@ impl Narrator<'_> {
         let proposals = all.clone().filter(|it| stretch.shares_slot(it, kinds));
         let is_attack =
             viewer.knows_traitors() && self.scenario.byzantine_by(stretch.from).next().is_some();
+        let has_false_votes = || stated(world, sent.iter().copied()).len() > 1;
         let template = match (stretch.brief.speech, ballots.len()) {
             (Speech::Other, _) => self.rule_behind(&sent).unwrap_or(stretch.brief.says),
             (Speech::Vote | Speech::Confirmation, 0) => text!("the votes are for nil."),
@@ -253,8 +253,11 @@ impl Narrator<'_> {
                     _ => text!("the votes split between several values."),
                 }
             }
-            (Speech::Vote, _) if stated(world, sent.iter().copied()).len() > 1 => {
+            (Speech::Vote, _) if has_false_votes() => {
                 text!("{traitors:a traitor votes|traitors vote} for another value than {first}.")
+            }
+            (Speech::Confirmation, _) if has_false_votes() => {
+                text!("only {first} has a quorum; false votes do not count.")
             }
             _ => stretch.brief.says,
         };

@@ -13,7 +13,7 @@
 use super::{Phases, Stretch};
 use quorumscope_core::analysis::overview::{Occurs, Overview, Phase};
 use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::model::protocol::{About, Claim, Label, NodeId};
+use quorumscope_core::engine::model::protocol::{About, Claim, Label, NodeId, Op};
 use quorumscope_core::engine::trace::event_log::EventLog;
 use quorumscope_core::engine::trace::{
     Event, EventId, EventKind, MessageId, Recipients, event_index,
@@ -85,6 +85,8 @@ pub(super) struct Traffic {
     open: Option<usize>,
     /// Whether they wait for a leader change, which their retransmissions do not end.
     awaits_leader: bool,
+    /// When the latest message of a leader change was sent.
+    last_leader_change: Time,
     /// The kinds that several phases list, and those that were sent, as bit masks.
     pipelined: u64,
     sent: u64,
@@ -179,7 +181,9 @@ impl Traffic {
         self.sent |= 1 << kind;
         let rank = self.rank((world, overview), (kind, label), is_sender_correct)?;
         let is_leader_change = overview.phases[rank.0].occurs == Occurs::LeaderChange;
-        if label.sequence == 0 && !is_leader_change && !scenario.spec.workload.is_empty() {
+        if is_leader_change {
+            self.last_leader_change = event.at;
+        } else if label.sequence == 0 && !scenario.spec.workload.is_empty() {
             return None;
         }
         let round = (about != About::Request).then_some(label.view);
@@ -213,7 +217,8 @@ impl Traffic {
                 correct_senders: Vec::new(),
                 copies: 0,
                 in_flight: 0,
-                is_past: rank.0 == 0 && self.awaits_leader,
+                is_past: rank.0 == 0 && self.awaits_leader
+                    || slot.is_some() && self.is_settled(world.event_log(), label),
             });
         }
         let wave = self.all().find(is_own)?;
@@ -224,6 +229,22 @@ impl Traffic {
             wave.correct_senders.push(event.node);
         }
         Some(())
+    }
+
+    /// Whether a message is about requests that have their responses, while another request waits.
+    /// A new leader proposes those again, which is not what the viewer waits for.
+    fn is_settled(&self, log: &EventLog, label: Label) -> bool {
+        let is_answered = |op: &Op| {
+            let requests = log.asked.get(op.client.index());
+            let request = requests.and_then(|all| all.get((op.number as usize).checked_sub(1)?));
+            request
+                .and_then(|it| it.answered)
+                .is_some_and(|(at, _)| at < self.last_leader_change)
+        };
+        self.open > Some(0)
+            && log
+                .value(label.digest)
+                .is_some_and(|ops| !ops.is_empty() && ops.iter().all(is_answered))
     }
 
     /// The index of the wave that takes the lead now, if one does.

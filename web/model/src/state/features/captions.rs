@@ -7,7 +7,7 @@ use crate::narration::narrator::caption::{Violation, fallback, most_severe, viol
 use crate::narration::narrator::steps::{Caption, LULL, SKIP, Steps, Viewer};
 use crate::narration::narrator::story::NarratedLog;
 use crate::narration::narrator::{Line, Narrator, Tone};
-use crate::playback::{Command, Tempo, Wait};
+use crate::playback::{Command, Rest, Tempo, Wait};
 use crate::state::{Controller, Signal, State, follow};
 use crate::ui::{Level, Part};
 use crate::visibility::Fact;
@@ -135,14 +135,21 @@ fn update_caption(state: &mut State) -> Vec<Violation> {
             let run = (world, &*track.present, &track.marks.phases);
             captioner.steps.yield_to(stories::told(state));
             let position = Position::of(stories::told(state), track.present.now);
-            captioner.playing = Some(position.caption(run.1, || {
+            let caption = position.caption(run.1, || {
                 let caption = captioner.steps.caption(narrator, run, viewer);
                 if skips(state, &caption, previous.as_ref()) {
                     captioner.steps.skip(run.1, run.2)
                 } else {
                     caption
                 }
-            }));
+            });
+            let played_ms = state
+                .playback
+                .rest()
+                .and_then(Rest::played_ms)
+                .filter(|_| !state.playback.is_speed_chosen());
+            let shortcut = || position.shortcut(&caption, previous.as_ref()?, played_ms?);
+            captioner.playing = Some(shortcut().unwrap_or(caption));
         } else {
             captioner.paused = full_caption(state, narrator, viewer, &violated);
         }
