@@ -12,6 +12,7 @@ mod restricted;
 pub mod slider;
 pub mod totals;
 
+pub(crate) use explanation::shown_bound;
 pub use explanation::{Explanation, ReasonMode};
 pub use interface::Ui;
 pub use reading::Events;

@@ -1,9 +1,10 @@
 //! When the page explains a run's outcome.
 
 use super::totals::verdict_of;
-use super::{ComparisonRun, View};
+use super::{ComparisonRun, Ui, View};
 use crate::edit::next_step::NextStep;
 use crate::narration::verdict::{Known, Verdict};
+use crate::run::present::RunReader;
 use crate::scene::look::Look;
 use crate::scene::phase_bar::PhaseBar;
 use crate::ui::BottomPanel;
@@ -39,6 +40,14 @@ pub enum ReasonMode {
     Dismissed,
 }
 
+/// See [`View::bound`].
+pub(crate) fn shown_bound(reader: &RunReader, ui: &Ui) -> Option<Bound> {
+    reader.with_world(|world| match ui.allows(Fact::Outcome) {
+        true => outcome::bound(world),
+        false => (systems::overview(world.scenario().spec.name).bound)(world.scenario()),
+    })
+}
+
 impl View {
     /// Whether the system has reasons with pictures of its own.
     #[must_use]
@@ -65,8 +74,7 @@ impl View {
         Verdict::of(&self.present, known)
     }
 
-    /// What may be shown of the main run or of `other`. Failed requests count before there is an
-    /// outcome in a lesson, which rests there, and where the verdict would say "by design".
+    /// What may be shown of the main run or of `other`.
     pub(super) fn known<'a>(
         &self,
         other: Option<&ComparisonRun>,
@@ -75,15 +83,15 @@ impl View {
         let reader = other.map_or(&self.reader, |it| &it.reader);
         let is_wanted = |fact| outcome.is_none() && self.ui.allows(fact);
         let present = other.map_or(&self.present, |it| &it.present);
-        let has_traded = present
-            .properties
-            .iter()
-            .any(|it| !it.holds() && present.trade_off == Some(it.promise.name));
-        let counts = is_wanted(Fact::OtherNodes) && (has_traded || self.ui.place.study.is_some());
+        let has_traitor = present.actors.iter().any(|actor| !actor.status.honest);
+        // The requests of a program may fail by design.
+        let counts = is_wanted(Fact::OtherNodes)
+            && (!present.spec.is_programmable() || self.ui.place.study.is_some());
         let requests = counts.then(|| reader.with_world(Requests::of));
         Known {
             outcome,
-            is_beyond_bound: is_wanted(Fact::Outcome)
+            is_beyond_bound: has_traitor
+                && is_wanted(Fact::Outcome)
                 && reader
                     .with_world(outcome::bound)
                     .is_some_and(|bound| !bound.holds),
@@ -95,8 +103,7 @@ impl View {
     /// The system's bound, with the nodes that are absent now if they may be shown.
     #[must_use]
     pub fn bound(&self) -> Option<Bound> {
-        let of_settings = || (systems::overview(self.scenario.spec.name).bound)(&self.scenario);
-        self.world(outcome::bound).unwrap_or_else(of_settings)
+        shown_bound(&self.reader, &self.ui)
     }
 
     /// Whether the time limit has ended a run that more time would help.

@@ -10,6 +10,7 @@ use crate::visibility::Fact;
 use quorumscope_core::analysis::outcome::slices::{Sliced, advance};
 use quorumscope_core::analysis::outcome::story::Story;
 use quorumscope_core::analysis::outcome::{self, OutcomeKind};
+use quorumscope_core::analysis::situation::Violation;
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::t;
@@ -318,8 +319,8 @@ fn explain_compared(state: &mut State) {
     for (index, (scenario, present)) in runs.enumerate() {
         // A lesson's second run stops with the first, whether or not it is over.
         let is_cut_short = index > 0 && ui.place.study.is_some() && !present.ended;
-        let is_violated =
-            state.view.has_own_reasons() && present.properties.iter().any(|it| !it.holds());
+        let is_violated = state.view.has_own_reasons()
+            && Violation::gravest(&present.properties, &|it| it.may_lead(scenario)).is_some();
         if is_cut_short
             || is_violated
             || !present.awaited.is_empty()

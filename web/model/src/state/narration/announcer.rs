@@ -4,8 +4,8 @@ use crate::narration::narrator::{Line, Tone};
 use crate::state::State;
 use crate::state::features::outcome;
 use crate::state::follow;
+use crate::view::shown_bound;
 use crate::visibility::Fact;
-use quorumscope_core::analysis::outcome::bound;
 use quorumscope_core::t;
 use std::rc::Rc;
 
@@ -171,7 +171,7 @@ pub(crate) fn spoken_bound(state: &State) -> String {
     if !state.ui.allows(Fact::Faults) || !state.ui.allows(Fact::Future) {
         return String::new();
     }
-    let bound = state.track.session.reader().with_world(bound);
+    let bound = shown_bound(&state.track.session.reader(), &state.ui);
     bound.map_or_else(String::new, |it| {
         format!("{}.", it.description.trim_end_matches('.'))
     })
