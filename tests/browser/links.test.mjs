@@ -81,7 +81,7 @@ test('a line pulled from node to node takes that link, and cuts one direction of
   const page = await openPage(still);
   await pull(page, 0, 2);
   await becomes(() => chip(page).innerText(), 'Link R0 – R2');
-  await menu(page).getByRole('menuitem', { name: 'Cut one direction' }).click();
+  await menu(page).getByRole('menuitem', { name: 'One-way link failure' }).click();
   await menu(page).waitFor({ state: 'hidden' });
   await openPanel(page, 'Inspect');
   const ways = await page.locator('.pane .facts').innerText();

@@ -4,7 +4,7 @@ pub mod commands;
 
 use crate::address::options::options;
 use crate::address::{has_course_fragment, has_own_lessons};
-use crate::edit::by_hand::Deed;
+use crate::edit::by_hand::Intervention;
 use crate::edit::forms::Draft;
 use crate::edit::setup::{Field, reconciled};
 use crate::edit::sliders::{Edited, Move, Sliders};
@@ -160,7 +160,7 @@ pub enum Change {
     /// Adds a script action at the current instant, and nothing else.
     Inject(serde_json::Value),
     /// A fault or a repair that the visitor makes. It gets work to act on, and playback follows it.
-    ByHand(Deed),
+    ByHand(Intervention),
     /// Runs a one-click experiment.
     Experiment(&'static Experiment),
     /// Partitions the network into two groups.
@@ -439,7 +439,7 @@ mod tests {
             Change::Revise(_) => Some(Change::Experiment(&RECOVERIES[0])),
             Change::Experiment(_) => Some(Change::System("pbft".into())),
             Change::System(_) => Some(Change::Inject(Value::Null)),
-            Change::Inject(_) => Some(Change::ByHand(Deed::Toggle(None))),
+            Change::Inject(_) => Some(Change::ByHand(Intervention::Toggle(None))),
             Change::ByHand(_) => Some(Change::Partition([vec![0], vec![1]])),
             Change::Partition(_) => Some(Change::Dictate(Vec::new())),
             Change::Dictate(_) => Some(Change::DropFault("crash", None)),

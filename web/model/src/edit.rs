@@ -8,6 +8,7 @@ pub mod applicable;
 pub mod by_hand;
 pub mod draft;
 pub mod experiments;
+pub mod faults;
 pub mod forms;
 pub mod goal_fields;
 pub mod ignored;

@@ -5,6 +5,7 @@
 
 mod common;
 
+use crate::edit::faults::is_offered;
 pub use common::{CommonFault, common};
 use quorumscope_core::systems::declared::{self, Meaning};
 
@@ -76,10 +77,10 @@ fn is_service(target: Option<Target>, scenario: &Scenario) -> bool {
 /// Whether a fault can be done to what is selected.
 #[must_use]
 pub fn fits(fault: &Fault, target: Option<Target>, scenario: &Scenario) -> bool {
-    if !(fault.fits)(scenario.spec) || is_service(target, scenario) {
+    if !is_offered(fault, scenario) || is_service(target, scenario) {
         return false;
     }
-    let message = has(fault, named("message"));
+    let message = fault.targets_message();
     let ends = has(fault, named("from")) && has(fault, named("to")) && !message;
     let node = |id: NodeId| {
         scenario.lets_perform(fault, id)
@@ -220,10 +221,7 @@ mod tests {
             variants_of(node, "corrupt").is_empty(),
             "a behaviour is chosen in the form"
         );
-        assert!(
-            variants_of(node, "slow").is_empty(),
-            "how slow is said in the form"
-        );
+        assert_eq!(variants_of(node, "slow"), [""]);
     }
 
     #[test]
@@ -268,7 +266,7 @@ mod tests {
         ];
         let scenario = Scenario::default();
         for fault in actions::ALL.iter().filter(|fault| fault.name != "dictate") {
-            let does_something = (fault.fits)(scenario.spec);
+            let does_something = is_offered(fault, &scenario);
             let offered = all.iter().any(|target| fits(fault, *target, &scenario));
             assert_eq!(offered, does_something, "{}", fault.name);
         }

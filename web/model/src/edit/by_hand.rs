@@ -3,23 +3,21 @@
 //! A fault shows nothing once the work is done. So clients get further requests, and a system that
 //! runs once gets the fault earlier. Both become part of the scenario, which a link holds.
 
-use super::setup::{Field, byzantine_nodes, with_traitors};
+use super::faults::{NodeFault, slowdown};
+use super::setup::traitors::behaviour_for;
+use super::setup::{Field, byzantine_nodes};
 use quorumscope_core::analysis::outcome::{self, slices::finish};
 use quorumscope_core::analysis::requests::{is_steady, unissued};
 use quorumscope_core::engine::base::time::{Span, Time};
 use quorumscope_core::engine::fault::{Family, FaultInjection, actions};
-use quorumscope_core::engine::model::knob::{NodeFilter, Value as Argument};
+use quorumscope_core::engine::model::knob::NodeFilter;
 use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::model::stage::duration;
 use quorumscope_core::engine::scenario::{Scenario, action_from_value};
 use quorumscope_core::engine::trace::{Event, EventKind};
 use quorumscope_core::engine::world::{World, issued_requests};
-use quorumscope_core::systems::attack::leading;
 use quorumscope_core::t;
 use serde_json::{Value, json};
 
-/// A slow node's messages take this many message delays longer, which is more than a timeout.
-const SLOW_DELAYS: u64 = 50;
 /// How many requests follow a fault: one that suffers, and two that show the cluster afterwards.
 const REQUESTS: usize = 3;
 /// The message delays before the first of them, and between two.
@@ -32,9 +30,11 @@ const AFTERMATH_DELAYS: u64 = 250;
 
 /// What a visitor does to a run.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Deed {
-    /// Adds these script actions now.
+pub enum Intervention {
+    /// Adds these script actions now, in place of the faults and repairs that have not begun.
     Inject(Vec<Value>),
+    /// Adds this script action now, and keeps the rest of the script.
+    Insert(Value),
     /// Ends the script actions with these indices now.
     End(Vec<usize>),
     /// Makes a server one of the traitors of the main setting, or correct again.
@@ -55,7 +55,7 @@ pub struct Offer {
     /// Whether it is the repair.
     pub is_repair: bool,
     /// What it does to the run.
-    pub deed: Deed,
+    pub intervention: Intervention,
 }
 
 /// The indices of the lasting faults that are in effect and `wanted`.
@@ -68,16 +68,15 @@ pub fn in_effect(world: &dyn World, wanted: impl Fn(&FaultInjection) -> bool) ->
         .collect()
 }
 
-/// The offer to add a script action with these arguments.
-fn fault(name: &str, description: &str, mut entry: Value) -> Option<Offer> {
-    let fault = actions::find(name)?;
-    entry["do"] = name.into();
+/// The offer to add a script action.
+fn offer(description: &str, entry: Value) -> Option<Offer> {
+    let fault = actions::find(entry["do"].as_str()?)?;
     Some(Offer {
         fault: fault.name,
         title: t(fault.title),
         description: description.into(),
         is_repair: false,
-        deed: Deed::Inject(vec![entry]),
+        intervention: Intervention::Inject(vec![entry]),
     })
 }
 
@@ -95,7 +94,7 @@ fn repair(
         title,
         description: description.into(),
         is_repair: true,
-        deed: Deed::End(own),
+        intervention: Intervention::End(own),
     })
 }
 
@@ -108,21 +107,19 @@ pub fn offers(node: NodeId, scenario: &Scenario, world: Option<&dyn World>) -> V
         return all;
     }
     let repair = |names, title, description| repair(world?, (node, names), title, description);
-    let me = json!({ "node": node.0 });
+    let fault = |fault: NodeFault| offer(&fault.description(), fault.entry(node));
     let is_up = world.is_none_or(|it| it.node_status(node).up);
     all.extend(if is_up {
-        fault("crash", t!("It stops until you restart it."), me.clone())
+        fault(NodeFault::Crash)
     } else {
         let description = t!("It recovers with the state on its disk.");
-        let restart = fault("restart", description, me.clone());
+        let restart = offer(description, json!({ "do": "restart", "node": node.0 }));
         restart.map(|it| Offer {
             fault: "crash",
             is_repair: true,
             ..it
         })
     });
-    let extra = slowdown(scenario);
-    let slow = t!("Its messages take {delay} longer.", delay = duration(extra));
     let others = [
         (
             repair(
@@ -130,11 +127,7 @@ pub fn offers(node: NodeId, scenario: &Scenario, world: Option<&dyn World>) -> V
                 t!("Reconnect"),
                 t!("It reaches the other nodes again."),
             ),
-            fault(
-                "isolate",
-                t!("It keeps running, but reaches no other node."),
-                me,
-            ),
+            fault(NodeFault::CutOff),
         ),
         (
             repair(
@@ -142,11 +135,7 @@ pub fn offers(node: NodeId, scenario: &Scenario, world: Option<&dyn World>) -> V
                 t!("Normal speed"),
                 t!("It is no longer slow."),
             ),
-            fault(
-                "slow",
-                &slow,
-                json!({ "from": node.0, "extra_ms": extra.ms() }),
-            ),
+            fault(NodeFault::SlowDown(slowdown(scenario))),
         ),
         (
             repair(
@@ -154,11 +143,7 @@ pub fn offers(node: NodeId, scenario: &Scenario, world: Option<&dyn World>) -> V
                 t!("Stop the loss"),
                 t!("Its messages arrive again."),
             ),
-            fault(
-                "omit",
-                t!("Half of the messages it sends are lost."),
-                json!({ "node": node.0, "per_mille": 500 }),
-            ),
+            fault(NodeFault::LoseMessages),
         ),
     ];
     for (repair, fault) in others {
@@ -172,11 +157,10 @@ pub fn offers(node: NodeId, scenario: &Scenario, world: Option<&dyn World>) -> V
 /// were added, so the only repair of a lasting fault is the action that ends them all.
 #[must_use]
 pub fn in_lesson(mut offers: Vec<Offer>) -> Vec<Offer> {
-    let ends = |it: &Offer| matches!(it.deed, Deed::End(_));
-    let heal = fault(
-        "heal",
+    let ends = |it: &Offer| matches!(it.intervention, Intervention::End(_));
+    let heal = offer(
         t!("Ends every partition, loss and delay."),
-        json!({}),
+        json!({ "do": "heal" }),
     );
     let heal = heal.filter(|_| offers.iter().any(ends));
     offers.retain(|it| !ends(it) && it.fault != "corrupt");
@@ -187,21 +171,8 @@ pub fn in_lesson(mut offers: Vec<Offer>) -> Vec<Offer> {
     offers
 }
 
-/// [`SLOW_DELAYS`], rounded to one digit.
-fn slowdown(scenario: &Scenario) -> Span {
-    let micros = scenario.latency.sampled_mean().0 * SLOW_DELAYS;
-    let unit = 10_u64.pow(micros.ilog10());
-    Span((micros + unit / 2) / unit * unit).min(Span::MAX)
-}
-
-/// The behaviour that the main setting gives to its traitors.
-fn behaviour(scenario: &Scenario) -> Option<&'static str> {
-    let known = byzantine_nodes(scenario).first().map(|it| it.1);
-    known.or(leading(scenario.spec).first().copied())
-}
-
 fn treason(node: NodeId, scenario: &Scenario) -> Option<Offer> {
-    let behaviour = scenario.spec.behaviour(behaviour(scenario)?)?;
+    let behaviour = scenario.spec.behaviour(behaviour_for(scenario, node))?;
     let allows = |filter| scenario.cast.allows(node, filter);
     let fits = Field::first(scenario.spec).contains(&Field::Byzantine)
         && !scenario.cast.is_client(node)
@@ -221,38 +192,85 @@ fn treason(node: NodeId, scenario: &Scenario) -> Option<Offer> {
         title,
         description: description.into(),
         is_repair,
-        deed: Deed::Traitor(node, !is_repair),
+        intervention: Intervention::Traitor(node, !is_repair),
     })
-}
-
-/// The scenario with one traitor more or fewer. It is the attack of the main setting, with its
-/// occasion, on the servers that the visitor has chosen.
-#[must_use]
-pub fn with_traitor(scenario: &Scenario, node: NodeId, is_traitor: bool) -> Scenario {
-    let mut chosen = Vec::from_iter(byzantine_nodes(scenario).iter().map(|it| it.0));
-    chosen.retain(|it| *it != node);
-    if is_traitor {
-        chosen.insert(chosen.partition_point(|it| *it < node), node);
-    }
-    let mut changed = with_traitors(
-        scenario,
-        chosen.len(),
-        behaviour(scenario).unwrap_or_default(),
-    );
-    let traitors = changed.script.iter_mut();
-    let traitors = traitors.filter(|it| it.fault.name == "corrupt" && it.at == Time::ZERO);
-    for (action, node) in traitors.zip(chosen) {
-        action.args.0.insert("node", Argument::Node(node));
-    }
-    changed
 }
 
 /// Whether an action begins or ends a failure of nodes or links, and so has a story.
 #[must_use]
 pub fn has_story(action: &FaultInjection) -> bool {
     // A single message is in flight now, and at no other time.
-    let is_on_message = action.args.number("message").is_some();
+    let is_on_message = action.fault.targets_message();
     (action.fault.family != Family::Control || action.fault.name == "heal") && !is_on_message
+}
+
+/// The entry with its node named by its role, if that survives a change of the settings better than
+/// a number does: the leader, or the crashed leader that it restarts.
+#[must_use]
+pub fn by_role(entry: &Value, world: &dyn World) -> Value {
+    let (mut entry, scenario) = (entry.clone(), world.scenario());
+    let (role, node) = if entry["do"] == "restart" {
+        let mut begun = world.begun_actions().into_iter().map(|it| it.action);
+        let last = begun.rfind(|action| action.fault.family == Family::Node);
+        let crash = last.filter(|action| action.fault.name == "crash" && action.is_bound());
+        let has_wear = scenario
+            .script
+            .iter()
+            .any(|action| action.fault.name == "wear");
+        (
+            "crashed",
+            crash
+                .and_then(|it| it.args.fixed_node("node"))
+                .filter(|_| !has_wear),
+        )
+    } else {
+        let servers = (0..scenario.servers()).map(NodeId);
+        let leaders = servers.filter(|it| world.node_status(*it).up && world.sketch(*it).leads);
+        ("leader", leaders.max_by_key(|it| world.sketch(*it).round))
+    };
+    // The other end of a link has only a number.
+    let is_link = entry.get("to").or(entry.get("peer")).is_some();
+    // Other leaders, such as a coordinator, have their role by their number.
+    let is_elected = matches!(
+        scenario.spec.words.leads,
+        Some("leader" | "primary" | "proposer")
+    ) && scenario
+        .spec
+        .roles
+        .iter()
+        .filter(|role| role.serves)
+        .count()
+        == 1;
+    for field in ["node", "from"] {
+        if is_elected && !is_link && node.is_some_and(|node| entry[field] == node.0) {
+            entry[field] = role.into();
+        }
+    }
+    entry
+}
+
+/// Drops the faults and repairs that have not begun by an instant, with the notes that may tell of
+/// them. Returns whether there were any.
+pub fn drop_future(scenario: &mut Scenario, now: Time) -> bool {
+    let mut changed = scenario.without_faults_after(now);
+    if changed == *scenario {
+        return false;
+    }
+    // A random fault keeps its index, or it would have struck other messages.
+    let last_random = changed
+        .script
+        .iter()
+        .rposition(|it| it.is_random() && !it.is_postponed());
+    let mut later = changed.script.split_off(last_random.unwrap_or(0));
+    later.retain(|action| !action.is_postponed());
+    changed.script.append(&mut later);
+    let has_notes = changed.note_times().any(|at| at > now);
+    *scenario = if has_notes {
+        changed.unannotated()
+    } else {
+        changed
+    };
+    true
 }
 
 /// The requests to add, so that the clients go on after a fault at the present instant.

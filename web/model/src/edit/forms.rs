@@ -5,6 +5,7 @@ mod validation;
 
 pub mod labels;
 
+use crate::edit::faults;
 use crate::edit::number::parse_lenient;
 use crate::ui::Target;
 use quorumscope_core::engine::base::time::{MAX_MS, Time, max_ms_of};
@@ -54,7 +55,7 @@ pub fn parameters(fault: &'static Fault, draft: &Draft, spec: &Spec) -> Vec<&'st
         all.extend(found.map_or(&[] as &[Parameter], |found| found.knobs));
     }
     all.retain(|parameter| {
-        fault.uses(parameter, spec) && validation::applies(fault, parameter, draft)
+        fault.uses(parameter, spec) && validation::applies(fault, parameter, draft, spec)
     });
     all
 }
@@ -87,6 +88,9 @@ pub fn initial_draft(
         };
         draft.set(parameter.name, text);
     }
+    if let Some((name, text)) = faults::strength(fault, scenario) {
+        draft.set(name, text);
+    }
     if let Some(target) = selected {
         apply_target(fault, &mut draft, target, &scenario.cast);
     }
@@ -112,7 +116,7 @@ pub fn apply_target(
     target: Target,
     membership: &Membership,
 ) {
-    let of_a_message = targets_message(fault);
+    let of_a_message = fault.targets_message();
     // If an action has both a node and a recipient, the target fills the node.
     let has_both = fault
         .knobs
@@ -141,15 +145,6 @@ pub fn apply_target(
             draft.set(parameter.name, text);
         }
     }
-}
-
-/// Whether a fault targets a single message.
-#[must_use]
-pub fn targets_message(fault: &Fault) -> bool {
-    fault
-        .knobs
-        .iter()
-        .any(|parameter| parameter.name == "message")
 }
 
 /// A parameter's value for the target, if it has one.

@@ -7,6 +7,7 @@ mod loss;
 mod message_signature;
 pub mod regions;
 mod size;
+pub(crate) mod traitors;
 pub(crate) mod transfer;
 
 pub use behaviour_category::behaviour_menu;
@@ -15,16 +16,15 @@ pub use loss::{is_loss, loss, with_loss};
 pub use message_signature::add_message_signature;
 pub use quorumscope_core::systems::attack::with_traitors;
 pub use size::{ScriptLoss, script_losses, with_count, with_nodes};
+pub use traitors::with_traitor_toggled;
 
 use quorumscope_core::analysis::opening::Opening;
 use quorumscope_core::engine::base::problem::Problem;
 use quorumscope_core::engine::base::time::{Span, Time};
 use quorumscope_core::engine::fault::FaultInjection;
-use quorumscope_core::engine::model::knob::{ParameterType, Value};
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::model::spec::Spec;
 use quorumscope_core::engine::network::latency::Latency;
-use quorumscope_core::engine::scenario::resize::is_initial_corruption;
 use quorumscope_core::engine::scenario::{Scenario, action_from_value};
 use quorumscope_core::systems::attack::leading;
 use quorumscope_core::systems::{self, presets};
@@ -108,45 +108,6 @@ pub fn current_behaviour(scenario: &Scenario) -> &'static str {
     found.or(default).unwrap_or_default()
 }
 
-/// The scenario in which a server is Byzantine from the start if it was correct, and the reverse.
-///
-/// The first traitor brings the behaviour's occasion, and the last one takes it away.
-#[must_use]
-pub fn with_traitor_toggled(scenario: &Scenario, node: NodeId) -> Scenario {
-    let (traitors, behaviour) = (byzantine_nodes(scenario), current_behaviour(scenario));
-    let mut changed = match traitors[..] {
-        [(only, _)] if only == node => return with_traitors(scenario, 0, behaviour),
-        [] => with_traitors(scenario, 1, behaviour),
-        _ => scenario.clone(),
-    };
-    let is_initial = |action: &FaultInjection| is_initial_corruption(action, &scenario.cast);
-    let script = &mut changed.script;
-    if traitors.iter().any(|(other, _)| *other == node) {
-        script.retain(|action| !is_initial(action) || action.corrupts(node).is_none());
-    } else if let Some(first) = script.iter().position(is_initial) {
-        let mut action = match traitors.is_empty() {
-            true => script.remove(first),
-            false => script[first].unbound(),
-        };
-        action.args.0.insert("node", Value::Node(node));
-        // Paths name their sender, so they do not fit another node.
-        let parameters = scenario
-            .spec
-            .behaviour(behaviour)
-            .map_or(&[][..], |it| it.knobs);
-        for parameter in parameters
-            .iter()
-            .filter(|it| it.takes == ParameterType::Paths)
-        {
-            action.args.0.remove(parameter.name);
-        }
-        let is_earlier = |it: &FaultInjection| is_initial(it) && it.args.node("node") < Some(node);
-        let index = script.iter().rposition(is_earlier).map_or(0, |it| it + 1);
-        script.insert(index, action);
-    }
-    changed
-}
-
 #[cfg(test)]
 mod after_edit_tests;
 
@@ -217,10 +178,10 @@ pub(super) mod tests {
             let toggle = |it: Scenario, node: &u16| with_traitor_toggled(&it, NodeId(*node));
             nodes.iter().fold(plain(4), toggle)
         };
-        assert_eq!(toggled(&[3, 0]), with_traitors(&plain(4), 2, "two-faced"));
+        assert_eq!(toggled(&[0, 3]), with_traitors(&plain(4), 2, "two-faced"));
         assert_eq!(
             byzantine_nodes(&toggled(&[0, 2, 0])),
-            [(NodeId(2), "two-faced")]
+            [(NodeId(2), "double-vote")]
         );
         assert_eq!(toggled(&[1, 2, 1, 2]), plain(4));
     }

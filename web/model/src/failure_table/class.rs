@@ -3,6 +3,7 @@
 use super::hearing::Run;
 use super::plan::{Plan, delay, round_up};
 use super::verdict::Cell;
+use crate::edit::faults::NodeFault;
 use quorumscope_core::engine::base::time::Span;
 use quorumscope_core::engine::check::no_effect;
 use quorumscope_core::engine::fault::behaviours::{DELAY, PUPPET, REPLAY, SILENT, WITHHOLD};
@@ -110,18 +111,18 @@ impl Class {
         }
     }
 
-    fn model(self) -> Option<&'static classes::Failure> {
-        classes::ALL.get(match self {
+    const fn model(self) -> Option<&'static classes::Failure> {
+        Some(match self {
             Self::None => return None,
-            Self::FailStop => 0,
-            Self::FailRestart => 1,
-            Self::FailSilent => 2,
-            Self::RouterQueue => 3,
-            Self::Corruption => 4,
-            Self::ReceiveBuffer => 5,
-            Self::Timing => 6,
-            Self::Partition => 7,
-            Self::Byzantine => 8,
+            Self::FailStop => &classes::FAIL_STOP,
+            Self::FailRestart => &classes::FAIL_RESTART,
+            Self::FailSilent => &classes::FAIL_SILENT,
+            Self::RouterQueue => &classes::ROUTER_QUEUE,
+            Self::Corruption => &classes::CORRUPTION,
+            Self::ReceiveBuffer => &classes::RECEIVE_BUFFER,
+            Self::Timing => &classes::TIMING,
+            Self::Partition => &classes::PARTITION,
+            Self::Byzantine => &classes::BYZANTINE,
         })
     }
 
@@ -141,20 +142,20 @@ impl Class {
     /// Its faults, the mildest first, each with its size in a few words.
     fn faults(self, base: &Scenario, plan: &Plan) -> Vec<(String, Vec<Value>)> {
         let (node, long) = (plan.node.0, duration(plan.long));
-        let plain = |name: &str| json!({ "do": name, "node": node });
+        let entry = |fault: NodeFault| fault.entry(plan.node);
         let only = |fault: String, entries: Vec<Value>| vec![(fault, entries)];
         match self {
             Self::None => only(String::new(), Vec::new()),
-            Self::FailStop => only(String::new(), vec![plain("crash")]),
-            Self::FailSilent => only(String::new(), vec![plain("silence")]),
-            Self::Partition => only(t!("cut off alone").into(), vec![plain("isolate")]),
+            Self::FailStop => only(String::new(), vec![entry(NodeFault::Crash)]),
+            Self::FailSilent => only(String::new(), vec![json!({ "do": "silence", "node": node })]),
+            Self::Partition => only(t!("cut off alone").into(), vec![entry(NodeFault::CutOff)]),
             Self::FailRestart => {
                 let at_ms = (plan.at + plan.long).ms();
                 let restart = json!({ "at_ms": at_ms, "do": "restart", "node": node });
-                only(t!("down for {long}", long), vec![plain("crash"), restart])
+                only(t!("down for {long}", long), vec![entry(NodeFault::Crash), restart])
             }
             Self::Timing => {
-                let slow = json!({ "do": "slow", "from": node, "extra_ms": plan.long.ms() });
+                let slow = entry(NodeFault::SlowDown(plan.long));
                 only(t!("{long} late", long), vec![slow])
             }
             Self::RouterQueue => queues(base, node, "send"),

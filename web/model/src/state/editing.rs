@@ -13,6 +13,7 @@ use super::speed;
 use super::workspace;
 use super::{Controller, Signal, State};
 use crate::action::{Action, Change, Navigation};
+use crate::edit::by_hand::Intervention;
 use crate::edit::setup::{add_message_signature, check, parse_actions};
 use crate::edit::variation::Variation;
 use crate::playback::{Command, Pause};
@@ -71,10 +72,15 @@ fn apply_change(state: &mut State, change: Change) -> bool {
             state.ui.tools.partitioning = false;
             inject(state, &[entry]);
         }
-        Change::ByHand(deed) => by_hand::apply(state, deed),
+        Change::ByHand(intervention) => by_hand::apply(state, intervention),
         Change::Experiment(experiment) => experiments::run_experiment(state, experiment),
         Change::DropFault(fault, position) => injection::drop_fault(state, fault, position),
-        Change::Partition(sides) => by_hand::inject(state, &[cut::partition_action(&sides)]),
+        Change::Partition(sides) => {
+            by_hand::apply(
+                state,
+                Intervention::Inject(vec![cut::partition_action(&sides)]),
+            );
+        }
         Change::Dictate(entries) => inject_byzantine_choice(state, &entries),
         Change::ApplyFault(hits) => injection::apply_fault(state, &hits),
         Change::Audit(_) | Change::Study(_) => return false,

@@ -199,6 +199,9 @@ pub(crate) fn hover(state: &mut State, picture: Picture, position: Option<(f32, 
         return false;
     }
     state.ui.selection.hovered = hovered;
+    if hovered == state.ui.selection.collapsed && !state.playback.is_playing() {
+        state.ui.selection.collapsed = None;
+    }
     state.emit(Effect::Cursor(picture, hovered.is_some()));
     state.update_focus();
     false

@@ -3,8 +3,10 @@
 mod aligned;
 mod arrivals;
 mod audit;
+mod buttons;
 mod by_hand;
 mod captions;
+mod combinations;
 mod conclusions;
 mod course;
 mod critical_path;

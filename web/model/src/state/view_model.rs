@@ -11,6 +11,7 @@ use crate::run::focus::Focus;
 use crate::run::marks::{Tick, TickKind};
 use crate::run::time_scale::TimeScale;
 use crate::run::timeline::Timeline;
+use crate::ui::Target;
 use crate::view::{Clock, Explanation, Ui, View, shown_timeline};
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::world::World;
@@ -81,7 +82,9 @@ impl State {
 
     /// Recomputes the highlights after the run or the selection has changed.
     pub(crate) fn update_focus(&mut self) {
-        let attention = ActiveNodes::of(self.ui.selection.current, self.ui.selection.hovered);
+        let selection = &self.ui.selection;
+        let open = |target: Option<Target>| target.filter(|_| target != selection.collapsed);
+        let attention = ActiveNodes::of(open(selection.current), open(selection.hovered));
         let attention = attention.seen_through(self.ui.visibility().viewpoint());
         self.track.set_attention(attention, self.flash_span());
         self.track

@@ -339,6 +339,9 @@ pub struct Selection {
     pub history: Vec<Target>,
     /// What is under the pointer or has the keyboard focus.
     pub hovered: Option<Target>,
+    /// The node that the visitor has just broken or repaired. Its card and its tally would hide the
+    /// story, so they stay closed until it is chosen again.
+    pub(crate) collapsed: Option<Target>,
     /// The symbol or text on the stage that is pointed at or was tapped, with its area.
     pub sign: Option<(Rect, Sign)>,
     /// The servers that the open accusation names, one bit each; `None` before any choice.
@@ -371,6 +374,7 @@ impl Selection {
             self.history.remove(0);
         }
         self.hovered = None;
+        self.collapsed.take_if(|_| target.is_some());
     }
 }
 

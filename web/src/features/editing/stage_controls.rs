@@ -4,7 +4,7 @@ use crate::widgets::{PageContext, inspect};
 use quorumscope_core::engine::fault::FaultInjection;
 use quorumscope_core::t;
 use quorumscope_model::action::{Change, UiAction};
-use quorumscope_model::edit::by_hand::{Deed, Offer, in_effect, offers};
+use quorumscope_model::edit::by_hand::{Intervention, Offer, in_effect, offers};
 use quorumscope_model::geometry::{Point, Rect};
 use quorumscope_model::scene::layout::Layout;
 use quorumscope_model::scene::node_button;
@@ -65,7 +65,7 @@ pub(super) fn node_faults(context: &PageContext) -> Option<Html> {
     let button = |offer: Offer| {
         let act = context.act.clone();
         let onclick = Callback::from(move |event: MouseEvent| {
-            act.emit(Change::ByHand(offer.deed.clone()).into());
+            act.emit(Change::ByHand(offer.intervention.clone()).into());
             // The buttons and the open card would cover the story. A keyboard keeps its place.
             if event.detail() > 0 && !is_lesson {
                 act.emit(UiAction::Select(None).into());
@@ -93,7 +93,7 @@ pub(super) fn heal(context: &PageContext) -> Option<Html> {
     let border = Border::of(&view.present, &layout)?;
     let is_partition = |it: &FaultInjection| matches!(it.fault.name, "partition" | "isolate");
     let partitions = view.world_for(Fact::GlobalState, |it| in_effect(it, is_partition))?;
-    let onclick: Callback<MouseEvent> = context.on(Change::ByHand(Deed::End(partitions)));
+    let onclick: Callback<MouseEvent> = context.on(Change::ByHand(Intervention::End(partitions)));
     let label = t!("Heal partition");
     let title = match view.ui.place.study {
         Some(_) => t!("Ends every partition, loss and delay."),

@@ -6,7 +6,7 @@ use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::text::language::decimal;
 use quorumscope_core::engine::trace::Transit;
 use quorumscope_core::t;
-use quorumscope_model::edit::forms::{Draft, labels, targets_message};
+use quorumscope_model::edit::forms::{Draft, labels};
 use quorumscope_model::run::intercepted::Awaited;
 use quorumscope_model::view::View;
 
@@ -116,7 +116,7 @@ fn names(
 
 /// Whether a fault sets the contents of a message that a Byzantine node holds back.
 pub(super) fn dictates(fault: &Fault) -> bool {
-    targets_message(fault) && fault.family == Family::Byzantine
+    fault.targets_message() && fault.family == Family::Byzantine
 }
 
 /// The messages that a fault can target: those in flight, or those that a Byzantine node holds

@@ -9,9 +9,9 @@ use quorumscope_core::engine::model::spec::Spec;
 use quorumscope_core::engine::text::language::decimal;
 use quorumscope_core::{t, text};
 use quorumscope_model::action::{Action, Change, UiAction};
-use quorumscope_model::edit::by_hand::Deed;
+use quorumscope_model::edit::by_hand::Intervention;
 use quorumscope_model::edit::forms::{
-    DURATION_FIELD, Draft, entry, initial_draft, labels, node_lists, parameters, targets_message,
+    DURATION_FIELD, Draft, entry, initial_draft, labels, node_lists, parameters,
 };
 use quorumscope_model::ui::Target;
 use quorumscope_model::view::View;
@@ -58,7 +58,7 @@ pub(super) fn FaultForm(props: &FormProps) -> Html {
                     parse_error.set(None);
                     props
                         .act
-                        .emit(Action::Change(Change::ByHand(Deed::Inject(vec![entry]))));
+                        .emit(Action::Change(Change::ByHand(Intervention::Insert(entry))));
                 }
                 Err(field_error) => parse_error.set(Some((draft.clone(), field_error))),
             }
@@ -185,7 +185,7 @@ fn read(
     draft: &Draft,
 ) -> Result<serde_json::Value, FieldError> {
     let entry = entry(fault, draft, view.scenario.spec, view.present.now)?;
-    if targets_message(fault) && selected_message(view, fault, draft).is_none() {
+    if fault.targets_message() && selected_message(view, fault, draft).is_none() {
         let message = t!("That message is no longer in flight: choose another.");
         return Err(("message", message.into()));
     }

@@ -10,6 +10,7 @@ use crate::widgets::PageContext;
 use quorumscope_core::engine::fault::{Family, Fault, actions};
 use quorumscope_core::{t, text};
 use quorumscope_model::action::{Action, UiAction, commands};
+use quorumscope_model::edit::faults::{grouped, is_offered};
 use quorumscope_model::ui::Panel;
 use quorumscope_model::visibility::Fact;
 use yew::prelude::*;
@@ -39,7 +40,7 @@ fn faults(context: &PageContext) -> Html {
     // The action that sets a Byzantine node's message is offered only while such a message awaits
     // the user's choice.
     let awaiting = !view.present.awaited.is_empty();
-    let fitting = actions::of(view.scenario.spec);
+    let fitting = actions::of(view.scenario.spec).filter(|fault| is_offered(fault, &view.scenario));
     let offered = fitting.filter(|fault| {
         awaiting || !choices::dictates(fault) || view.ui.tools.fault == Some(fault.name)
     });
@@ -84,31 +85,6 @@ fn faults(context: &PageContext) -> Html {
             <p key="none" class="lead" hidden={!view.scenario.script.is_empty() || !view.ui.allows(Fact::OtherNodes)}>{ t!("None yet.") }</p>
         </>
     }
-}
-
-/// The faults by failure model, after the common ones.
-fn grouped(all: &[&'static Fault]) -> Vec<(&'static str, Vec<&'static Fault>)> {
-    const COMMON: [&str; 6] = ["crash", "isolate", "slow", "omit", "corrupt", "partition"];
-    const MODELS: [(Family, &str); 6] = [
-        (Family::Node, text!("Crash failures")),
-        (Family::Omission, text!("Omission failures")),
-        (Family::Timing, text!("Timing failures")),
-        (Family::Partition, text!("Network partitions")),
-        (Family::Byzantine, text!("Byzantine failures")),
-        (Family::Control, text!("Operations")),
-    ];
-    let common = COMMON
-        .iter()
-        .filter_map(|name| all.iter().find(|it| it.name == *name));
-    let mut groups = vec![(text!("Common faults"), common.copied().collect())];
-    for (family, title) in MODELS {
-        let own = all
-            .iter()
-            .filter(|it| it.family == family && !COMMON.contains(&it.name));
-        groups.push((title, own.copied().collect::<Vec<_>>()));
-    }
-    groups.retain(|it| !it.1.is_empty());
-    groups
 }
 
 /// The label that follows the pointer while a fault is dragged.

@@ -4,7 +4,7 @@ use crate::browser::app;
 use gloo_events::{EventListener, EventListenerOptions};
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_model::action::{Action, Change, History, Navigation, Pacing, Pointer, UiAction};
-use quorumscope_model::edit::by_hand::Deed;
+use quorumscope_model::edit::by_hand::Intervention;
 use quorumscope_model::ui::{Dialog, LoopMark, StepDirection, StepUnit};
 use std::cell::Cell;
 use std::rc::Rc;
@@ -126,7 +126,7 @@ fn action(event: &KeyboardEvent, letters: bool, clicked: bool) -> Option<Action>
             focused.as_ref().and_then(node_of),
         ))),
         "c" | "C" if !event.repeat() => {
-            Some(Change::ByHand(Deed::Toggle(focused.as_ref().and_then(node_of))).into())
+            Some(Change::ByHand(Intervention::Toggle(focused.as_ref().and_then(node_of))).into())
         }
         "ArrowLeft" if event.shift_key() => Some(Action::Pointer(Pointer::Pan(-0.1))),
         "ArrowRight" if event.shift_key() => Some(Action::Pointer(Pointer::Pan(0.1))),

@@ -1,5 +1,6 @@
 //! The faults that people usually want for a node, a link, a message or the whole run, ready to apply.
 
+use crate::edit::faults::{LOSS_PERCENT, NodeFault, delays, slowdown};
 use crate::edit::forms::Draft;
 use crate::run::present::Actor;
 use crate::ui::Target;
@@ -27,7 +28,7 @@ pub struct CommonFault {
 /// A builder of the list of common faults.
 struct List<'a> {
     scenario: &'a Scenario,
-    /// The delay that slows something down: about five message delays.
+    /// The delay of one message, or of the whole network, which a timeout should outlast.
     delay: Span,
     all: Vec<CommonFault>,
 }
@@ -36,11 +37,9 @@ struct List<'a> {
 /// every node counts as healthy.
 #[must_use]
 pub fn common(target: Option<Target>, scenario: &Scenario, actors: &[Actor]) -> Vec<CommonFault> {
-    let micros = scenario.latency.sampled_mean().0 * 5;
-    let unit = 10_u64.pow(micros.ilog10());
     let mut list = List {
         scenario,
-        delay: Span((micros + unit / 2) / unit * unit),
+        delay: delays(scenario, 5),
         all: Vec::new(),
     };
     match target {
@@ -52,6 +51,10 @@ pub fn common(target: Option<Target>, scenario: &Scenario, actors: &[Actor]) -> 
         None => list.run(),
     }
     list.all
+}
+
+fn title(action: &str) -> &'static str {
+    actions::find(action).map_or("", |fault| t(fault.title))
 }
 
 impl List<'_> {
@@ -77,13 +80,13 @@ impl List<'_> {
 
     fn heal(&mut self) {
         let description = t!("Ends every partition, loss and delay.");
-        self.add(t!("Heal"), description, "heal", &[]);
+        self.add(title("heal"), description, "heal", &[]);
     }
 
-    fn slow(&mut self, description: &str, ends: &[(&'static str, &str)]) {
-        let ms = self.delay.ms().to_string();
+    fn slow(&mut self, title: &str, description: &str, extra: Span, ends: &[(&'static str, &str)]) {
+        let ms = extra.ms().to_string();
         let values = [ends, &[("extra_ms", &ms)]].concat();
-        self.add(t!("Slow down"), description, "slow", &values);
+        self.add(title, description, "slow", &values);
     }
 
     /// Two groups of nodes, in the form's syntax.
@@ -127,11 +130,16 @@ impl List<'_> {
         let both = [("from", &*sender), ("to", &recipient), ("both", "true")];
         let (from, to) = (self.scenario.cast.short(from), self.scenario.cast.short(to));
         let description = t!("No message passes in either direction.");
-        self.add(t!("Cut the link"), description, "cut", &both);
+        self.add(title("cut"), description, "cut", &both);
         let description = t!("All messages from {from} to {to} are lost.", from, to);
-        self.add(t!("Cut one direction"), &description, "cut", &both[..2]);
-        let delay = duration(self.delay);
-        self.slow(&t!("Its messages take {delay} longer.", delay), &both);
+        self.add(t!("One-way link failure"), &description, "cut", &both[..2]);
+        let extra = slowdown(self.scenario);
+        self.slow(
+            title("slow"),
+            &NodeFault::SlowDown(extra).description(),
+            extra,
+            &both,
+        );
         let description = t!(
             "Half of the messages from {from} to {to} are lost.",
             from,
@@ -140,9 +148,9 @@ impl List<'_> {
         let values = [
             ("node", &*sender),
             ("peer", &recipient),
-            ("per_mille", "50"),
+            ("per_mille", &LOSS_PERCENT.to_string()),
         ];
-        self.add(t!("Lose messages"), &description, "omit", &values);
+        self.add(title("omit"), &description, "omit", &values);
     }
 
     fn message(&mut self, message: u64, to: NodeId) {
@@ -170,13 +178,18 @@ impl List<'_> {
             let groups = self.groups(&|node| (servers.div_ceil(2)..servers).contains(&node));
             let description = t!("About half of the cluster is cut off.");
             let values = [("groups", groups.as_str())];
-            self.add(t!("Network partition"), description, "partition", &values);
+            self.add(title("partition"), description, "partition", &values);
         }
         let delay = duration(self.delay);
-        self.slow(&t!("All messages take {delay} longer.", delay), &[]);
+        self.slow(
+            t!("Slow network"),
+            &t!("All messages take {delay} longer.", delay),
+            self.delay,
+            &[],
+        );
         let description = t!("One message in ten is lost, on every link.");
         self.add(
-            t!("Lose messages"),
+            t!("Lossy network"),
             description,
             "omit",
             &[("per_mille", "10")],

@@ -1,7 +1,7 @@
 //! Form validation. Stricter than the scenario parser: it rejects faults that affect nothing or
 //! everything.
 
-use super::{Draft, parameters, targets_message};
+use super::{Draft, parameters};
 use quorumscope_core::engine::fault::Fault;
 use quorumscope_core::engine::model::knob::Parameter;
 use quorumscope_core::engine::model::spec::Spec;
@@ -9,15 +9,19 @@ use quorumscope_core::t;
 use serde_json::{Map, Value};
 
 /// Whether a parameter applies, given the other fields.
-pub(super) fn applies(fault: &Fault, parameter: &Parameter, draft: &Draft) -> bool {
+pub(super) fn applies(fault: &Fault, parameter: &Parameter, draft: &Draft, spec: &Spec) -> bool {
     match parameter.name {
         // These are derived from the selected message.
-        "to" | "from" | "kinds" | "view" | "sequence" if targets_message(fault) => false,
+        "to" | "from" | "kinds" | "view" | "sequence" if fault.targets_message() => false,
         "extra_ms" if fault.knobs.iter().any(|parameter| parameter.name == "how") => {
             draft.get("how") == "delay"
         }
         "lost_writes" => draft.get("keeps") == "stale",
-        "checksum" => draft.get("cause") == "corruption",
+        "checksum" => draft.get("cause") == "corruption" && spec.delivers_corruption(),
+        // A finite queue loses messages by load, and not at a rate.
+        "per_mille" => ["capacity", "service_ms"]
+            .iter()
+            .all(|name| draft.get(name).trim().is_empty()),
         "tail" => !draft.get("spread_ms").trim().is_empty(),
         _ => true,
     }
@@ -30,7 +34,7 @@ pub(super) fn entry_parameters(
     spec: &Spec,
 ) -> Vec<&'static Parameter> {
     let mut all = parameters(fault, draft, spec);
-    if targets_message(fault) {
+    if fault.targets_message() {
         let recipient = fault.knobs.iter().find(|parameter| parameter.name == "to");
         all.extend(recipient);
     }
@@ -45,6 +49,9 @@ pub(super) fn check(
     let given = |name: &str| entry.contains_key(name);
     let any_given = |names: &[&str]| names.iter().any(|name| given(name));
     let reject = |parameter, message: &str| Err((parameter, message.to_string()));
+    if fault.targets_message() && !given("message") {
+        return reject("message", t!("Choose a message that is in flight."));
+    }
     let groups = entry.get("groups").and_then(Value::as_array);
     if groups.is_some_and(|groups| groups.len() < 2) {
         return reject(
@@ -96,7 +103,7 @@ fn check_queue(entry: &Map<String, Value>) -> Result<(), (&'static str, String)>
         }
         (true, true) => {}
     }
-    for parameter in ["per_mille", "peer", "kinds"] {
+    for parameter in ["peer", "kinds"] {
         if given(parameter) {
             return reject(
                 parameter,
@@ -159,7 +166,7 @@ mod tests {
         assert_eq!(rejected_field("duplicate", &[]), None);
         assert_eq!(rejected_field("cut", &[]), Some("from"));
         assert_eq!(rejected_field("cut", &[("to", "1")]), None);
-        assert_eq!(rejected_field("omit", &[]), Some("node"));
+        assert_eq!(rejected_field("omit", &[("per_mille", "")]), Some("node"));
         assert_eq!(rejected_field("omit", &[("per_mille", "50")]), None);
         let delay = [("message", "3"), ("to", "1"), ("how", "delay")];
         assert_eq!(rejected_field("tamper", &delay), Some("extra_ms"));
@@ -172,10 +179,7 @@ mod tests {
         assert_eq!(rejected_field("omit", &queue), None);
         assert_eq!(rejected_field("omit", &queue[..2]), Some("service_ms"));
         let with = |more| [queue[0], queue[1], queue[2], more];
-        assert_eq!(
-            rejected_field("omit", &with(("per_mille", "5"))),
-            Some("per_mille")
-        );
+        assert_eq!(rejected_field("omit", &with(("peer", "2"))), Some("peer"));
         assert_eq!(
             rejected_field("omit", &with(("cause", "corruption"))),
             Some("cause")

@@ -7,7 +7,7 @@
 
 use super::limit::{Limit, with_limit};
 use crate::edit::setup::latency::{mean, with_mean};
-use crate::edit::setup::{loss, opening_run, with_loss};
+use crate::edit::setup::{current_behaviour, loss, opening_run, traitors, with_loss};
 use crate::edit::typed_link::{Origin, Placement, Traitors, TypedLink, Words, get, word};
 use quorumscope_core::engine::base::problem::Problem;
 use quorumscope_core::engine::base::time::Span;
@@ -114,7 +114,15 @@ impl Setup {
         })?;
         if let Some(traitors) = self.own_traitors() {
             let count = traitors.count.min(run.servers().into());
-            run = read_at(&run, self.size, &traitors.words(count))?;
+            // With an origin, the run is what its link says.
+            let may_stay = self.origin.is_none() && traitors.behaviour == current_behaviour(&run);
+            run = match may_stay
+                .then(|| traitors::with_count(&run, count))
+                .flatten()
+            {
+                Some(kept) => kept,
+                None => read_at(&run, self.size, &traitors.words(count))?,
+            };
         }
         run.until = self.limit.until;
         Ok(run)

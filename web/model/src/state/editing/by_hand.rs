@@ -2,8 +2,8 @@
 
 use super::{injection, open_chosen, remember_original, show_problem};
 use crate::action::Navigation;
-use crate::edit::by_hand::{self, Deed, further_requests, has_story, in_time, time_limit};
-use crate::edit::setup::{check, parse_actions};
+use crate::edit::by_hand::{self, Intervention, further_requests, has_story, in_time, time_limit};
+use crate::edit::setup::{check, parse_actions, with_traitor_toggled};
 use crate::playback::Command;
 use crate::state::follow::{Cue, follow};
 use crate::state::{State, editing, panels, speed};
@@ -18,17 +18,25 @@ use quorumscope_core::t;
 use serde_json::{Value, json};
 use std::rc::Rc;
 
-pub(crate) fn apply(state: &mut State, deed: Deed) {
+/// What becomes of the script's faults and repairs that have not begun.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Future {
+    Kept,
+    Dropped,
+}
+
+pub(crate) fn apply(state: &mut State, intervention: Intervention) {
     state.ui.tools.partitioning = false;
-    match deed {
-        Deed::Inject(entries) => inject(state, &entries),
+    match intervention {
+        Intervention::Inject(entries) => inject(state, &entries, Future::Dropped),
+        Intervention::Insert(entry) => inject(state, &[entry], Future::Kept),
         // A lesson's goal counts the actions that were added.
-        Deed::End(_) if state.ui.place.study.is_some() => {
+        Intervention::End(_) if state.ui.place.study.is_some() => {
             editing::inject(state, &[json!({ "do": "heal" })]);
         }
-        Deed::End(indices) => end(state, &indices),
-        Deed::Traitor(node, is_traitor) => make_traitor(state, node, is_traitor),
-        Deed::Toggle(node) => toggle(state, node),
+        Intervention::End(indices) => end(state, &indices),
+        Intervention::Traitor(node, is_traitor) => make_traitor(state, node, is_traitor),
+        Intervention::Toggle(node) => toggle(state, node),
     }
 }
 
@@ -44,10 +52,10 @@ fn next_instant(state: &State) -> Time {
     now + Span((now > Time::ZERO).into())
 }
 
-pub(crate) fn inject(state: &mut State, entries: &[Value]) {
+fn inject(state: &mut State, entries: &[Value], future: Future) {
     let before = Rc::clone(&state.track.scenario);
     let actions = parse_actions(entries, &before).ok();
-    let Some(actions) = actions.filter(|it| is_free(state) && it.iter().all(has_story)) else {
+    let Some(mut actions) = actions.filter(|it| is_free(state) && it.iter().all(has_story)) else {
         return editing::inject(state, entries);
     };
     let (now, session) = (next_instant(state), &state.track.session);
@@ -64,7 +72,17 @@ pub(crate) fn inject(state: &mut State, entries: &[Value]) {
     let earlier = earlier.filter(|_| !is_repair && !is_endless);
     let at = earlier.unwrap_or(now);
     let mut scenario = with_work(state, at);
-    let index = scenario.script.len();
+    let has_dropped =
+        future == Future::Dropped && by_hand::drop_future(&mut scenario, session.now());
+    if let ([entry], Future::Dropped, None) = (entries, future, earlier)
+        && at > Time::ZERO
+    {
+        let entry = session
+            .reader()
+            .with_world(|it| by_hand::by_role(entry, it));
+        actions = parse_actions(&[entry], &before).unwrap_or(actions);
+    }
+    let (index, kept) = (scenario.script.len(), scenario.clone());
     scenario
         .script
         .extend(actions.into_iter().map(|it| FaultInjection {
@@ -83,7 +101,24 @@ pub(crate) fn inject(state: &mut State, entries: &[Value]) {
             time = ms(at)
         )));
     }
-    injection::confirm_injection(state, &before, entries);
+    injection::confirm_injection(state, &kept, entries);
+    follow_story(state, index, has_dropped);
+}
+
+/// Clears the stage for the story of the action at an index, and plays it.
+fn follow_story(state: &mut State, index: usize, has_dropped: bool) {
+    if has_dropped {
+        let dropped =
+            t!("The later faults and repairs of this run were removed. Undo restores them.");
+        let earlier = state
+            .notice
+            .take()
+            .map(|notice| format!("{} ", notice.text));
+        state.notice = Some(Notice::info(earlier.unwrap_or_default() + dropped));
+    }
+    let selection = &mut state.ui.selection;
+    selection.collapsed = selection.current.or(selection.hovered);
+    state.update_focus();
     follow(state, Cue::Hand(index));
 }
 
@@ -99,16 +134,24 @@ fn end(state: &mut State, indices: &[usize]) {
             action.until = Some(at);
         }
     }
+    let first = indices
+        .first()
+        .and_then(|index| scenario.script.get(*index))
+        .cloned();
+    let has_dropped = is_free(state) && by_hand::drop_future(&mut scenario, at);
     if is_free(state) {
         scenario.until = by_hand::needed_limit(&scenario);
     }
-    if let Some(index) = indices.first()
+    if let Some(index) = scenario
+        .script
+        .iter()
+        .position(|it| Some(it) == first.as_ref())
         && continue_with(state, &scenario, at)
     {
         state.edits.injected_at = Some(at);
-        let ended = injection::describe_end(state, *index);
+        let ended = injection::describe_end(state, index);
         state.narration.announcer.queue_user_action(ended);
-        follow(state, Cue::Hand(*index));
+        follow_story(state, index, has_dropped);
     }
 }
 
@@ -144,10 +187,7 @@ fn make_traitor(state: &mut State, node: NodeId, is_traitor: bool) {
     panels::note_first_fault(state);
     remember_original(state);
     let original = state.ui.side.original.take();
-    open_chosen(
-        state,
-        &by_hand::with_traitor(&before.unannotated(), node, is_traitor),
-    );
+    open_chosen(state, &with_traitor_toggled(&before.unannotated(), node));
     state.ui.side.original = original;
     speed::set_baseline(state, baseline);
     if has_begun && is_traitor && state.notice.is_none() {
@@ -166,6 +206,6 @@ fn toggle(state: &mut State, node: Option<NodeId>) {
     let (reader, scenario) = (state.track.session.reader(), &state.track.scenario);
     let offers = reader.with_world(|world| by_hand::offers(node, scenario, Some(world)));
     if let Some(offer) = offers.into_iter().next() {
-        apply(state, offer.deed);
+        apply(state, offer.intervention);
     }
 }

@@ -3,7 +3,7 @@
 use super::by_hand;
 use crate::action::{Action, UiAction};
 use crate::edit::applicable::{self, fits};
-use crate::edit::by_hand::{Deed, has_story};
+use crate::edit::by_hand::{Intervention, has_story};
 use crate::edit::forms::{self, Draft, node_lists};
 use crate::edit::setup::parse_actions;
 use crate::narration::narrator::Narrator;
@@ -93,7 +93,7 @@ fn inject_draft(state: &mut State, fault: &'static Fault, draft: Draft) {
     let entry = forms::entry(fault, &draft, scenario.spec, now).ok();
     let is_valid = |entry: &Value| parse_actions(std::slice::from_ref(entry), scenario).is_ok();
     match entry.filter(is_valid) {
-        Some(entry) => by_hand::apply(state, Deed::Inject(vec![entry])),
+        Some(entry) => by_hand::apply(state, Intervention::Insert(entry)),
         None => open_form(state, fault, draft),
     }
 }

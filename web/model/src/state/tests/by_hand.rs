@@ -3,7 +3,7 @@
 use super::experiments::{finished, opening, paused};
 use super::*;
 use crate::action::{Edit, History, Navigation, Pacing, Pointer};
-use crate::edit::by_hand::{Deed, Offer, in_lesson, offers};
+use crate::edit::by_hand::{Intervention, Offer, in_lesson, offers};
 use crate::edit::sliders::Move;
 use crate::ui::Panel;
 use quorumscope_core::engine::model::protocol::NodeId;
@@ -13,20 +13,20 @@ use quorumscope_core::systems;
 const FRAME: &str = "?embed=1&view=stage,overview&latency=40";
 
 impl Page {
-    fn offers(&self, node: u16) -> Vec<Offer> {
+    pub(super) fn offers(&self, node: u16) -> Vec<Offer> {
         let view = &self.state.view;
         view.reader
             .with_world(|it| offers(NodeId(node), &view.scenario, Some(it)))
     }
 
     /// Presses a button beside a node, and returns the caption on which playback rests.
-    fn break_node(&mut self, node: u16, title: &str) -> String {
+    pub(super) fn break_node(&mut self, node: u16, title: &str) -> String {
         let offer = self.offers(node).into_iter().find(|it| it.title == title);
-        self.finish(Change::ByHand(offer.expect(title).deed));
+        self.finish(Change::ByHand(offer.expect(title).intervention));
         self.state.view.caption.as_ref().unwrap().text.clone()
     }
 
-    fn leader(&self) -> u16 {
+    pub(super) fn leader(&self) -> u16 {
         let mut actors = self.state.view.present.actors.iter();
         actors
             .find(|it| it.status.up && it.summary.leads)
@@ -36,7 +36,7 @@ impl Page {
     }
 
     /// A page whose run has played to its end.
-    fn played(path: &str) -> Self {
+    pub(super) fn played(path: &str) -> Self {
         let mut page = Self::open(path);
         page.act(Pacing::Speed(5_000.0));
         page.finish(Navigation::End);
@@ -196,7 +196,7 @@ fn only_a_frame_with_settings_can_be_broken() {
         (format!("{FRAME}&reveal=0"), false),
     ] {
         let mut page = Page::played(&path);
-        page.finish(Change::ByHand(Deed::Toggle(Some(NodeId(1)))));
+        page.finish(Change::ByHand(Intervention::Toggle(Some(NodeId(1)))));
         assert_eq!(!page.state.track.scenario.script.is_empty(), can, "{path}");
     }
 }

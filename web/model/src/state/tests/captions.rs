@@ -1,12 +1,12 @@
 //! The captions during playback, and their goldens.
 
 #[path = "../../../../../tests/tests/it/goldens/file.rs"]
-mod file;
+pub(super) mod file;
 
 use super::experiments::paused;
 use super::*;
 use crate::action::{Navigation, UiAction};
-use crate::edit::by_hand::Deed;
+use crate::edit::by_hand::Intervention;
 use crate::edit::experiments::fitting;
 use crate::edit::setup::with_traitors;
 use crate::narration::narrator::Tone;
@@ -27,16 +27,16 @@ const MAX_BEAT_WORDS: usize = 22;
 const MIN_SECONDS: f64 = 0.3;
 
 /// A caption, the instant at which it appears, and for how many seconds it plays.
-struct Shown {
-    text: String,
+pub(super) struct Shown {
+    pub(super) text: String,
     at: Time,
-    seconds: f64,
+    pub(super) seconds: f64,
     is_beat: bool,
 }
 
 impl Page {
     /// Plays, and checks each frame's caption against the phase bar and the messages on the stage.
-    fn story(&mut self) -> Vec<Shown> {
+    pub(super) fn story(&mut self) -> Vec<Shown> {
         let mut story: Vec<Shown> = Vec::new();
         for _ in 0..FRAMES {
             self.browser.wall.set(self.browser.wall.get() + FRAME_MS);
@@ -75,7 +75,7 @@ impl Page {
             let tells_phase = self.state.ui.selection.viewpoint.is_none()
                 && self.state.ui.allows(Fact::Faults)
                 && line.beat.is_none()
-                && text != "The same steps repeat.";
+                && !["The same steps repeat.", "Skipping ahead."].contains(&&*text);
             let current = self.state.track.marks.phases.current(stage);
             if let Some(stretch) = current.filter(|it| {
                 tells_phase && at < it.to && !matches!(line.tone, Tone::Action | Tone::Violation)
@@ -246,7 +246,7 @@ fn failures(system: &str) -> Vec<(&'static str, Vec<Shown>)> {
         page.finish(Navigation::PauseAt(Time(at.0.saturating_sub(1))));
         let mut play = |title, action| {
             page.state.playback.apply(Command::Play);
-            page.act(Change::ByHand(Deed::Inject(vec![action])));
+            page.act(Change::ByHand(Intervention::Inject(vec![action])));
             stories.push((title, page.story()));
         };
         play(title, fault);

@@ -10,7 +10,8 @@ use quorumscope_core::engine::network::latency::Regions;
 use quorumscope_core::t;
 use quorumscope_model::action::{Action, Change, Edit, UiAction};
 use quorumscope_model::edit::applicable::{ApplicableFault, applicable, common};
-use quorumscope_model::edit::by_hand::{Deed, Offer, in_lesson, offers};
+use quorumscope_model::edit::by_hand::{Intervention, Offer, in_lesson, offers};
+use quorumscope_model::edit::faults::grouped;
 use quorumscope_model::edit::forms::{Draft, entry, labels};
 use quorumscope_model::edit::setup::Field;
 use quorumscope_model::edit::setup::regions::{moved, neighbours, to_each};
@@ -80,7 +81,7 @@ impl Pages<'_> {
             &[]
         };
         let own = self.offers();
-        let on = |it: &Offer| self.context.on(Change::ByHand(it.deed.clone()));
+        let on = |it: &Offer| self.context.on(Change::ByHand(it.intervention.clone()));
         let mut frequent =
             Vec::from_iter(own.iter().map(|it| item(it.title, &it.description, on(it))));
         for one in common(view.fault_target(), &view.scenario, actors) {
@@ -145,9 +146,9 @@ impl Pages<'_> {
             (t!("Restart all its servers"), "restart", down),
         ] {
             if !nodes.is_empty() && view.ui.allows(Fact::GlobalState) {
-                let onclick = self
-                    .context
-                    .on(Change::ByHand(Deed::Inject(to_each(action, &nodes))));
+                let onclick = self.context.on(Change::ByHand(Intervention::Inject(to_each(
+                    action, &nodes,
+                ))));
                 items.push(item(title, "", onclick));
             }
         }
@@ -172,24 +173,21 @@ impl Pages<'_> {
     }
 
     fn more(&self, all: &[ApplicableFault]) -> Html {
-        let headings = [t!("Node"), t!("Network"), t!("Timing"), t!("Operations")];
-        let mut groups = [const { Vec::new() }; 4];
-        for offer in all {
-            let index = match offer.fault.family {
-                Family::Node | Family::Byzantine => 0,
-                Family::Omission | Family::Partition => 1,
-                Family::Timing => 2,
-                Family::Control => 3,
-            };
+        let line = |fault: &'static Fault| {
+            let offer = all.iter().find(|offer| offer.fault.name == fault.name)?;
             // The first page applies a system's own action at once, so this one offers its options.
-            let (fault, spec) = (offer.fault, self.context.view.scenario.spec);
-            groups[index].push(match spec.owns(fault) && fault.knobs.len() > 1 {
-                true => item(&format!("{}…", t(fault.title)), "", self.form(offer)),
-                false => self.line(offer),
-            });
-        }
-        let groups = headings.into_iter().zip(groups);
-        html! { <>{ self.back(FIRST) }{ for groups.map(|(heading, items)| group(heading, "", items)) }</> }
+            Some(
+                match self.context.view.scenario.spec.owns(fault) && fault.knobs.len() > 1 {
+                    true => item(&format!("{}…", t(fault.title)), "", self.form(offer)),
+                    false => self.line(offer),
+                },
+            )
+        };
+        let groups = grouped(&Vec::from_iter(all.iter().map(|offer| offer.fault))).into_iter();
+        let groups = groups.map(|(title, faults)| {
+            group(t(title), "", faults.into_iter().filter_map(line).collect())
+        });
+        html! { <>{ self.back(FIRST) }{ for groups }</> }
     }
 
     fn variants(&self, offer: &ApplicableFault) -> Html {
@@ -258,7 +256,9 @@ impl Pages<'_> {
     fn apply(&self, fault: &'static Fault, draft: &Draft) -> Callback<MouseEvent> {
         let view = &self.context.view;
         match entry(fault, draft, view.scenario.spec, view.present.now) {
-            Ok(entry) => self.context.on(Change::ByHand(Deed::Inject(vec![entry]))),
+            Ok(entry) => self
+                .context
+                .on(Change::ByHand(Intervention::Inject(vec![entry]))),
             Err(_) => self
                 .context
                 .on(UiAction::FillFault(fault.name, draft.clone())),

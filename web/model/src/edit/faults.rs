@@ -1,0 +1,105 @@
+//! The one list of faults: their groups, and the strength of each that needs no form.
+//!
+//! A node's buttons, the context menu, the *Faults* panel and the table of failure models read it.
+//! A fault's name is its `Fault::title`.
+
+use quorumscope_core::engine::base::time::Span;
+use quorumscope_core::engine::fault::{Family, Fault};
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::model::stage::duration;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::{t, text};
+use serde_json::{Value, json};
+
+/// Slow messages take this many message delays longer, which is more than a timeout.
+const SLOW_DELAYS: u64 = 50;
+/// The share of its messages that a node or a link loses.
+pub(crate) const LOSS_PERCENT: u16 = 50;
+
+/// A fault of one node that needs no further input.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum NodeFault {
+    Crash,
+    CutOff,
+    SlowDown(Span),
+    LoseMessages,
+}
+
+impl NodeFault {
+    /// Its script action for a node.
+    pub(crate) fn entry(self, NodeId(node): NodeId) -> Value {
+        match self {
+            Self::Crash => json!({ "do": "crash", "node": node }),
+            Self::CutOff => json!({ "do": "isolate", "node": node }),
+            Self::SlowDown(extra) => json!({ "do": "slow", "from": node, "extra_ms": extra.ms() }),
+            Self::LoseMessages => {
+                json!({ "do": "omit", "node": node, "per_mille": 10 * LOSS_PERCENT })
+            }
+        }
+    }
+
+    /// What it does, in a line.
+    pub(crate) fn description(self) -> String {
+        match self {
+            Self::Crash => t!("It stops until you restart it.").into(),
+            Self::CutOff => t!("It keeps running, but reaches no other node.").into(),
+            Self::SlowDown(extra) => {
+                t!("Its messages take {delay} longer.", delay = duration(extra))
+            }
+            Self::LoseMessages => t!("Half of the messages it sends are lost.").into(),
+        }
+    }
+}
+
+/// A number of message delays, rounded to one digit.
+pub(crate) fn delays(scenario: &Scenario, count: u64) -> Span {
+    let micros = scenario.latency.sampled_mean().0 * count;
+    let unit = 10_u64.pow(micros.ilog10());
+    Span((micros + unit / 2) / unit * unit).min(Span::MAX)
+}
+
+/// How much longer the messages of a slow node or link take.
+pub(crate) fn slowdown(scenario: &Scenario) -> Span {
+    delays(scenario, SLOW_DELAYS)
+}
+
+/// The field of a fault's form that sets its strength, and its text at first.
+pub(crate) fn strength(fault: &Fault, scenario: &Scenario) -> Option<(&'static str, String)> {
+    match fault.name {
+        "slow" => Some(("extra_ms", slowdown(scenario).ms().to_string())),
+        "omit" => Some(("per_mille", LOSS_PERCENT.to_string())),
+        _ => None,
+    }
+}
+
+/// Whether a fault can have an effect in a run.
+#[must_use]
+pub fn is_offered(fault: &Fault, scenario: &Scenario) -> bool {
+    (fault.fits)(scenario.spec) && (fault.name != "weaken" || scenario.uses_cpu(NodeId(0)))
+}
+
+/// The faults by failure model, after the common ones.
+#[must_use]
+pub fn grouped(all: &[&'static Fault]) -> Vec<(&'static str, Vec<&'static Fault>)> {
+    const COMMON: [&str; 6] = ["crash", "isolate", "slow", "omit", "corrupt", "partition"];
+    const MODELS: [(Family, &str); 6] = [
+        (Family::Node, text!("Crash failures")),
+        (Family::Omission, text!("Omission failures")),
+        (Family::Timing, text!("Timing failures")),
+        (Family::Partition, text!("Network partitions")),
+        (Family::Byzantine, text!("Byzantine failures")),
+        (Family::Control, text!("Operations")),
+    ];
+    let common = COMMON
+        .iter()
+        .filter_map(|name| all.iter().find(|it| it.name == *name));
+    let mut groups = vec![(text!("Common faults"), common.copied().collect())];
+    for (family, title) in MODELS {
+        let own = all
+            .iter()
+            .filter(|it| it.family == family && !COMMON.contains(&it.name));
+        groups.push((title, own.copied().collect::<Vec<_>>()));
+    }
+    groups.retain(|it| !it.1.is_empty());
+    groups
+}

@@ -1,0 +1,100 @@
+//! Traitors that are chosen one by one, and stay where they were put.
+
+use super::{byzantine_nodes, current_behaviour, with_traitors};
+use quorumscope_core::engine::fault::FaultInjection;
+use quorumscope_core::engine::model::knob::{ParameterType, Value};
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::scenario::resize::is_initial_corruption;
+use quorumscope_core::engine::scenario::{Scenario, tolerance};
+use quorumscope_core::systems::declared::attacks;
+
+fn nodes(scenario: &Scenario) -> Vec<NodeId> {
+    Vec::from_iter(byzantine_nodes(scenario).iter().map(|(node, _)| *node))
+}
+
+/// The behaviour that a server gets as a further traitor: that of the others, if it can act on it.
+pub(crate) fn behaviour_for(scenario: &Scenario, node: NodeId) -> &'static str {
+    attacks(scenario.spec.name).behaviour_for(scenario, node, current_behaviour(scenario))
+}
+
+/// The scenario in which a server is Byzantine from the start if it was correct, and the reverse.
+///
+/// The first traitor brings the behaviour's occasion, and the last one takes it away.
+#[must_use]
+pub fn with_traitor_toggled(scenario: &Scenario, node: NodeId) -> Scenario {
+    let changed = match nodes(scenario).contains(&node) {
+        true => without(scenario, node),
+        false => with(scenario, node).unwrap_or_else(|| scenario.clone()),
+    };
+    tolerance::raised(&changed, nodes(&changed).len()).unwrap_or(changed)
+}
+
+fn with(scenario: &Scenario, node: NodeId) -> Option<Scenario> {
+    let behaviour = scenario.spec.behaviour(behaviour_for(scenario, node))?;
+    let is_initial = |action: &FaultInjection| is_initial_corruption(action, &scenario.cast);
+    let mut alone = with_traitors(scenario, 1, behaviour.name);
+    let mut models = scenario.script.iter().chain(&alone.script);
+    let model =
+        models.find(|it| is_initial(it) && it.args.name("behaviour") == Some(behaviour.name));
+    let mut action = model?.unbound();
+    action.args.0.insert("node", Value::Node(node));
+    // Paths name their sender, so they do not fit another node.
+    for parameter in behaviour
+        .knobs
+        .iter()
+        .filter(|it| it.takes == ParameterType::Paths)
+    {
+        action.args.0.remove(parameter.name);
+    }
+    let mut changed = if nodes(scenario).is_empty() {
+        alone.script.retain(|action| !is_initial(action));
+        alone
+    } else {
+        tolerance::lowered(scenario)
+    };
+    let is_earlier = |it: &FaultInjection| is_initial(it) && it.args.node("node") < Some(node);
+    let index = changed
+        .script
+        .iter()
+        .rposition(is_earlier)
+        .map_or(0, |it| it + 1);
+    changed.script.insert(index, action);
+    Some(changed)
+}
+
+fn without(scenario: &Scenario, node: NodeId) -> Scenario {
+    let mut changed = tolerance::lowered(scenario);
+    (changed.script)
+        .retain(|it| !is_initial_corruption(it, &scenario.cast) || it.corrupts(node).is_none());
+    let (others, attacks) = (byzantine_nodes(&changed), attacks(scenario.spec.name));
+    let has_lost_leader = others.iter().any(|&(other, behaviour)| {
+        attacks.behaviour_for(&changed, other, behaviour)
+            != attacks.behaviour_for(scenario, other, behaviour)
+    });
+    if others.is_empty() || has_lost_leader {
+        return toggled(with_traitors(scenario, 0, ""), &nodes(&changed));
+    }
+    changed
+}
+
+fn toggled(scenario: Scenario, nodes: &[NodeId]) -> Scenario {
+    nodes
+        .iter()
+        .fold(scenario, |run, node| with_traitor_toggled(&run, *node))
+}
+
+/// The scenario with `count` traitors, if its own were chosen by hand. They stay, and are joined by
+/// those that the attack would choose.
+pub(crate) fn with_count(scenario: &Scenario, count: usize) -> Option<Scenario> {
+    let (mut chosen, behaviour) = (nodes(scenario), current_behaviour(scenario));
+    let usual = |count| nodes(&with_traitors(scenario, count, behaviour));
+    if chosen == usual(chosen.len()) {
+        return None;
+    }
+    let missing = count.saturating_sub(chosen.len());
+    let mut changes = usual(count);
+    changes.retain(|node| !chosen.contains(node));
+    changes.truncate(missing);
+    changes.extend(chosen.drain(count.min(chosen.len())..));
+    Some(toggled(scenario.clone(), &changes))
+}

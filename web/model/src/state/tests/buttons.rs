@@ -1,0 +1,77 @@
+//! Every button of a node, in the run that the list of systems opens.
+
+use super::captions::file;
+use super::*;
+use crate::action::Navigation;
+use crate::playback::Command;
+use quorumscope_core::systems;
+
+const MAIN: [&str; 6] = ["pbft", "raft", "generals", "hadoop", "store", "detector"];
+const MAX_SECONDS: f64 = 30.0;
+
+impl Page {
+    /// A system that was chosen from the list, and has played a part of its run.
+    pub(super) fn chosen(system: &str, percent: u64) -> Self {
+        let mut page = Self::open("?latency=40&autoplay=0");
+        page.act(Change::System(system.into()));
+        page.finish(Navigation::PauseAt(Time::ZERO));
+        let end = page.state.timeline().end();
+        page.finish(Navigation::PauseAt(Time(end.0 * percent / 100)));
+        page.state.playback.apply(Command::Play);
+        page
+    }
+}
+
+/// The captions, the verdict and the reason after each button of a node. Adds what is wrong to `faults`.
+fn stories(system: &str, percent: u64, node: u16, faults: &mut Vec<String>) -> Vec<String> {
+    let mut lines = Vec::new();
+    for offer in Page::chosen(system, percent).offers(node) {
+        let mut page = Page::chosen(system, percent);
+        let case = format!("{system} at {percent} %, node {node}: {}", offer.title);
+        page.act(Change::ByHand(offer.intervention));
+        let story = page.story();
+        let seconds: f64 = story.iter().map(|it| it.seconds).sum();
+        let view = &page.state.view;
+        if seconds > MAX_SECONDS || !view.is_resting {
+            faults.push(format!("{case}: no rest after {seconds:.0} s"));
+        }
+        lines.push(format!("# {case}"));
+        lines.extend(story.into_iter().map(|it| it.text));
+        lines.extend(view.caption.iter().map(|it| it.text.clone()));
+        lines.dedup();
+        let reason = view.explanation.as_ref().map(|it| it.outcome.brief());
+        lines.push(format!(
+            "= {}. {}\n",
+            view.verdict().text,
+            reason.unwrap_or_default()
+        ));
+    }
+    lines
+}
+
+#[test]
+#[ignore = "slow tier"]
+fn every_button_gives_a_story_that_rests_in_time() {
+    let mut faults = Vec::new();
+    for system in systems::LISTED.iter().map(|it| it.name) {
+        if systems::find(system).unwrap().is_programmable() {
+            continue;
+        }
+        let moments: &[u64] = if MAIN.contains(&system) {
+            &[20, 100]
+        } else {
+            &[20]
+        };
+        let mut lines = Vec::new();
+        for &percent in moments {
+            for node in [0, 2] {
+                lines.extend(stories(system, percent, node, &mut faults));
+            }
+        }
+        faults.extend(file::difference(
+            &format!("buttons/{system}"),
+            &lines.join("\n"),
+        ));
+    }
+    assert!(faults.is_empty(), "{}", faults.join("\n"));
+}
