@@ -4,6 +4,7 @@ use quorumscope_core::analysis::outcome;
 use quorumscope_core::engine::check::ignored;
 use quorumscope_core::engine::check::no_effect::warnings;
 use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::systems::ALL;
 use quorumscope_tests::{read, run, systems};
 use serde_json::{Value, json};
 
@@ -15,7 +16,7 @@ fn reason(scenario: &Scenario) -> String {
 
 #[test]
 fn corruption_without_a_checksum_is_delivered_or_else_called_loss() {
-    for spec in systems().into_iter().filter(|it| !it.is_programmable()) {
+    for spec in ALL.iter().map(|system| system.spec) {
         let [with, without] = [true, false].map(|checksum| {
             read(
                 &json!({ "protocol": spec.name, "until_ms": 10_000, "script": [

@@ -3,6 +3,8 @@
 //! The classes are those of Cristian, *Understanding fault-tolerant distributed systems*, CACM
 //! 1991, and Tanenbaum & van Steen, *Distributed systems*, chapter 8. An omission has three causes.
 
+#![expect(deprecated, reason = "each class still has an `order`")]
+
 use crate::model::knob::NodeFilter;
 use crate::model::membership::Membership;
 use crate::model::protocol::NodeId;
@@ -21,6 +23,7 @@ pub struct Failure {
     pub told_apart: &'static str,
     /// A script action that causes it at a node; `None` if the system cannot fail this way.
     #[doc(alias = "action")]
+    #[deprecated = "its strength fits no particular run: write the script action instead"]
     pub order: fn(NodeId, &Membership, &Spec) -> Option<Value>,
 }
 

@@ -56,20 +56,9 @@ impl Run {
         self.update_next_change();
     }
 
-    fn slows_idle_cpu(&self, action: &FaultInjection) -> bool {
-        action.fault.name == "weaken"
-            && action
-                .args
-                .node("node")
-                .is_some_and(|node| !self.scenario.uses_cpu(node))
-    }
-
     fn begin_action(&mut self, nodes: &mut dyn Nodes, index: u32) {
         let written = self.scenario.script[index as usize].unbound();
         let (injection, warning) = match self.bound(nodes, &written) {
-            Ok(injection) if self.slows_idle_cpu(&injection) => {
-                (injection, Some(ActionWarning::NoWork))
-            }
             Ok(injection) => (injection, None),
             Err(warning) => (written, Some(warning)),
         };

@@ -37,6 +37,16 @@ fn generals(world: &dyn World) -> &[General] {
     world.node_states().unwrap_or_default()
 }
 
+/// The commander, if the first round of oral messages has ended without his order.
+pub(crate) fn unheard_commander(world: &dyn World, node: NodeId) -> Option<NodeId> {
+    let general = generals(world).get(node.index())?;
+    let AlgorithmState::Oral(tree) = &general.state else {
+        return None;
+    };
+    let is_lieutenant = !general.is_commander() && !general.context.settings.each;
+    (is_lieutenant && tree.received.first()?.first()?.is_none()).then_some(general.commander)
+}
+
 /// How many decisions a general makes in a whole run.
 fn decisions_due(world: &dyn World, general: &General) -> usize {
     match general.state {

@@ -1,9 +1,7 @@
 //! The words for the story of a failure.
 
-use crate::{AlgorithmState, General};
+use crate::outcome::unheard_commander;
 use quorumscope_engine::declarations::cue::{Cue, Sign};
-use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::world::World;
 
 pub(crate) const CUES: &[Cue] = &[
     Cue::missing(
@@ -21,13 +19,3 @@ pub(crate) const CUES: &[Cue] = &[
         "{Who} {who:holds|hold} two conflicting orders with the commander's signature.",
     ),
 ];
-
-/// The commander, if the first round of oral messages has ended without his order.
-fn unheard_commander(world: &dyn World, node: NodeId) -> Option<NodeId> {
-    let general: &General = world.node_states()?.get(node.index())?;
-    let AlgorithmState::Oral(tree) = &general.state else {
-        return None;
-    };
-    let is_lieutenant = !general.is_commander() && !general.context.settings.each;
-    (is_lieutenant && tree.received.first()?.first()?.is_none()).then_some(general.commander)
-}

@@ -171,7 +171,7 @@ fn every_lasting_fault_can_be_lifted_and_healed() {
     let (mut network, actions) = after(&script);
     assert!(matches!(
         actions.as_slice(),
-        [NodeAction::Wear { order: 12, .. }]
+        [NodeAction::Wear { order: 13, .. }]
     ));
     assert_eq!(
         network.clone().heal(Time::ZERO),

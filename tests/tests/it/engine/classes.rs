@@ -1,5 +1,7 @@
 //! Tests that each failure class can be injected in each system, or is not offered there.
 
+#![expect(deprecated, reason = "`order` must keep working")]
+
 use quorumscope_core::engine::fault::classes::*;
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::scenario::{Scenario, action_from_value};

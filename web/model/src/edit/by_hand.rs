@@ -12,6 +12,7 @@ use quorumscope_core::engine::base::time::{Span, Time};
 use quorumscope_core::engine::fault::{Family, FaultInjection, actions};
 use quorumscope_core::engine::model::knob::NodeFilter;
 use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::model::workload::READS;
 use quorumscope_core::engine::scenario::{Scenario, action_from_value};
 use quorumscope_core::engine::trace::{Event, EventKind};
 use quorumscope_core::engine::world::{World, issued_requests};
@@ -306,7 +307,10 @@ pub fn further_requests(world: &dyn World, at: Time) -> Vec<FaultInjection> {
         .enumerate()
         .take(wanted.saturating_sub(planned));
     let requests = requests.filter_map(|(index, client)| {
-        let entry = json!({ "do": "request", "client": client.0 });
+        let mut entry = json!({ "do": "request", "client": client.0 });
+        if scenario.workload.number(READS.name) == Some(1000) {
+            entry["read"] = true.into();
+        }
         let delays = LEAD_DELAYS + GAP_DELAYS * (index / clients.len()) as u64;
         Some(FaultInjection {
             at: at + delay.times(delays),

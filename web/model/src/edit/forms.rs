@@ -208,7 +208,9 @@ pub fn entry(
     for parameter in validation::entry_parameters(fault, draft, spec) {
         let text = draft.get(parameter.name).trim();
         if text.is_empty() {
-            if parameter.is_required() && parameter.takes != ParameterType::NodeOrAll {
+            // A form has no pattern that could name the message instead.
+            let is_required = parameter.is_required() || parameter.name == "message";
+            if is_required && parameter.takes != ParameterType::NodeOrAll {
                 return Err((parameter.name, labels::required_message(parameter, spec)));
             }
             continue;

@@ -41,10 +41,27 @@ pub(super) fn progress(
 ) -> f32 {
     let is_blocked = flight.lost == Some(DropReason::Partition) || flight.lands == Time::NEVER;
     let wall = is_blocked.then(|| wall(lane, stage, view)).flatten();
-    wall.map_or_else(
+    let fraction = wall.map_or_else(
         || unhindered(flight, flight.lost.map_or(1.0, drop_progress), view),
         |wall| unhindered(flight, wall, view).min(wall),
-    )
+    );
+    match is_covered(flight, stage.0) {
+        true => fraction + 1.4 * fraction * (1.0 - fraction) * (1.0 - fraction),
+        false => fraction,
+    }
+}
+
+/// Whether a traitor has sent another message on the same lane with the same times, as when it votes
+/// twice. This one then runs ahead, so that both are seen.
+fn is_covered(flight: &InFlight, present: &Present) -> bool {
+    let course = |it: &InFlight| (it.transit.from, it.transit.to, it.transit.sent, it.lands);
+    let sender = present.actors.get(flight.transit.from.index());
+    sender.is_some_and(|actor| !actor.status.honest)
+        && flight.lost.is_none()
+        && !present.is_dense()
+        && present.flights.iter().any(|other| {
+            course(other) == course(flight) && other.transit.message.0 > flight.transit.message.0
+        })
 }
 
 /// What a stage shows, and where.

@@ -341,7 +341,7 @@ pub struct Selection {
     pub hovered: Option<Target>,
     /// The node that the visitor has just broken or repaired. Its card and its tally would hide the
     /// story, so they stay closed until it is chosen again.
-    pub(crate) collapsed: Option<Target>,
+    pub collapsed: Option<Target>,
     /// The symbol or text on the stage that is pointed at or was tapped, with its area.
     pub sign: Option<(Rect, Sign)>,
     /// The servers that the open accusation names, one bit each; `None` before any choice.

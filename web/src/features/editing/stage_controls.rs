@@ -74,12 +74,14 @@ pub(super) fn node_faults(context: &PageContext) -> Option<Html> {
         let class = classes!("button", offer.is_repair.then_some("strong"));
         html! { <button key={offer.fault} type="button" {class} title={offer.description} {onclick}>{ offer.title }</button> }
     };
+    let is_in_the_way =
+        view.clock.playing && view.ui.selection.collapsed == Some(Target::Node(node));
     let label = t!(
         "Faults of {node}",
         node = view.present.membership.name(node)
     );
     Some(html! {
-        <div class="node-faults on-stage" role="group" aria-label={label} {style}>
+        <div class={classes!("node-faults", "on-stage", is_in_the_way.then_some("aside"))} role="group" aria-label={label} {style}>
             <>{ for all.into_iter().map(button) }</>
             if has_details { <button type="button" class="button bare" onclick={inspect(context)}>{ t!("Details") }</button> }
         </div>

@@ -28,6 +28,12 @@ pub fn brief(
             }
         }
     }
+    // A caption has no room for "the node that crashed last".
+    if let ("restart", [node]) = (action.fault.name, &subjects[..])
+        && action.is_bound()
+    {
+        fields = fields.without("node").node("node", *node);
+    }
     let has = |name: &&str| args.0.contains_key(name);
     let is_whole = !subjects.is_empty() && !["to", "peer", "kinds"].iter().any(has);
     let receives = args.name("direction") == Some("receive");

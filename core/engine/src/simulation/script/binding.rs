@@ -41,9 +41,18 @@ impl Run {
             action.bind(parameter, value);
         }
         match !action.is_bound() || self.accepts(&action) {
+            true if self.slows_idle_cpu(&action) => Err(ActionWarning::NoWork),
             true => Ok(action),
             false => Err(ActionWarning::WrongNode),
         }
+    }
+
+    fn slows_idle_cpu(&self, action: &FaultInjection) -> bool {
+        action.fault.name == "weaken"
+            && action
+                .args
+                .node("node")
+                .is_some_and(|node| !self.scenario.uses_cpu(node))
     }
 
     /// Resolves node lists to IDs, keeping each node once. If several entries name a node, a

@@ -145,12 +145,21 @@ impl Plot<'_> {
     pub(super) fn has_failed(&self, request: &RequestRecord, now: Time) -> bool {
         let all = &self.calm.world.event_log().asked[request.op.client.index()];
         let usual = all.get(request.op.number as usize - 1);
-        request.failed.is_some_and(|it| it.0 <= now) && usual.is_none_or(|it| it.failed.is_none())
+        self.whole.adds_failures
+            && request.failed.is_some_and(|it| it.0 <= now)
+            && usual.is_none_or(|it| it.failed.is_none())
     }
 
     /// The request that suffers from the faults: the one that the first timeout was for, or else the
     /// first. Without such a request, it is the first that shows that nobody waits.
     fn request(&self, state: &State) -> Option<RequestRecord> {
+        // Other clients' requests say nothing of one that is down.
+        if state
+            .broken_client
+            .is_some_and(|client| client.is_down && self.subjects == [client.node])
+        {
+            return None;
+        }
         let all = issued_requests(&*self.run.world).filter(|it| {
             it.at <= state.at
                 && it.end().is_none_or(|at| at >= self.onset.at)

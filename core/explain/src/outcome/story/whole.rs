@@ -7,6 +7,7 @@ use super::{Beat, Ending, Part, words};
 use crate::outcome::compare::sequel::{Sequel, sequel};
 use crate::outcome::trials::Trials;
 use crate::outcome::{is_unfinished, subject};
+use quorumscope_engine::analysis::requests::Requests;
 use quorumscope_engine::analysis::situation::Violation;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::world::{World, issued_requests};
@@ -14,6 +15,8 @@ use quorumscope_engine::world::{World, issued_requests};
 /// The facts on which the outcome of the whole run rests.
 pub(super) struct Whole<'a> {
     pub(super) violation: Option<Violation<'a>>,
+    /// Whether more requests fail than without faults. Under overload, others may fail instead.
+    pub(super) adds_failures: bool,
     /// What more time does, if work is left.
     pub(super) sequel: Option<Sequel>,
 }
@@ -22,6 +25,7 @@ impl<'a> Whole<'a> {
     pub(super) async fn of(run: &'a dyn World, baseline: &dyn World) -> Self {
         Self {
             violation: subject::beside(run, baseline),
+            adds_failures: Requests::of(run).failed > Requests::of(baseline).failed,
             sequel: match run.ended() && is_unfinished(run) {
                 true => Some(sequel(run, &Trials::of(run)).await),
                 false => None,
@@ -54,7 +58,7 @@ impl Plot<'_> {
         (is_open && self.is_final() && ending != Ending::Idle).then(|| Beat {
             part: Part::Result,
             during: at..at,
-            says: words::whole_run(&*self.run.world),
+            says: words::losses(&*self.run.world, &*self.calm.world),
             nodes: Vec::new(),
         })
     }
@@ -76,10 +80,11 @@ impl Plot<'_> {
             followed,
             Some(Ending::Failed | Ending::NoQuorum | Ending::Blocked)
         );
-        // A story that ends on failed work needs no worse ending.
+        // Playback rests on a violation that comes during the run. One that only the end reveals
+        // adds nothing to failed work.
         if let Some(Violation { witness, .. }) = self.whole.violation
             && (self.onset.at..self.next).contains(&witness.at)
-            && !has_failed
+            && (!has_failed || followed == Some(Ending::Failed) && witness.at < world.now())
         {
             let says = crate::outcome::compare::told(world, witness);
             return Some((
@@ -100,7 +105,7 @@ impl Plot<'_> {
             .or(self.unfinished(state))?;
         let (part, says) = match ending {
             Ending::OutOfTime => (Part::Result, words::out_of_time(world)),
-            Ending::Failed => (Part::Result, words::whole_run(world)),
+            Ending::Failed => (Part::Result, words::losses(world, &*self.calm.world)),
             _ => (Part::NoRecovery, words::whole_run(world)),
         };
         Some((ending, beat(part, self.onset.at, says, Vec::new())))

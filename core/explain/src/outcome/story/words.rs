@@ -142,6 +142,18 @@ pub(super) fn whole_run(world: &dyn World) -> String {
     t!("In the whole run, {what}", what = clause(&result))
 }
 
+/// [`whole_run`], against the run without faults if requests fail there too.
+pub(super) fn losses(world: &dyn World, calm: &dyn World) -> String {
+    match [world, calm].map(|run| work::requests(run).failed) {
+        [_, 0] => whole_run(world),
+        [count, usual] => t!(
+            "In the whole run, {count:# request fails|# requests fail}, against {usual} without faults.",
+            count,
+            usual
+        ),
+    }
+}
+
 pub(super) fn out_of_time(world: &dyn World) -> String {
     let limit = duration(Span(world.scenario().until.0));
     t!(

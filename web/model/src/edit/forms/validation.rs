@@ -49,9 +49,6 @@ pub(super) fn check(
     let given = |name: &str| entry.contains_key(name);
     let any_given = |names: &[&str]| names.iter().any(|name| given(name));
     let reject = |parameter, message: &str| Err((parameter, message.to_string()));
-    if fault.targets_message() && !given("message") {
-        return reject("message", t!("Choose a message that is in flight."));
-    }
     let groups = entry.get("groups").and_then(Value::as_array);
     if groups.is_some_and(|groups| groups.len() < 2) {
         return reject(

@@ -73,7 +73,7 @@ fn inject(state: &mut State, entries: &[Value], future: Future) {
     let at = earlier.unwrap_or(now);
     let mut scenario = with_work(state, at);
     let has_dropped =
-        future == Future::Dropped && by_hand::drop_future(&mut scenario, session.now());
+        future == Future::Dropped && by_hand::drop_future(&mut scenario, session.now().min(at));
     if let ([entry], Future::Dropped, None) = (entries, future, earlier)
         && at > Time::ZERO
     {

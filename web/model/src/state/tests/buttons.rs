@@ -1,12 +1,12 @@
 //! Every button of a node, in the run that the list of systems opens.
 
 use super::captions::file;
+use super::experiments::opening;
 use super::*;
 use crate::action::Navigation;
 use crate::playback::Command;
 use quorumscope_core::systems;
 
-const MAIN: [&str; 6] = ["pbft", "raft", "generals", "hadoop", "store", "detector"];
 const MAX_SECONDS: f64 = 30.0;
 
 impl Page {
@@ -57,14 +57,9 @@ fn every_button_gives_a_story_that_rests_in_time() {
         if systems::find(system).unwrap().is_programmable() {
             continue;
         }
-        let moments: &[u64] = if MAIN.contains(&system) {
-            &[20, 100]
-        } else {
-            &[20]
-        };
         let mut lines = Vec::new();
-        for &percent in moments {
-            for node in [0, 2] {
+        for percent in [20, 100] {
+            for node in [0, (opening(system).servers() - 1).clamp(1, 2)] {
                 lines.extend(stories(system, percent, node, &mut faults));
             }
         }
