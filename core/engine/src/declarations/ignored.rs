@@ -80,7 +80,7 @@ pub fn inputs(scenario: &Scenario) -> Vec<Ignored> {
             });
         }
         let prefix = format!("{}.", action.fault.name);
-        for (name, reason) in unmet(scenario, [own, needs::OF_REQUESTS], &prefix, &action.args) {
+        for (name, reason) in unmet(scenario, [own, needs::OF_ACTIONS], &prefix, &action.args) {
             let path = format!("script[{index}].{name}");
             found.push(Ignored { path, reason });
         }

@@ -71,8 +71,15 @@ pub(super) const OF_WORKLOADS: &[Need] = &[
     ),
 ];
 
-/// The needs of a scripted request, whose arguments replace what the workload would draw.
-pub(super) const OF_REQUESTS: &[Need] = &[
+/// The needs of the actions that all systems share.
+pub(super) const OF_ACTIONS: &[Need] = &[
+    need(
+        &["wear.main_role"],
+        &[Condition::When(
+            |it| it.cast.count(it.spec.main_role()) < it.servers(),
+            text!("No effect: n counts all servers."),
+        )],
+    ),
     need(
         &["request.key"],
         &[Condition::When(

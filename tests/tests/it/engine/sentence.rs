@@ -143,7 +143,7 @@ fn changes_at_nodes() -> Changes {
         ),
         (
             json!({ "do": "wear", "mttf_ms": 90, "mttr_ms": 10 }),
-            json!({ "node": 2, "mttf_ms": 91, "mttr_ms": 11, "old_messages": true }),
+            json!({ "node": 2, "mttf_ms": 91, "mttr_ms": 11, "main_role": true, "old_messages": true }),
         ),
         (json!({ "do": "silence", "node": 1 }), json!({ "node": 2 })),
         (

@@ -29,7 +29,7 @@ pub(crate) struct CrashProcess {
 }
 
 impl Run {
-    /// Starts random crashes of one node, or of all but the clients.
+    /// Starts random crashes of one node, of the main role, or of all but the clients.
     pub(crate) fn start_random_crashes(
         &mut self,
         action: u32,
@@ -41,8 +41,13 @@ impl Run {
         let all = membership
             .matching(NodeFilter::Any)
             .filter(|node| !membership.is_client(*node));
+        let spares_others = self.scenario.script[action as usize].args.flag("main_role");
         let nodes: Vec<NodeId> = match only {
             Some(node) => vec![node],
+            None if spares_others => membership
+                .nodes_of(self.scenario.spec.main_role())
+                .map(NodeId)
+                .collect(),
             None => all.collect(),
         };
         for node in nodes {

@@ -48,6 +48,7 @@ const FIELDS: &[&str] = &[
     text!("Name"),
     text!("Node"),
     text!("Offset"),
+    text!("Main role only"),
     text!("Old messages"),
     text!("One way"),
     text!("Peer"),

@@ -1,9 +1,10 @@
 //! Random crashes: repeated fail-restart with a given MTTF and MTTR.
 
-use crate::fault::actions::{OLD_MESSAGES, always_valid};
+use crate::fault::actions::OLD_MESSAGES;
 use crate::fault::{Family, Fault};
-use crate::model::knob::{Parameter, ParameterType};
+use crate::model::knob::{Parameter, ParameterType, ValidationError};
 use crate::network::NodeAction;
+use crate::t;
 
 pub(crate) const WEAR: Fault = Fault {
     name: "wear",
@@ -11,7 +12,11 @@ pub(crate) const WEAR: Fault = Fault {
     noun: "the random crashes",
     says: "Nodes crash and restart repeatedly. The times to failure and to repair are exponentially \
         distributed.",
-    tells: |_| {
+    tells: |args| {
+        if args.flag("main_role") {
+            return "Each of the n nodes crashes at random, with an MTTF of {mttf_ms} and an MTTR \
+            of {mttr_ms}.[{?old_messages} Old messages still arrive.]";
+        }
         "{Node|Every node but the clients} crashes at random, with an MTTF of {mttf_ms} and an MTTR \
         of {mttr_ms}.[{?old_messages} Old messages still arrive.]"
     },
@@ -33,11 +38,23 @@ pub(crate) const WEAR: Fault = Fault {
             ParameterType::Period,
             "Mean time to repair (MTTR): how long it stays down, on average.",
         ),
+        Parameter::optional(
+            "main_role",
+            ParameterType::Flag,
+            "Spares the nodes that n does not count, such as a load balancer.",
+        )
+        .titled("Main role only"),
         OLD_MESSAGES,
     ],
     lasts: true,
     fits: |_| true,
-    check: always_valid,
+    check: |args| match args.flag("main_role") && args.node("node").is_some() {
+        true => Err(ValidationError::new(
+            "main_role",
+            t!("applies only without node"),
+        )),
+        false => Ok(()),
+    },
     apply: |scope, network| {
         let (mttf, mttr) = scope.args.span("mttf_ms").zip(scope.args.span("mttr_ms"))?;
         network.enable_random_crashes(scope.order);
