@@ -13,6 +13,7 @@ pub mod common_charts;
 pub mod comparable;
 #[doc(hidden)]
 pub mod cue;
+pub mod demo;
 #[doc(hidden)]
 pub mod experiment;
 #[doc(hidden)]

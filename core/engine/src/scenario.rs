@@ -84,6 +84,9 @@ pub use top_level::TOP_LEVEL_FIELDS;
 /// The version of the document that is written.
 pub const VERSION: i64 = 1;
 
+/// The setting that names a scenario's demo.
+pub(crate) const DEMO: &str = "demo";
+
 /// A validated scenario, with defaults filled in.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Scenario {

@@ -69,6 +69,7 @@ fn each_declared_meaning_names_something_of_the_right_type() {
                 Meaning::Termination | Meaning::AgreementOnMessages => {
                     spec.promises.iter().any(|it| it.name == name)
                 }
+                Meaning::OpeningSpeed => system.presets.iter().any(|it| it.name == name),
                 Meaning::MainMetric => system.metrics.iter().any(|it| it.name == name),
             };
             assert!(exists, "{}: {name} as {meaning:?}", spec.name);

@@ -2,6 +2,8 @@
 //!
 //! Each states its outcome as a query, which a test evaluates wherever the page offers it.
 
+use crate::analysis::requests::Requests;
+use crate::declarations::demo;
 use crate::fault::Family;
 use crate::model::protocol::NodeId;
 use crate::model::workload::REQUESTS;
@@ -114,7 +116,8 @@ impl Experiment {
             calm = Scenario::from_value(&whole).ok()?;
         }
         let added = action_from_value(&action(&calm)?, &calm, "").ok()?;
-        (added.fault.family != Family::Control && calm != scenario.unannotated()).then_some(calm)
+        let needs_calm = added.fault.family != Family::Control || (self.calm)().is_some();
+        (needs_calm && calm != scenario.unannotated()).then_some(calm)
     }
 
     /// States its outcome, in the query language of lessons. Only tests evaluate it, so a wasm build
@@ -150,9 +153,13 @@ impl Experiment {
         let original = scenario.unannotated();
         let whole = match self.change {
             Change::Action(action) => {
-                let offered = injection(action(scenario)?, scenario)?;
                 let calm = self.calm_start(scenario);
-                return calm.map_or(Some(offered), |it| injection(action(&it)?, &it));
+                // A demo's experiment sets up the nodes that it needs, whatever the run has.
+                if scenario.settings.name(demo::SETTING).is_none() {
+                    injection(action(scenario)?, scenario)?;
+                }
+                let start = calm.as_ref().unwrap_or(scenario);
+                return injection(action(start)?, start);
             }
             Change::Fields(fields) => {
                 let (patch, mut whole) = (fields(scenario)?, original.to_value());
@@ -236,6 +243,15 @@ pub fn has_requests_left(world: &dyn World) -> bool {
         .filter(|it| it.fault.name == "request");
     let planned = (each.saturating_mul(scenario.clients().into())).saturating_add(scripted.count());
     planned == 0 || issued_requests(world).count() <= planned - planned.div_ceil(5)
+}
+
+/// Whether each client has had about three responses, and [`has_requests_left`].
+#[doc(hidden)]
+#[must_use]
+pub fn is_under_way(world: &dyn World) -> bool {
+    let requests = Requests::of(world);
+    let enough = (3 * usize::from(world.scenario().clients())).min(requests.asked / 4);
+    requests.answered + requests.failed >= enough && has_requests_left(world)
 }
 
 /// Whether at least a third of the time limit is left.

@@ -29,4 +29,6 @@ pub enum Meaning {
     AgreementOnMessages,
     /// The metric that a sweep shows first, if not the mean latency.
     MainMetric,
+    /// A preset that plays at the speed of the opening run.
+    OpeningSpeed,
 }

@@ -9,6 +9,7 @@ use crate::analysis::voters::{Electorate, Presence, Roll, best_roll};
 use crate::base::quorum::Quorums;
 use crate::base::time::Time;
 use crate::check::assumptions::{FaultAssumptions, LivenessExpectation};
+use crate::declarations::demo::Demo;
 use crate::fault::FaultInjection;
 use crate::fault::behaviours::SILENT;
 use crate::model::protocol::NodeId;
@@ -31,6 +32,11 @@ pub struct Overview {
     pub votings: &'static [Voting],
     /// The condition on the settings that its algorithm needs.
     pub bound: fn(&Scenario) -> Option<Bound>,
+    /// The two metrics that report a move of a main setting: its gain and its price. `messages` needs
+    /// no metric. Without them, the page compares the runs at the instant of the rest.
+    pub figures: Option<[&'static str; 2]>,
+    /// Its demos. The first is its opening run.
+    pub demos: &'static [Demo],
     /// For a property, the name of a violation: "Stale read" for "No stale reads".
     pub violations: &'static [(&'static str, &'static str)],
 }
@@ -45,6 +51,8 @@ impl Overview {
             briefs: &[],
             votings: &[],
             bound: |_| None,
+            figures: None,
+            demos: &[],
             violations: &[],
         }
     }

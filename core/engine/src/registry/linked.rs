@@ -8,6 +8,7 @@ use super::System;
 use crate::audit::Accountability;
 use crate::declarations::comparable::Comparable;
 use crate::declarations::cue::Cue;
+use crate::declarations::demo::Demo;
 use crate::declarations::needs::Need;
 use crate::declarations::opening::Opening;
 use crate::declarations::overview::Bound;
@@ -37,6 +38,7 @@ pub struct Registry {
     pub explainers: Table<Option<&'static Explainer>>,
     pub cues: Table<&'static [Cue]>,
     pub bounds: Table<fn(&Scenario) -> Option<Bound>>,
+    pub demos: Table<&'static [Demo]>,
     pub backlogs: Table<Backlog>,
     /// Empty in the page, which loads the auditor on demand.
     pub accountability: Table<Option<&'static Accountability>>,
@@ -109,6 +111,7 @@ macro_rules! define_registry {
                 explainers: &[$(($linked::SPEC.name, $linked::EXTRAS.explainer)),*],
                 cues: &[$(($linked::SPEC.name, $linked::EXTRAS.cues)),*],
                 bounds: &[$(($linked::SPEC.name, $linked::EXTRAS.overview.bound)),*],
+                demos: &[$(($linked::SPEC.name, $linked::EXTRAS.overview.demos)),*],
                 backlogs: &[$(($linked::SPEC.name, $crate::outcome::explainer::Backlog::of($linked::EXTRAS.explainer))),*],
                 accountability: match linked::loads_lazily($built_in) {
                     true => &[],

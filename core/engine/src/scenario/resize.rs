@@ -116,7 +116,17 @@ fn preserve_regions(changed: &mut Scenario, scenario: &Scenario) {
     };
     let min_servers = old.servers().min(new.servers());
     if old.servers() != new.servers() && regions.of.len() > min_servers.into() {
-        let before = |node: NodeId| new.moved(node, &old).unwrap_or(node);
+        // In a demo, the k-th node of a role is added beside the k-th client.
+        let is_demo = scenario.settings.name(super::DEMO).is_some();
+        let client = |node: NodeId| {
+            let rank = node.0 - new.nodes_of(new.role_index(node)).start;
+            Some(NodeId(old.servers() + rank.checked_rem(old.clients())?)).filter(|_| is_demo)
+        };
+        let before = |node: NodeId| {
+            new.moved(node, &old)
+                .or_else(|| client(node))
+                .unwrap_or(node)
+        };
         let nodes = (0..new.total()).map(|id| before(NodeId(id)));
         let assigned = nodes.map(|node| regions.region_of(node) as u16).collect();
         Rc::make_mut(regions).of = assigned;

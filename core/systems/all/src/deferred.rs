@@ -4,16 +4,17 @@
 //! scenario, never in a loop over all systems. Every other program has all declarations.
 
 use quorumscope_engine::declarations::attack::Attacks;
+use quorumscope_engine::declarations::demo::{self, curve};
 use quorumscope_engine::declarations::experiment::Experiment;
 use quorumscope_engine::declarations::facts::{Facts, Violation};
-use quorumscope_engine::declarations::opening::Opening;
+use quorumscope_engine::declarations::opening::{Opening, Panel};
 use quorumscope_engine::declarations::overview::Overview;
 use quorumscope_engine::model::removable::RemovableRule;
 use quorumscope_engine::outcome::timeouts::Timeout;
-use quorumscope_engine::registry::Extras;
 pub use quorumscope_engine::registry::deferred::{Deferred, add};
 use quorumscope_engine::registry::deferred::{arrived, lookup};
 use quorumscope_engine::registry::linked::Table;
+use quorumscope_engine::registry::{Extras, charts_of};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::text::display_names;
 
@@ -89,5 +90,12 @@ crate::for_each_system!(all);
 #[must_use]
 pub fn opening(scenario: &Scenario) -> Opening {
     let system = scenario.spec.name;
-    scenario_opening(system)(scenario).unwrap_or_else(|| Opening::of(system))
+    let mut opening = scenario_opening(system)(scenario).unwrap_or_else(|| Opening::of(system));
+    if demo::of(scenario).is_some() {
+        let chart = charts_of(system)
+            .iter()
+            .position(|chart| chart.name == curve::NAME);
+        opening.panel = chart.map_or(opening.panel, |index| Panel::Chart(index as u8));
+    }
+    opening
 }

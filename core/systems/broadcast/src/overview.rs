@@ -9,6 +9,7 @@ use quorumscope_engine::text;
 use serde_json::json;
 
 pub(super) const OVERVIEW: Overview = Overview {
+    figures: Some(["last_delivery_ms", "messages"]),
     briefs: &[
         // Other steps tell these.
         Brief::new(&["action:broadcast"], ""),

@@ -7,6 +7,7 @@ use quorumscope_engine::text;
 use serde_json::{Value, json};
 
 pub(super) const OVERVIEW: Overview = Overview {
+    figures: Some(["mean_hops", "messages"]),
     violations: &[
         ("connected", text!("Broken ring")),
         ("ideal-ring", text!("Ring not repaired")),

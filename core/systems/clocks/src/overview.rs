@@ -8,6 +8,7 @@ use quorumscope_engine::text;
 use serde_json::json;
 
 pub(super) const OVERVIEW: Overview = Overview {
+    figures: Some(["worst_error_ms", "messages"]),
     violations: &[
         ("monotonic", text!("Clock set back")),
         ("bound", text!("Error bound exceeded")),

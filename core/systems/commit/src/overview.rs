@@ -9,6 +9,7 @@ use quorumscope_engine::world::World;
 use serde_json::json;
 
 pub(super) const OVERVIEW: Overview = Overview {
+    figures: Some(["last_decision_ms", "messages"]),
     phases: &[
         Phase::new(text!("phase" | "Prepare"), &["prepare"]),
         Phase::new(text!("Vote"), &["vote-yes", "vote-no"]),

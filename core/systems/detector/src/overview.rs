@@ -3,9 +3,11 @@
 use quorumscope_engine::declarations::experiment::{Experiment, has_time_left, on_spare};
 use quorumscope_engine::declarations::overview::{Brief, Overview, Topic};
 use quorumscope_engine::text;
+use quorumscope_engine::world::World;
 use serde_json::json;
 
 pub(super) const OVERVIEW: Overview = Overview {
+    figures: Some(["detection_mean_ms", "mistakes"]),
     violations: &[
         ("accuracy", text!("False suspicion")),
         ("completeness", text!("Undetected crash")),
@@ -32,7 +34,7 @@ pub(super) const EXPERIMENTS: &[Experiment] = &[
     Experiment::inject(text!("Crash a node"), |scenario| {
         on_spare(scenario, "crash", 0)
     })
-    .when(has_time_left)
+    .when(|world| has_time_left(world) && has_heard_heartbeats(world))
     .promises(
         "last(suspected(peer = target)).time_ms > at_ms \
             and not trusted(peer = target, id > last(suspected(peer = target)).id)",
@@ -48,3 +50,13 @@ pub(super) const EXPERIMENTS: &[Experiment] = &[
     })
     .promises("mistakes < before.mistakes and (not lost(reason = crashed) or detection_mean_ms > before.detection_mean_ms)"),
 ];
+
+/// Whether the detector has been seen working, for two periods.
+fn has_heard_heartbeats(world: &dyn World) -> bool {
+    let period = world
+        .scenario()
+        .settings
+        .span("beat_ms")
+        .unwrap_or_default();
+    world.now().0 >= 2 * period.0
+}

@@ -19,6 +19,7 @@ pub(super) const OPENING: Opening = Opening {
 };
 
 pub(super) const OVERVIEW: Overview = Overview {
+    figures: Some(["elected_ms", "protocol_messages"]),
     violations: &[
         ("one-leader", text!("Two leaders")),
         ("agreement", text!("Wrong or missing leader")),

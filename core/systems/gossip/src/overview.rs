@@ -16,6 +16,7 @@ pub(super) const OPENING: Opening = Opening {
 };
 
 pub(super) const OVERVIEW: Overview = Overview {
+    figures: Some(["rounds", "traffic"]),
     violations: &[
         ("strong-convergence", text!("Replicas diverged")),
         ("right-count", text!("Wrong count")),

@@ -13,6 +13,8 @@ use quorumscope_engine::declarations::overview::{
 use quorumscope_engine::text;
 
 pub(crate) const OVERVIEW: Overview = Overview {
+    figures: None,
+    demos: &[],
     topic: Topic::Consensus,
     // In chained HotStuff, the phases of a block begin with the proposals of successive blocks.
     phases: &[

@@ -10,6 +10,7 @@ use quorumscope_engine::world::World;
 use serde_json::json;
 
 pub(super) const OVERVIEW: Overview = Overview {
+    figures: Some(["ordered", "concurrent"]),
     briefs: &[
         // Other steps tell these.
         Brief::new(&["action:event", "event:happened"], ""),

@@ -6,6 +6,7 @@ use quorumscope_engine::text;
 use serde_json::json;
 
 pub(super) const OVERVIEW: Overview = Overview {
+    figures: Some(["mean_wait_ms", "messages_per_entry"]),
     violations: &[
         ("mutual-exclusion", text!("Two nodes inside")),
         ("fairness", text!("Entry out of order")),

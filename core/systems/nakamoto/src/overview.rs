@@ -25,6 +25,7 @@ pub(super) const OPENING: Opening = Opening {
 };
 
 pub(super) const OVERVIEW: Overview = Overview {
+    figures: Some(["attacker_share", "stale_rate"]),
     bound: |scenario| Some(honest_majority(scenario)),
     violations: &[
         ("finality", text!("Confirmed block dropped")),

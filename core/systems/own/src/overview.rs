@@ -10,6 +10,7 @@ use quorumscope_engine::text;
 use serde_json::json;
 
 pub(super) const OVERVIEW: Overview = Overview {
+    figures: Some(["latency_mean_ms", "messages_per_op"]),
     violations: &[
         ("no-errors", text!("Program error")),
         ("unique", text!("Duplicate ID")),

@@ -11,6 +11,8 @@ use quorumscope_engine::text;
 use serde_json::json;
 
 pub(super) const OVERVIEW: Overview = Overview {
+    figures: Some(["first_chosen_ms", "messages"]),
+    demos: &[],
     topic: Topic::Consensus,
     phases: &[
         Phase::new(text!("phase" | "Prepare"), &["prepare"]),

@@ -13,6 +13,8 @@ use quorumscope_engine::declarations::overview::{
 use quorumscope_engine::text;
 
 pub(super) const OVERVIEW: Overview = Overview {
+    figures: None,
+    demos: &[],
     topic: Topic::Consensus,
     phases: &[
         Phase::new(text!("Request"), &["request"]),

@@ -13,6 +13,8 @@ use quorumscope_engine::world::World;
 use serde_json::json;
 
 pub(super) const OVERVIEW: Overview = Overview {
+    figures: Some(["latency_mean_ms", "messages"]),
+    demos: &[],
     topic: Topic::Consensus,
     phases: &[
         Phase::new(text!("Request"), &["request"]),

@@ -6,6 +6,7 @@ use quorumscope_engine::text;
 use serde_json::json;
 
 pub(super) const OVERVIEW: Overview = Overview {
+    figures: Some(["duration_ms", "messages"]),
     violations: &[
         ("consistent-cut", text!("Inconsistent cut")),
         ("conservation", text!("Wrong total")),

@@ -13,6 +13,7 @@ use quorumscope_engine::{t, text};
 use serde_json::json;
 
 pub(super) const OVERVIEW: Overview = Overview {
+    figures: Some(["stale", "latency_mean_ms"]),
     bound,
     violations: &[
         ("fresh", text!("Stale read")),

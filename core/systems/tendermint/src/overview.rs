@@ -13,6 +13,8 @@ use quorumscope_engine::text;
 use quorumscope_engine::world::World;
 
 pub(crate) const OVERVIEW: Overview = Overview {
+    figures: None,
+    demos: &[],
     topic: Topic::Consensus,
     phases: &[
         Phase::new(text!("Request"), &["request"]),

@@ -8,6 +8,7 @@ use quorumscope_engine::text;
 use serde_json::json;
 
 pub(super) const OVERVIEW: Overview = Overview {
+    figures: Some(["rounds", "messages"]),
     phases: &[
         Phase::new(text!("Report"), &["report-0", "report-1"]),
         Phase::new(

@@ -1,5 +1,6 @@
 //! Everything that a scenario can state, from the registry, with values to try.
 
+use quorumscope_core::analysis::demo;
 use quorumscope_core::engine::fault::{Behaviour, Family, Fault, actions};
 use quorumscope_core::engine::model::knob::{Parameter, ParameterType};
 use quorumscope_core::engine::model::removable;
@@ -59,7 +60,8 @@ pub(super) fn inputs_of(spec: &'static Spec) -> Vec<Input> {
         }));
     };
     for (section, parameters) in [("settings", spec.knobs), ("workload", spec.workload)] {
-        for parameter in parameters {
+        // A demo acts on the page, whose tests hold it to that.
+        for parameter in parameters.iter().filter(|it| it.name != demo::SETTING) {
             add(Place::Section(section), Some(parameter));
         }
     }

@@ -1,12 +1,38 @@
 //! Chart readouts: the text for a position chosen by mouse, touch or keyboard.
 
-use super::{Bars, Curves, Head, Lanes, Matrix, Piece, Plot, Shape};
+use super::{Bars, Curves, Head, Lanes, Matrix, Piece, Plot, Shape, Stroke};
 use crate::base::time::Time;
 use crate::declarations::metric::Unit;
 use crate::t;
 use crate::text::language::numeral;
 
 impl Curves {
+    /// The points of the first curve, if they are a few single runs, of which one is marked.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn runs(&self) -> Option<&[(f64, f64)]> {
+        const MAX_RUNS: usize = 10;
+        let ([curve, ..], [(marked, _)]) = (&self.curves[..], &self.marks[..]) else {
+            return None;
+        };
+        let is_few = curve.stroke == Stroke::Joined && curve.points.len() <= MAX_RUNS;
+        (is_few
+            && curve
+                .points
+                .iter()
+                .any(|(x, _)| x.total_cmp(marked).is_eq()))
+        .then_some(&curve.points)
+    }
+
+    /// The position of the one of those that is nearest to a fraction of the width.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn nearest_run(&self, fraction: f64) -> Option<f64> {
+        let distance = |x: &f64| (x - self.extent().0 * fraction).abs();
+        let all = self.runs()?.iter().map(|(x, _)| *x);
+        all.min_by(|one, other| distance(one).total_cmp(&distance(other)))
+    }
+
     /// The maxima of both axes, which start at zero.
     #[must_use]
     pub fn extent(&self) -> (f64, f64) {
@@ -89,7 +115,7 @@ fn header_label(head: &Head) -> String {
 }
 
 fn of_curves(curves: &Curves, x: f64) -> String {
-    let place = curves.extent().0 * x;
+    let place = curves.nearest_run(x).unwrap_or(curves.extent().0 * x);
     let values = curves.curves.iter().filter_map(|curve| {
         let next = curve.points.partition_point(|point| point.0 <= place);
         let point = curve.points.get(next.checked_sub(1)?)?;

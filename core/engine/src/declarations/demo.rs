@@ -1,0 +1,118 @@
+//! Demos: presets that open on one problem, which their first slider cures.
+//!
+//! A scenario names its demo in the setting `demo`. It so keeps the demo's sliders, experiments and
+//! captions through every edit and in every link. No node reads that setting.
+
+pub mod curve;
+
+use crate::declarations::closed_form::ClosedForm;
+use crate::declarations::experiment::Experiment;
+use crate::declarations::metric::Metric;
+use crate::model::knob::{Parameter, ParameterType};
+use crate::model::protocol::Claim;
+use crate::registry::deferred;
+use crate::registry::linked::registry;
+use crate::scenario::Scenario;
+use crate::trace::{Event, EventKind};
+use crate::world::World;
+
+/// The name of the setting.
+pub const SETTING: &str = crate::scenario::DEMO;
+
+/// That setting, for a system whose demos have these names.
+#[must_use]
+pub const fn setting(names: &'static [&'static str]) -> Parameter {
+    Parameter::optional(
+        SETTING,
+        ParameterType::Choice(names),
+        "The demo whose sliders, experiments and captions the page shows. It does not change the run.",
+    )
+    .titled("Demo")
+}
+
+/// One reason to distribute a system.
+#[derive(Clone, Copy, Debug)]
+pub struct Demo {
+    /// The name of its preset, and the value of the setting.
+    pub name: &'static str,
+    /// Its main settings, the cure first.
+    pub sliders: [Slider; 3],
+    /// They replace the system's.
+    pub experiments: &'static [Experiment],
+    /// The captions during playback.
+    pub passages: &'static [Passage],
+    /// What an ended run has shown, as a sentence without its full stop.
+    pub conclusion: fn(&dyn World) -> Option<String>,
+}
+
+/// A main setting of a demo.
+#[derive(Clone, Copy, Debug)]
+pub struct Slider {
+    /// A parameter of the system or of its workload, or the plural of a role.
+    pub name: &'static str,
+    /// The points of its curve in ascending order, in the unit of its field. They are also its range.
+    pub values: &'static [u16],
+    /// What a move gains, which the curve shows, and its price.
+    pub figures: [&'static Metric; 2],
+    /// The prediction of the gain, if there is one.
+    pub closed_form: Option<&'static ClosedForm>,
+}
+
+impl Slider {
+    /// A slider without a prediction.
+    #[must_use]
+    pub const fn new(
+        name: &'static str,
+        values: &'static [u16],
+        figures: [&'static Metric; 2],
+    ) -> Self {
+        Self {
+            name,
+            values,
+            figures,
+            closed_form: None,
+        }
+    }
+}
+
+/// A part of a run with one caption. It lasts until the next begins.
+#[derive(Clone, Copy, Debug)]
+pub struct Passage {
+    /// It begins with the first event that passes this test, if there is one.
+    pub begins: fn(&Event) -> bool,
+    /// Its speed in simulated milliseconds per second, unless it would be too short to read or too
+    /// long to watch.
+    pub speed: u32,
+    /// Its caption, which must not tell how the run ends.
+    pub says: fn(&Scenario) -> String,
+}
+
+/// Whether an event ends a request.
+#[must_use]
+pub const fn ends_request(event: &Event) -> bool {
+    matches!(
+        event.what,
+        EventKind::Claimed(Claim::Answered { .. } | Claim::Failed { .. })
+    )
+}
+
+/// Whether a node applies the rule with this name.
+#[must_use]
+pub fn applies_rule(event: &Event, name: &str) -> bool {
+    matches!(event.what, EventKind::Because(rule, _) if rule.name == name)
+}
+
+/// The demos of a loaded system.
+#[must_use]
+pub fn all(system: &str) -> &'static [Demo] {
+    deferred::lookup(registry().demos, system, |it| it.overview.demos).unwrap_or_default()
+}
+
+/// The demo that a scenario names.
+#[must_use]
+pub fn of(scenario: &Scenario) -> Option<&'static Demo> {
+    let name = scenario.settings.name(SETTING)?;
+    all(scenario.spec.name)
+        .iter()
+        .find(|demo| demo.name == name)
+}
