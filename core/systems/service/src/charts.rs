@@ -13,6 +13,7 @@ use quorumscope_engine::declarations::chart::{
 };
 use quorumscope_engine::declarations::closed_form::ClosedForm;
 use quorumscope_engine::declarations::common_charts::{AVERAGED_RATES, UPTIME, latencies};
+use quorumscope_engine::declarations::demo;
 use quorumscope_engine::declarations::metric::Unit;
 use quorumscope_engine::model::knob::NodeFilter;
 use quorumscope_engine::model::protocol::NodeId;
@@ -32,6 +33,7 @@ pub(super) const ALL: &[&Chart] = &[
     &over_time::LATENCY,
     &over_time::RENTED_SERVERS,
     &layers::LAYERS,
+    &demo::curve::CHART,
 ];
 
 /// The load chart. Until the run is over, its caption has the rates that the stage shows.
@@ -121,21 +123,25 @@ const LATENCIES: Chart = Chart {
 };
 
 /// The mean steady-state latency: round trip, service time and mean queueing delay.
-pub(crate) const CLOSED_FORMS: &[ClosedForm] = &[ClosedForm::new("latency_mean_ms", |scenario| {
-    // A central queue leaves a core idle for a round trip after each request.
-    let is_central = settings(&scenario.settings, &scenario.cast).policy == Policy::Central;
-    let model = QueueModel::of(scenario)
-        .filter(|it| !is_central || it.round_trip * it.service_rate <= 0.02)?;
-    Some(
-        model.round_trip
-            + 1.0 / model.service_rate
-            + model.wait_probability() / (model.cores * model.service_rate - model.arrival_rate),
-    )
-})
-.written(|scenario| match QueueModel::of(scenario) {
-    Some(model) if model.cores > 1.0 => "RTT + 1/μ + C(c, λ/μ) / (cμ − λ)",
-    _ => "RTT + 1 / (μ − λ)",
-})];
+pub(crate) const CLOSED_FORMS: &[ClosedForm] = &[
+    ClosedForm::new("latency_mean_ms", |scenario| {
+        // A central queue leaves a core idle for a round trip after each request.
+        let is_central = settings(&scenario.settings, &scenario.cast).policy == Policy::Central;
+        let model = QueueModel::of(scenario)
+            .filter(|it| !is_central || it.round_trip * it.service_rate <= 0.02)?;
+        Some(
+            model.round_trip
+                + 1.0 / model.service_rate
+                + model.wait_probability()
+                    / (model.cores * model.service_rate - model.arrival_rate),
+        )
+    })
+    .written(|scenario| match QueueModel::of(scenario) {
+        Some(model) if model.cores > 1.0 => "RTT + 1/μ + C(c, λ/μ) / (cμ − λ)",
+        _ => "RTT + 1 / (μ − λ)",
+    }),
+    crate::overview::demos::PARALLEL,
+];
 
 /// An M/M/c queue: Poisson arrivals, exponential service times, and one queue for c cores.
 struct QueueModel {

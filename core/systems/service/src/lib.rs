@@ -36,6 +36,7 @@ use labels::{NO_LABEL, label};
 pub use message::Msg;
 use node::{BALANCERS, NodeContext, PROVIDERS, SERVERS, random_bits, result_of};
 pub use node::{Service, Timer};
+use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::registry::{Extras, System};
 pub use spec::{SPEC, Settings};
 
@@ -62,6 +63,7 @@ pub const EXTRAS: Extras = Extras {
     rule_terms: rules::TERMS,
     scenario_opening: overview::rpc_opening,
     facts: facts::of,
+    meanings: &[("one-slow-server", Meaning::OpeningSpeed)],
     ..Extras::NONE
 };
 

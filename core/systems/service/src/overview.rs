@@ -1,8 +1,10 @@
 //! This system's overview on the start page, and its suggested experiments.
 
+pub(crate) mod demos;
+
 use crate::{BALANCERS, SERVERS};
 use quorumscope_engine::declarations::experiment::{
-    Experiment, has_requests_left, is_scripted, on_spare,
+    Experiment, has_requests_left, is_scripted, is_under_way, on_spare,
 };
 use quorumscope_engine::declarations::opening::Opening;
 use quorumscope_engine::declarations::overview::{Brief, Overview, Topic};
@@ -11,6 +13,9 @@ use quorumscope_engine::text;
 use serde_json::{Value, json};
 
 pub(super) const OVERVIEW: Overview = Overview {
+    figures: Some(["failed", "latency_mean_ms"]),
+    demos: demos::ALL,
+    bound: demos::capacity_bound,
     violations: &[
         ("done-once", text!("Duplicate work")),
         ("recovery", text!("Metastable failure")),
@@ -84,7 +89,7 @@ pub(super) const EXPERIMENTS: &[Experiment] = &[
         on_spare(scenario, "crash", SERVERS).filter(|_| !is_scripted(scenario, "crash", BALANCERS))
     })
     .after_replacing(equal_servers)
-    .when(has_requests_left)
+    .when(is_under_way)
     .promises("lost(kind = dispatch, to = target) and not sent(from = target, time_ms > at_ms)"),
     Experiment::inject(text!("Triple the load"), |_| {
         Some(json!({ "do": "surge", "per_mille": 3000 }))
@@ -98,7 +103,7 @@ pub(super) const EXPERIMENTS: &[Experiment] = &[
         on_spare(scenario, "crash", BALANCERS)
     })
     .after_replacing(equal_servers)
-    .when(has_requests_left)
+    .when(is_under_way)
     .promises("answered < before.answered and not response(time_ms > at_ms + 100)"),
 ];
 

@@ -6,6 +6,7 @@ mod autoscaling;
 mod availability;
 mod balancers;
 mod coordination;
+mod demos;
 mod minimal;
 mod providers;
 mod queues;
@@ -15,6 +16,9 @@ mod tail;
 
 /// All presets, in display order.
 pub(super) const ALL: &[&Preset] = &[
+    &demos::SCALING,
+    &demos::AVAILABILITY,
+    &demos::DELEGATION,
     &queues::ONE_SLOW,
     &balancers::FOUR_TILLS,
     &balancers::ONE_DOOR,

@@ -3,7 +3,7 @@
 mod behaviours;
 mod lessons;
 mod load;
-mod metrics;
+pub(crate) mod metrics;
 mod properties;
 mod settings;
 

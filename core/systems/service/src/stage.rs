@@ -42,7 +42,7 @@ pub(super) const EXTENSIONS: &Extensions = &Extensions::NONE
     .check_argument(Procedure::check_argument);
 
 pub(crate) const OPENING: Opening = Opening {
-    preset: Some("one-slow-server"),
+    preset: Some("scaling"),
     speed: Some(100.0),
     still_ms: 1290,
     panel: Panel::Chart(1),

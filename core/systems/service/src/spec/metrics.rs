@@ -34,7 +34,7 @@ pub(crate) const ALL: &[&Metric] = &[
     &SERVICE_AVAILABILITY,
 ];
 
-const DEGRADED: Metric = Metric {
+pub(crate) const DEGRADED: Metric = Metric {
     name: "degraded",
     title: "Fallbacks",
     says: "Requests that received a fallback instead of the real response.",
@@ -42,7 +42,7 @@ const DEGRADED: Metric = Metric {
     measure: |world| Some(degraded_or_failed(world, true)),
 };
 
-const FAILED: Metric = Metric {
+pub(crate) const FAILED: Metric = Metric {
     name: "failed",
     title: "Failed",
     says: "Requests that clients gave up on.",
@@ -73,7 +73,7 @@ const WASTED: Metric = Metric {
     measure: |world| Some(sum_of(world, "wasted")),
 };
 
-const RETRIES: Metric = Metric {
+pub(crate) const RETRIES: Metric = Metric {
     name: "retries",
     title: "Retries",
     says: "Attempts after the first, summed over all requests.",
@@ -137,7 +137,7 @@ pub(crate) const RENTED: Metric = Metric {
     },
 };
 
-const CRASHES: Metric = Metric {
+pub(crate) const CRASHES: Metric = Metric {
     name: "crashes",
     title: "Crashes",
     says: "How often a machine of the service crashed.",
@@ -162,7 +162,7 @@ const AVAILABILITY: Metric = Metric {
     },
 };
 
-const SERVICE_AVAILABILITY: Metric = Metric {
+pub(crate) const SERVICE_AVAILABILITY: Metric = Metric {
     name: "service_availability",
     title: "Service availability",
     says: "Availability as the clients see it: the fraction of completed requests that got a response \

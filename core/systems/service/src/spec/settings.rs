@@ -4,6 +4,7 @@ use super::super::balancer::Policy;
 use super::super::server::{Procedure, Storage};
 use super::super::{BALANCERS, PROVIDERS, SERVERS};
 use quorumscope_engine::base::time::Span;
+use quorumscope_engine::declarations::demo;
 use quorumscope_engine::model::knob::{
     Args, DefaultValue, Parameter, ParameterType, ValidationError, Value,
 };
@@ -314,6 +315,7 @@ pub(super) const PARAMETERS: &[Parameter] = &[
         ParameterType::Choice(&[text!("none"), text!("memory"), text!("disk")]),
         DefaultValue::Name("none"),
     ),
+    demo::setting(&["scaling", "availability", "delegation"]),
     super::super::flaw::SETTING,
 ];
 

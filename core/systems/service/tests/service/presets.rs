@@ -124,6 +124,9 @@ fn minimal_shows_expected_effect(name: &str, world: &dyn World) -> bool {
         "slowest-of-four" => value("latency_p99_ms") == 340.0 && mean < 250.0,
         "one-hedged-request" => value("hedges") == 1.0 && mean == 100.0,
         "two-unreliable-servers" => value("answered") / value("asked") > value("availability"),
+        "scaling" => value("refused") > 30.0 && value("crashes") == 0.0,
+        "availability" => (value("service_availability") - value("availability")).abs() < 0.1,
+        "delegation" => value("failed") > 20.0 && value("availability") == 1.0,
         other => panic!("nobody says what {other} shows"),
     }
 }

@@ -188,10 +188,14 @@ fn the_alert_names_the_cause_of_a_stall_and_no_other_preset_raises_it() {
     for preset in SYSTEM.presets {
         let cause = match preset.name {
             "door-falls" => "no load balancer",
-            "not-my-machine" => "no external provider",
+            "not-my-machine" | "delegation" => "no external provider",
             "retry-storm" | "short-queue" | "one-server-storm" => "retry storm",
             "one-attempt" | "retry-budget" => "overloaded",
-            "always-broken" | "often-and-short" | "seldom-and-long" | "exponential-backoff" => {
+            "availability"
+            | "always-broken"
+            | "often-and-short"
+            | "seldom-and-long"
+            | "exponential-backoff" => {
                 continue;
             }
             _ => "",
@@ -235,9 +239,9 @@ fn the_default_chart_shows_a_steady_load_and_responses_that_fall_short_of_it() {
 }
 
 #[test]
-fn the_opening_shows_a_queue_retries_and_abandoned_requests_within_ten_seconds() {
+fn one_slow_server_shows_a_queue_retries_and_abandoned_requests_within_ten_seconds() {
     let opening = Opening::of("service");
-    let (preset, ms) = (opening.preset.unwrap(), opening.speed.unwrap() as u64 * 10);
+    let (preset, ms) = ("one-slow-server", opening.speed.unwrap() as u64 * 10);
     let world = at(preset, ms);
     let slow = card(world.as_ref(), 3);
     assert!(cells(&slow).cells.len() >= 5 && slow.spoken().contains("abandoned"));

@@ -1,0 +1,111 @@
+//! Availability: more servers crash more often, and are all down less often.
+
+use super::{CRASH_BALANCER, ONE_TO_EIGHT, first_request};
+use crate::SERVERS;
+use crate::spec::metrics::{CRASHES, RETRIES, SERVICE_AVAILABILITY};
+use quorumscope_engine::analysis::requests::Requests;
+use quorumscope_engine::base::time::Span;
+use quorumscope_engine::declarations::closed_form::ClosedForm;
+use quorumscope_engine::declarations::demo::{Demo, Passage, Slider, ends_request};
+use quorumscope_engine::declarations::experiment::Experiment;
+use quorumscope_engine::declarations::metric::MESSAGES_PER_ANSWER;
+use quorumscope_engine::fault::FaultInjection;
+use quorumscope_engine::model::knob::Value as Argument;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::{t, text};
+use serde_json::json;
+
+pub(super) const DEMO: Demo = Demo {
+    name: "availability",
+    sliders: [
+        Slider {
+            closed_form: Some(&PARALLEL),
+            ..Slider::new("servers", ONE_TO_EIGHT, [&SERVICE_AVAILABILITY, &CRASHES])
+        },
+        Slider::new(
+            "attempts",
+            &[1, 2, 3, 4, 5],
+            [&SERVICE_AVAILABILITY, &RETRIES],
+        ),
+        Slider::new(
+            "probe_ms",
+            &[100, 200, 500, 1000, 2000, 4000],
+            [&SERVICE_AVAILABILITY, &MESSAGES_PER_ANSWER],
+        ),
+    ],
+    experiments: &[
+        Experiment::rerun(text!("Use four servers"), |_| {
+            Some(json!({ "cast": { "servers": 4 } }))
+        })
+        .promises("crashes > before.crashes and failed < before.failed"),
+        Experiment::edit(text!("Repair ten times as fast"), |scenario| {
+            let mut changed = scenario.clone();
+            let wear = changed
+                .script
+                .iter_mut()
+                .find(|action| action.fault.name == "wear")?;
+            let repair = wear
+                .args
+                .span("mttr_ms")
+                .filter(|time| *time >= Span::from_ms(1000))?;
+            wear.args
+                .0
+                .insert("mttr_ms", Argument::Span(Span(repair.0 / 10)));
+            Some(changed)
+        })
+        .promises("availability > before.availability"),
+        CRASH_BALANCER,
+    ],
+    passages: &[
+        first_request(40),
+        Passage {
+            begins: ends_request,
+            speed: 2000,
+            says: |scenario| {
+                match (wear(scenario), scenario.cast.count(SERVERS)) {
+                    (None, _) => t!("The servers share the requests."),
+                    (_, 1) => t!("The server crashes at random. While it is down, requests fail."),
+                    _ => t!("Servers crash at random. Requests go to those that are up."),
+                }
+                .into()
+            },
+        },
+    ],
+    conclusion: |world| {
+        let (crashes, Requests { asked, failed, .. }) =
+            ((CRASHES.measure)(world)? as u64, Requests::of(world));
+        Some(t!(
+            "With {crashes:# crash|# crashes}, {failed} of {asked} requests failed",
+            crashes,
+            failed,
+            asked
+        ))
+    },
+};
+
+/// The availability of independent servers of which one suffices, if failover takes no time.
+pub(crate) const PARALLEL: ClosedForm = ClosedForm::new("service_availability", |scenario| {
+    let is_only_fault = scenario
+        .script
+        .iter()
+        .filter(|action| action.is_failure())
+        .count()
+        == 1;
+    let args = &wear(scenario).filter(|_| is_only_fault)?.args;
+    let (up, down) = (args.span("mttf_ms")?.ms(), args.span("mttr_ms")?.ms());
+    let all_down: f64 = scenario
+        .cast
+        .nodes_of(SERVERS)
+        .map(|_| down / (up + down))
+        .product();
+    Some(1.0 - all_down)
+})
+.written(|_| "1 − (1 − A)ⁿ");
+
+/// The lasting random crashes of all servers, and of them alone.
+fn wear(scenario: &Scenario) -> Option<&FaultInjection> {
+    scenario
+        .script
+        .iter()
+        .find(|action| action.args.flag("main_role") && action.until.is_none())
+}

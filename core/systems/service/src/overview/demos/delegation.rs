@@ -1,0 +1,68 @@
+//! Delegation: a service is only as available as its provider, unless it has another way.
+
+use super::FAILED;
+use crate::PROVIDERS;
+use crate::spec::metrics::DEGRADED;
+use quorumscope_engine::declarations::demo::{Demo, Passage, Slider, ends_request};
+use quorumscope_engine::declarations::experiment::Experiment;
+use quorumscope_engine::declarations::metric::LATENCY_MEAN;
+use quorumscope_engine::trace::EventKind;
+use quorumscope_engine::{t, text};
+use serde_json::{Value, json};
+
+pub(super) const DEMO: Demo = Demo {
+    name: "delegation",
+    sliders: [
+        Slider::new("providers", &[1, 2], [&FAILED, &LATENCY_MEAN]),
+        Slider::new("fallback", &[0, 1], [&FAILED, &DEGRADED]),
+        Slider::new(
+            "call_timeout_ms",
+            &[50, 100, 200, 300, 500, 800],
+            [&FAILED, &LATENCY_MEAN],
+        ),
+    ],
+    experiments: &[
+        Experiment::rerun(text!("Add a second provider"), |_| remedy(2, false, 0))
+            .promises("all_answered and latency_mean_ms > before.latency_mean_ms"),
+        Experiment::rerun(text!("Serve a fallback"), |_| remedy(1, true, 0))
+            .promises("failed == 0 and degraded > 0"),
+        Experiment::rerun(text!("Fail over with a circuit breaker"), |_| {
+            remedy(2, false, 2)
+        })
+        .promises("all_answered and rule(name = open)"),
+    ],
+    passages: &[
+        Passage {
+            begins: |_| true,
+            speed: 70,
+            says: |_| t!("For each request, a server calls an external provider.").into(),
+        },
+        Passage {
+            begins: ends_request,
+            speed: 500,
+            says: |_| t!("The provider does work that the service need not run itself.").into(),
+        },
+        Passage {
+            begins: |event| matches!(event.what, EventKind::Dropped(..)),
+            speed: 550,
+            says: |scenario| {
+                match (
+                    scenario.cast.count(PROVIDERS),
+                    scenario.settings.flag("fallback"),
+                ) {
+                    (2.., _) => t!("When a call times out, the server tries the other provider."),
+                    (_, true) => t!("When a call times out, the server sends a fallback."),
+                    _ => t!("When a call times out, even a healthy server must fail."),
+                }
+                .into()
+            },
+        },
+    ],
+    conclusion: |_| None,
+};
+
+fn remedy(providers: u16, fallback: bool, breaker: u16) -> Option<Value> {
+    Some(
+        json!({ "cast": { "providers": providers }, "settings": { "fallback": fallback, "breaker": breaker } }),
+    )
+}

@@ -1,0 +1,155 @@
+//! Scaling: capacity against load, from more servers or from more cores.
+
+use super::{CRASH_BALANCER, FAILED, ONE_TO_EIGHT, first_request, four_servers};
+use crate::SERVERS;
+use quorumscope_engine::analysis::requests::Requests;
+use quorumscope_engine::base::time::Span;
+use quorumscope_engine::declarations::demo::{self, Demo, Passage, Slider, ends_request};
+use quorumscope_engine::declarations::experiment::{Experiment, is_under_way, on_spare};
+use quorumscope_engine::declarations::metric::{LATENCY_MEAN, Metric, Unit};
+use quorumscope_engine::declarations::overview::Bound;
+use quorumscope_engine::fault::FaultInjection;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::world::World;
+use quorumscope_engine::{t, text};
+use serde_json::{Value, json};
+
+pub(super) const DEMO: Demo = Demo {
+    name: "scaling",
+    sliders: [
+        Slider::new("servers", ONE_TO_EIGHT, [&FAILED, &CORES]),
+        Slider::new("cores", ONE_TO_EIGHT, [&FAILED, &CORES]),
+        Slider::new("rate_per_s", &[8, 10, 14, 20, 25, 30, 40], [&FAILED, &LATENCY_MEAN]),
+    ],
+    experiments: &[
+        Experiment::inject(text!("Crash one of four servers"), crash_server)
+            .after_replacing(four_servers)
+            .when(is_under_way)
+            .promises("lost(kind = dispatch, to = target) and all_answered"),
+        Experiment::inject(text!("Crash a server with four cores"), crash_server)
+            .after_replacing(|| Some(json!({ "cast": { "servers": 1 }, "settings": { "cores": 4 } })))
+            .when(is_under_way)
+            .promises("failed > 0 and not failure(time_ms < at_ms) and not response(time_ms > at_ms + 100)"),
+        CRASH_BALANCER,
+    ],
+    passages: &[
+        first_request(100),
+        Passage {
+            begins: ends_request,
+            speed: 550,
+            says: |scenario| match Load::of(scenario) {
+                Some(load) => t!(
+                    "Each second, {rate:# request arrives|# requests arrive}, and {n:# server|# servers} can handle {capacity}.",
+                    rate = load.rate,
+                    n = scenario.cast.count(SERVERS),
+                    capacity = load.capacity
+                ),
+                None => t!("The servers share the requests.").into(),
+            },
+        },
+    ],
+    conclusion,
+};
+
+const CORES: Metric = Metric {
+    name: "cores",
+    title: "Cores to pay for",
+    says: "",
+    unit: Unit::Count,
+    measure: |world| {
+        let scenario = world.scenario();
+        Some(scenario.settings.number("cores")? as f64 * f64::from(scenario.cast.count(SERVERS)))
+    },
+};
+
+fn crash_server(scenario: &Scenario) -> Option<Value> {
+    on_spare(scenario, "crash", SERVERS)
+}
+
+/// The arrival rate and the capacity of all servers, in requests per second.
+struct Load {
+    rate: u64,
+    capacity: u64,
+    /// The fewest servers that keep up.
+    needed: u64,
+}
+
+impl Load {
+    /// `None` unless the rate is set, and equal servers take one mean time for each request.
+    fn of(scenario: &Scenario) -> Option<Self> {
+        let (workload, settings) = (&scenario.workload, &scenario.settings);
+        let is_plain = workload.name("arrivals") != Some("closed")
+            && workload.name("work") != Some("two-point")
+            && settings
+                .numbers("speeds_per_mille")
+                .iter()
+                .all(|speed| *speed == 1000)
+            && settings.name("share") == Some("none")
+            && settings.name("policy") != Some("fan-out");
+        let work = workload
+            .span("work_ms")
+            .filter(|work| is_plain && work.0 > 0)?
+            .0;
+        let rate = workload.number("rate_per_s")?.unsigned_abs();
+        let each = settings.number("cores")?.unsigned_abs() * Span::from_ms(1000).0;
+        Some(Self {
+            rate,
+            capacity: each * u64::from(scenario.cast.count(SERVERS)) / work,
+            needed: rate.saturating_mul(work).div_ceil(each),
+        })
+    }
+}
+
+/// In this demo, the condition that the servers keep up with the load.
+pub(crate) fn capacity_bound(scenario: &Scenario) -> Option<Bound> {
+    let is_demo = scenario.settings.name(demo::SETTING) == Some(DEMO.name);
+    let Load {
+        rate,
+        capacity,
+        needed,
+    } = Load::of(scenario).filter(|_| is_demo)?;
+    Some(Bound {
+        setting: "servers",
+        threshold: u32::try_from(needed - 1).ok(),
+        holds: capacity >= rate,
+        description: t!(
+            "Full capacity {capacity} /s, load {rate} /s.",
+            capacity,
+            rate
+        ),
+    })
+}
+
+fn conclusion(world: &dyn World) -> Option<String> {
+    let (
+        scenario,
+        Requests {
+            asked,
+            failed,
+            answered,
+            ..
+        },
+    ) = (world.scenario(), Requests::of(world));
+    let (n, has_capacity) = (
+        scenario.cast.count(SERVERS),
+        capacity_bound(scenario)?.holds,
+    );
+    if scenario.script.iter().any(FaultInjection::is_failure) {
+        None
+    } else if has_capacity && answered == asked {
+        Some(t!(
+            "{n:One server keeps|# servers keep} up: all {asked} requests succeed",
+            n,
+            asked
+        ))
+    } else {
+        (!has_capacity && failed > 0).then(|| {
+            t!(
+                "{n:One server|# servers} cannot keep up: {failed} of {asked} requests fail",
+                n,
+                failed,
+                asked
+            )
+        })
+    }
+}
