@@ -8,6 +8,7 @@ mod theory;
 
 use quorumscope_engine::declarations::chart::{Chart, Key, Look};
 use quorumscope_engine::declarations::common_charts::{HISTORY, LATENCIES, RATES};
+use quorumscope_engine::declarations::demo;
 pub(crate) use theory::CLOSED_FORMS;
 
 /// In the order of tabs.
@@ -19,6 +20,7 @@ pub(super) const ALL: &[&Chart] = &[
     &HISTORY,
     &LATENCIES,
     &RATES,
+    &demo::curve::CHART,
 ];
 
 const fn key(name: &'static str, look: Look) -> Key {

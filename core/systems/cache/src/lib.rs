@@ -63,7 +63,10 @@ pub const EXTRAS: Extras = Extras {
     aliases: &[("caching cdn", "")],
     rule_terms: rules::TERMS,
     facts: facts::of,
-    meanings: &[("hit", Meaning::MainMetric)],
+    meanings: &[
+        ("hit-miss-stale", Meaning::OpeningSpeed),
+        ("hit", Meaning::MainMetric),
+    ],
     ..Extras::NONE
 };
 

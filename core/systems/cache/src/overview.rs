@@ -1,13 +1,17 @@
 //! What the page's first screen says about this system, and the experiments that it offers.
 
+pub(crate) mod demos;
+
 use quorumscope_engine::declarations::experiment::{
-    Experiment, has_requests_left, is_scripted, on_spare,
+    Experiment, is_scripted, is_under_way, on_spare,
 };
 use quorumscope_engine::declarations::overview::{Brief, Overview, Topic};
 use quorumscope_engine::text;
 use serde_json::{Value, json};
 
 pub(super) const OVERVIEW: Overview = Overview {
+    figures: Some(["latency_p50_ms", "stale"]),
+    demos: demos::ALL,
     violations: &[("fresh", text!("Stale read"))],
     briefs: &[
         Brief::new(
@@ -31,16 +35,16 @@ pub(super) const OVERVIEW: Overview = Overview {
 };
 
 pub(super) const EXPERIMENTS: &[Experiment] = &[
-    Experiment::inject(text!("Send a write"), |_| Some(json!({ "do": "write" }))).promises(
-        "asked > before.asked and (response(read = false, time_ms > at_ms) or down > 0 \
-            and failure(read = false))",
-    ),
+    Experiment::inject(text!("Send a write"), |_| Some(json!({ "do": "write" })))
+        .after_replacing(only_reads)
+        .when(is_under_way)
+        .promises("response(read = false, time_ms > at_ms) and violated(fresh)"),
     Experiment::inject(text!("Crash an edge cache"), |scenario| {
         // Without the origin, requests fail anyway.
         on_spare(scenario, "crash", crate::EDGES).filter(|_| !is_scripted(scenario, "crash", 0))
     })
     .after_replacing(only_reads)
-    .when(has_requests_left)
+    .when(is_under_way)
     .promises(
         "lost(kind = get, to = target) \
             and count(rule(name = next)) > before.count(rule(name = next))",
@@ -49,7 +53,7 @@ pub(super) const EXPERIMENTS: &[Experiment] = &[
         on_spare(scenario, "crash", 0)
     })
     .after_replacing(only_reads)
-    .when(has_requests_left)
+    .when(is_under_way)
     .promises("lost(kind = fetch, to = target) and failed > before.failed"),
 ];
 

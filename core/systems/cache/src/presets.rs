@@ -4,6 +4,7 @@ use quorumscope_engine::declarations::preset::Preset;
 
 mod cdn;
 mod coherence;
+mod demos;
 mod herd;
 mod minimal;
 mod outage;
@@ -11,6 +12,7 @@ mod revalidate;
 
 /// All presets, in the order in which the preset gallery lists them.
 pub(super) const ALL: &[&Preset] = &[
+    &demos::CACHING,
     &cdn::FIRST,
     &cdn::AROUND,
     &cdn::WITHOUT,

@@ -31,7 +31,7 @@ pub(super) const STAGING: Staging<Cache> = Staging {
 };
 
 pub(crate) const OPENING: Opening = Opening {
-    preset: Some("hit-miss-stale"),
+    preset: Some("caching"),
     speed: Some(40.0),
     still_ms: 400,
     panel: Panel::Chart(2),

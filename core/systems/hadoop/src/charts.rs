@@ -12,6 +12,7 @@ use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::chart::{
     Axis, Bars, Chart, Head, Key, Lanes, Look, Matrix, Piece, Plot, Shape, Source,
 };
+use quorumscope_engine::declarations::demo;
 use quorumscope_engine::declarations::metric::Unit;
 use quorumscope_engine::model::knob::NodeFilter;
 use quorumscope_engine::model::protocol::NodeId;
@@ -27,6 +28,7 @@ pub(super) const ALL: &[&Chart] = &[
     &WORD_COUNTS,
     &speculation::BACKUPS,
     &layers::LAYERS,
+    &demo::curve::CHART,
 ];
 
 const BLOCKS: Chart = Chart {

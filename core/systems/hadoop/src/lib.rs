@@ -59,7 +59,10 @@ pub const EXTRAS: Extras = Extras {
     aliases: &[("mapreduce hdfs", "")],
     rule_terms: rules::TERMS,
     facts: facts::of,
-    meanings: &[("finished_ms", Meaning::MainMetric)],
+    meanings: &[
+        ("fifteen-words", Meaning::OpeningSpeed),
+        ("finished_ms", Meaning::MainMetric),
+    ],
     ..Extras::NONE
 };
 

@@ -1,5 +1,7 @@
 //! What the page's first screen says about this system, and the experiments that it offers.
 
+pub(crate) mod demos;
+
 use quorumscope_engine::declarations::experiment::{Experiment, is_named, is_scripted, on_spare};
 use quorumscope_engine::declarations::overview::{Brief, Overview, Topic};
 use quorumscope_engine::model::protocol::NodeId;
@@ -9,6 +11,8 @@ use quorumscope_engine::world::World;
 use serde_json::Value;
 
 pub(super) const OVERVIEW: Overview = Overview {
+    figures: Some(["finished_ms", "copies"]),
+    demos: demos::ALL,
     violations: &[
         ("one-master", text!("Split brain")),
         ("durable", text!("Block lost")),

@@ -3,6 +3,7 @@
 use quorumscope_engine::declarations::preset::Preset;
 
 mod datanodes;
+mod demos;
 mod disks;
 mod fault_free;
 mod links;
@@ -10,6 +11,7 @@ mod namenodes;
 
 /// All presets, in gallery order.
 pub(super) const ALL: &[&Preset] = &[
+    &demos::PARALLELISM,
     &fault_free::OF_FOUR,
     &fault_free::FIFTEEN_WORDS,
     &fault_free::GIVEN_TEXT,

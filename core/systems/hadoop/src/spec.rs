@@ -1,7 +1,7 @@
 //! The specification of Hadoop: roles, message kinds, settings and properties.
 
 mod lessons;
-mod metrics;
+pub(crate) mod metrics;
 mod properties;
 mod settings;
 

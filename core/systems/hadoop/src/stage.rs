@@ -46,9 +46,9 @@ pub(super) const EXTENSIONS: &Extensions = &Extensions::NONE
     });
 
 pub(crate) const OPENING: Opening = Opening {
-    preset: Some("fifteen-words"),
+    preset: Some("parallelism"),
     speed: Some(100.0),
-    still_ms: 1450,
+    still_ms: 3010,
     panel: Panel::Chart(1),
     settings: &["workers", "replication", "blocks", "backups", "racks"],
 };

@@ -3,6 +3,7 @@
 use super::super::EDGES;
 use super::super::route::{Points, Routing, points};
 use quorumscope_engine::base::time::Span;
+use quorumscope_engine::declarations::demo;
 use quorumscope_engine::model::knob::{
     Args, DefaultValue, Parameter, ParameterType, ValidationError, Value,
 };
@@ -231,6 +232,7 @@ pub(super) const PARAMETERS: &[Parameter] = &[
         count(1, 1000),
         DefaultValue::Number(100),
     ),
+    demo::setting(&["caching"]),
     super::super::flaw::SETTING,
 ];
 

@@ -50,6 +50,7 @@ fn shows(name: &str, world: &dyn World) -> bool {
         "ring-of-three" => (13..20).contains(&sent(world, "fetch")),
         "herd-of-three" => sent(world, "fetch") == 1 + 3,
         "three-coalesced" => sent(world, "fetch") == 1 + 1,
+        "caching" => value("latency_mean_ms") > 146.0 && sent(world, "fetch") == 0,
         other => panic!("nobody says what {other} shows"),
     }
 }

@@ -158,9 +158,9 @@ fn a_client_that_is_stuck_shows_its_request_and_not_its_last_hit() {
 }
 
 #[test]
-fn the_opening_shows_a_miss_a_hit_and_a_stale_read_within_ten_seconds() {
+fn hit_miss_stale_shows_a_miss_a_hit_and_a_stale_read_within_ten_seconds() {
     let opening = Opening::of("cache");
-    let mut world = at(opening.preset.unwrap(), 0);
+    let mut world = at("hit-miss-stale", 0);
     let (mut seen, mut own) = (String::new(), String::new());
     for ms in (0..=opening.speed.unwrap() as u64 * 10).step_by(10) {
         advance(world.as_mut(), ms);

@@ -16,7 +16,7 @@ pub(crate) const ALL: &[&Metric] = &[
 /// A metric of the mean time from a request to a milestone.
 macro_rules! course {
     ($id:ident, $name:literal, $title:literal, $says:literal, $fact:literal) => {
-        const $id: Metric = Metric {
+        pub(crate) const $id: Metric = Metric {
             name: $name,
             title: $title,
             says: $says,
@@ -104,7 +104,7 @@ counted!(
     "blocks short of copies"
 );
 
-const COPIES: Metric = Metric {
+pub(crate) const COPIES: Metric = Metric {
     name: "copies",
     title: "Replicas on disk",
     says: "Block replicas on the disks of all DataNodes, including crashed ones.",

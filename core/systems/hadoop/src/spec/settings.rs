@@ -4,6 +4,7 @@ use super::super::word_counts::WordCounts;
 use super::super::{DATANODES, STANDBYS, content};
 use crate::namenode::journal::JOURNALS;
 use quorumscope_engine::base::time::Span;
+use quorumscope_engine::declarations::demo;
 use quorumscope_engine::model::knob::{
     Args, DefaultValue, Parameter, ParameterType, ValidationError, Value,
 };
@@ -324,6 +325,7 @@ pub(super) const PARAMETERS: &[Parameter] = &[
         ParameterType::Period,
         DefaultValue::Ms(1500),
     ),
+    demo::setting(&["parallelism"]),
     super::super::flaw::SETTING,
 ];
 

@@ -49,6 +49,7 @@ fn shows_expected_effect(name: &str, world: &dyn World) -> bool {
         "cut-off-but-alive" => fired("dead") && fired("registered"),
         "two-cannot-talk" => fired("unreachable") && !fired("dead"),
         "six-hundred-and-thirty-seconds" => value("finished_ms") > 630_000.0,
+        "parallelism" => value("finished_ms") > 3.0 * 2000.0,
         other => panic!("nobody says what {other} shows"),
     }
 }

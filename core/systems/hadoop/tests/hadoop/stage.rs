@@ -186,9 +186,9 @@ fn racks_are_framed_groups() {
 }
 
 #[test]
-fn the_opening_stores_its_blocks_and_starts_its_maps_within_ten_seconds() {
+fn fifteen_words_stores_its_blocks_and_starts_its_maps_within_ten_seconds() {
     let opening = Opening::of("hadoop");
-    let world = at(opening.preset.unwrap(), opening.speed.unwrap() as u64 * 10);
+    let world = at("fifteen-words", opening.speed.unwrap() as u64 * 10);
     assert_eq!(metric(world.as_ref(), "copies") as u32, 6);
     let history = world.history().iter();
     let begun = history.filter(|entry| matches!(entry.deed, Annotation::Began(_)));

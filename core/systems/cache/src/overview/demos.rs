@@ -1,0 +1,97 @@
+//! The demo of caching: a copy near the reader is fast, and may be stale.
+
+use crate::EDGES;
+use crate::overview::EXPERIMENTS;
+use quorumscope_engine::analysis::requests::Requests;
+use quorumscope_engine::base::time::Span;
+use quorumscope_engine::declarations::demo::{Demo, Passage, Slider, ends_request};
+use quorumscope_engine::declarations::metric::{LATENCY_MEAN, STALE};
+use quorumscope_engine::model::stage::duration;
+use quorumscope_engine::t;
+use quorumscope_engine::trace::EventKind;
+use quorumscope_engine::world::World;
+use serde_json::{Value, json};
+
+pub(crate) const ALL: &[Demo] = &[Demo {
+    name: "caching",
+    sliders: [
+        Slider::new("edges", &[0, 1, 2, 3], [&LATENCY_MEAN, &STALE]),
+        Slider::new(
+            "reads_per_mille",
+            &[50, 60, 70, 80, 90, 95, 100],
+            [&STALE, &LATENCY_MEAN],
+        ),
+        Slider::new(
+            "ttl_ms",
+            &[100, 500, 1000, 2000, 3000, 5000],
+            [&LATENCY_MEAN, &STALE],
+        ),
+    ],
+    experiments: &[
+        EXPERIMENTS[0].after_replacing(three_caches),
+        EXPERIMENTS[1].after_replacing(three_caches),
+        EXPERIMENTS[2]
+            .after_replacing(three_caches)
+            .promises("response(time_ms > at_ms + 200) and failed > 0"),
+    ],
+    passages: &[
+        Passage {
+            begins: |_| true,
+            speed: 45,
+            says: |scenario| {
+                match scenario.cast.count(EDGES) {
+                    0 => t!("A request travels all the way to the origin, and back."),
+                    _ => t!("Cache miss: an empty cache must ask the origin."),
+                }
+                .into()
+            },
+        },
+        Passage {
+            begins: ends_request,
+            speed: 500,
+            says: |scenario| {
+                match scenario.cast.count(EDGES) {
+                    0 => t!("Without a cache, every request makes that long trip."),
+                    _ => t!("Once a cache has a copy, it answers by itself."),
+                }
+                .into()
+            },
+        },
+        Passage {
+            begins: |event| matches!(event.what, EventKind::Sent { kind, .. } if crate::SPEC.kinds[usize::from(kind)].name == "put"),
+            speed: 60,
+            says: |scenario| {
+                match scenario.cast.count(EDGES) {
+                    0 => t!("Without a cache, every request makes that long trip."),
+                    _ => t!("Writes go to the origin, while caches answer from their copies."),
+                }
+                .into()
+            },
+        },
+    ],
+    conclusion,
+}];
+
+/// Each client has a cache in its region, and only reads.
+fn three_caches() -> Option<Value> {
+    let regions = [0, 1, 2, 3, 1, 2, 3];
+    Some(
+        json!({ "cast": { "edges": 3 }, "clients": 3, "latency": { "of": regions }, "workload": { "reads_per_mille": 1000 }, "script": [] }),
+    )
+}
+
+fn conclusion(world: &dyn World) -> Option<String> {
+    let mean = (LATENCY_MEAN.measure)(world).filter(|_| Requests::of(world).failed == 0)?;
+    let time = duration(Span((mean * 1000.0) as u64));
+    Some(match world.scenario().cast.count(EDGES) {
+        0 => t!(
+            "The origin is far away: a request takes {time} on average",
+            time
+        ),
+        n => t!(
+            "With {n:one cache|# caches}, a request takes {time} on average",
+            n,
+            time
+        ),
+    })
+}

@@ -1,0 +1,118 @@
+//! The demo of data parallelism: a job gets faster until each block has a DataNode of its own.
+
+use crate::DATANODES;
+use crate::overview::EXPERIMENTS;
+use crate::spec::metrics::{COPIES, FINISHED};
+use crate::spec::settings;
+use quorumscope_engine::analysis::requests::Requests;
+use quorumscope_engine::base::time::Span;
+use quorumscope_engine::declarations::demo::{Demo, Passage, Slider, applies_rule};
+use quorumscope_engine::declarations::metric::{Metric, Unit};
+use quorumscope_engine::model::stage::duration;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::t;
+use quorumscope_engine::trace::EventKind;
+use quorumscope_engine::world::World;
+use serde_json::{Value, json};
+
+pub(crate) const ALL: &[Demo] = &[Demo {
+    name: "parallelism",
+    sliders: [
+        Slider::new(
+            "workers",
+            &[1, 2, 3, 4, 5, 6, 7, 8],
+            [&FINISHED, &MACHINE_TIME],
+        ),
+        Slider::new(
+            "map_ms",
+            &[100, 500, 1000, 2000, 3000, 4000],
+            [&FINISHED, &MACHINE_TIME],
+        ),
+        Slider::new("replication", &[1, 2, 3, 4], [&COPIES, &FINISHED]),
+    ],
+    experiments: &[
+        EXPERIMENTS[0]
+            .after_replacing(four_datanodes)
+            .promises("attempts_again > 0 and all_answered"),
+        EXPERIMENTS[1].after_replacing(four_datanodes),
+        EXPERIMENTS[2]
+            .after_replacing(four_datanodes)
+            .when(EXPERIMENTS[0].ready),
+    ],
+    passages: &[
+        Passage {
+            begins: |_| true,
+            speed: 130,
+            says: |scenario| {
+                t!(
+                    "Store: the file goes into HDFS as {blocks:one block|# blocks}.",
+                    blocks = blocks(scenario)
+                )
+            },
+        },
+        Passage {
+            begins: |event| applies_rule(event, "map"),
+            speed: 800,
+            says: |scenario| match u64::from(scenario.cast.count(DATANODES)).min(blocks(scenario)) {
+                1 => t!("Map: one DataNode counts the words of every block.").into(),
+                n => t!(
+                    "Map: up to {n} DataNodes count their blocks in parallel.",
+                    n
+                ),
+            },
+        },
+        Passage {
+            begins: |event| matches!(event.what, EventKind::Sent { kind, .. } if crate::SPEC.kinds[usize::from(kind)].name == "fetch"),
+            speed: 20,
+            says: |_| t!("Shuffle: reduce tasks fetch the counts.").into(),
+        },
+        Passage {
+            begins: |event| applies_rule(event, "shuffled"),
+            speed: 250,
+            says: |_| t!("Reduce: the counts of each word are summed.").into(),
+        },
+    ],
+    conclusion,
+}];
+
+/// For how long the job occupies the DataNodes together, busy or not.
+const MACHINE_TIME: Metric = Metric {
+    name: "machine_ms",
+    title: "Machine time",
+    says: "",
+    unit: Unit::Ms,
+    measure: |world| {
+        Some((FINISHED.measure)(world)? * f64::from(world.scenario().cast.count(DATANODES)))
+    },
+};
+
+fn blocks(scenario: &Scenario) -> u64 {
+    settings(&scenario.settings, &scenario.cast).blocks.into()
+}
+
+fn four_datanodes() -> Option<Value> {
+    Some(json!({ "cast": { "workers": 4 } }))
+}
+
+fn conclusion(world: &dyn World) -> Option<String> {
+    let (scenario, jobs) = (world.scenario(), Requests::of(world));
+    let time = (FINISHED.measure)(world).filter(|_| (jobs.asked, jobs.answered) == (1, 1))?;
+    let (n, blocks, time) = (
+        scenario.cast.count(DATANODES),
+        blocks(scenario),
+        duration(Span((time * 1000.0) as u64)),
+    );
+    Some(match u64::from(n) > blocks {
+        true => t!(
+            "The job takes {time}: {n} DataNodes have only {blocks:one block|# blocks} to share",
+            time,
+            n,
+            blocks
+        ),
+        false => t!(
+            "The job takes {time} on {n:one DataNode|# DataNodes}",
+            time,
+            n
+        ),
+    })
+}
