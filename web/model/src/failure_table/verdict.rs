@@ -88,7 +88,21 @@ pub(super) async fn of(class: Class, world: &dyn World) -> Cell {
     } else {
         story::of(scenario).await
     };
+    let added = match (class, judgement.kind) {
+        (Class::None, _) => None,
+        (_, OutcomeKind::RequestsFailed) => added_failures(world).await,
+        _ => None,
+    };
     let (grade, words) = match judgement.grade {
+        _ if added == Some(0) && !class.acts(world) => (Grade::Untested, idle(class).into()),
+        _ if added == Some(0) => (Grade::Doubtful, t!("no further request fails").into()),
+        grade if added.is_some() => (
+            grade,
+            t!(
+                "{count:# more request fails|# more requests fail}",
+                count = added.unwrap_or(0)
+            ),
+        ),
         grade @ (Grade::Violated | Grade::Failed) => (grade, failure(world, &judgement)),
         grade if class == Class::None => (grade, joined(&[Some(&usual(world)), doubt(&judgement)])),
         // A queue that is never full delays messages, but omits none.
@@ -109,6 +123,13 @@ pub(super) async fn of(class: Class, world: &dyn World) -> Cell {
         story: Vec::from_iter(beats.chain(witness)).join(" "),
         kind: Some(judgement.kind),
     }
+}
+
+/// How many more requests fail than without the fault, if some fail even then.
+async fn added_failures(world: &dyn World) -> Option<usize> {
+    let calm = Trials::of(world).run(&world.scenario().baseline()).await?;
+    let usual = Requests::of(&*calm).failed;
+    (usual > 0).then(|| Requests::of(world).failed.saturating_sub(usual))
 }
 
 /// What went wrong.
