@@ -122,7 +122,7 @@ test('seen through one node, the page shows what that node has heard, and nothin
   await showBelow(page, 'Table of replica logs');
   await becomes(() => page.locator('.ledger').getByText('not seen').count(), 3);
   await openPanel(page, 'Event log');
-  await becomes(() => page.locator('.log').getByText(/Property violated/).count(), 0);
+  await becomes(() => page.locator('.log').getByText(/Property violated|Violation:/).count(), 0);
   await replica(page, 0).click();
   await page.getByText('cannot know').waitFor();
   await accessible(page);

@@ -1,6 +1,7 @@
 //! Parses and builds page URLs: the scenario and its view options.
 
 use crate::edit::setup::first_run;
+use crate::edit::setup::has_opening_speed;
 use crate::place::TOOLS;
 use crate::run::trail::Trail;
 use crate::study::ROUTE;
@@ -198,7 +199,9 @@ pub fn read(address: &str) -> Result<RequestedRun, Problem> {
     }
     let (scenario, notices) = read_query(&query);
     let opening = Opening::of(scenario.spec.name);
-    let names = |(key, value): &(String, String)| key == "preset" && opening.preset == Some(value);
+    let names = |(key, value): &(String, String)| {
+        key == "preset" && has_opening_speed(scenario.spec.name, value)
+    };
     let keeps_pace = query.iter().any(names) && query.iter().all(|it| it.0 != "latency");
     Ok(RequestedRun {
         scenario,

@@ -1,6 +1,10 @@
 //! Short helpers for text on screen: digests, instants, capital letters.
 
+use quorumscope_core::analysis::metric::Unit;
+use quorumscope_core::engine::base::time::Span;
 use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::model::stage::duration;
+use quorumscope_core::engine::text::language::numeral;
 pub use quorumscope_core::engine::text::template::capital;
 use quorumscope_core::t;
 
@@ -40,4 +44,13 @@ mod tests {
             ["-0.25", "-1.50", "-2"]
         );
     }
+}
+
+/// A measured value with its unit, to about three digits.
+pub(crate) fn quantity(unit: Unit, value: f64) -> String {
+    if unit == Unit::Ms {
+        return duration(Span((value * 1000.0) as u64));
+    }
+    let number = numeral(unit.shown(value).trim_end_matches(".0"));
+    format!("{number} {}", unit.sign()).trim_end().into()
 }

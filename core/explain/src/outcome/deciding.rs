@@ -75,14 +75,7 @@ pub async fn deciding_event(
         ));
     }
     let mut evidence = Evidence::of_end(world).await;
-    let changes = match action {
-        Some(_) => added,
-        None => actions(evidence.run.acted()),
-    };
-    let at = instant(world, &evidence, (changes, since))
-        .await
-        .unwrap_or(world.now());
-    let at = story_of(stories, action, at).map_or(at, Story::end);
+    let at = rest(world, &evidence, action, stories).await;
     // A fault or a repair that is still to come must not decide the verdict at this instant.
     let so_far = scenario.without_faults_after(at);
     let has_future = action.is_some() && so_far != *scenario;
@@ -91,6 +84,38 @@ pub async fn deciding_event(
     }
     evidence.run.leaders.failover.take_if(|it| it.at < since);
     Some((at, outcome_at(evidence, at, has_future, old)))
+}
+
+/// Where playback rests in a run without a new violation.
+async fn rest(
+    world: &dyn World,
+    evidence: &Evidence,
+    action: Option<usize>,
+    stories: &[Story],
+) -> Time {
+    let added = action.and_then(|index| world.scenario().script.get(index));
+    let since = added.map_or(Time::ZERO, |it| it.at);
+    let changes = match action {
+        Some(index) => vec![Cause::Action(index)],
+        None => actions(evidence.run.acted()),
+    };
+    let at = instant(world, evidence, (changes, since))
+        .await
+        .unwrap_or(world.now());
+    let mut at = story_of(stories, action, at).map_or(at, Story::end);
+    // Faults that hold from the start only set the scene, and any later request may show their effect.
+    let is_scene = evidence
+        .run
+        .acted()
+        .all(|fault| fault.action.at == Time::ZERO && fault.action.fault.lasts);
+    if is_scene
+        && action.is_none()
+        && !evidence.explainer.is_consensus
+        && !evidence.finding.kind().is_failure()
+    {
+        at = at.max(evidence.run.requests.last_response.unwrap_or_default());
+    }
+    at
 }
 
 /// The outcome of a whole run, worded for an instant of it. `old` is a violation that the last action

@@ -1,14 +1,23 @@
 //! The one-click experiments that fit a scenario.
 
+use quorumscope_core::analysis::demo;
 use quorumscope_core::analysis::experiment::{Experiment, RECOVERIES};
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::systems;
 
 /// Up to three experiments. The recovery from the last fault comes last, so that the others keep their places.
+/// A demo has only its own, which are meant to be compared.
 pub fn fitting(scenario: &Scenario) -> Vec<&'static Experiment> {
     let fits = |experiment: &&Experiment| experiment.plan(scenario).is_some();
-    let recovery = RECOVERIES.iter().find(fits);
-    let own = systems::experiments(scenario.spec.name).iter().filter(fits);
+    let recovery = RECOVERIES
+        .iter()
+        .find(fits)
+        .filter(|_| demo::of(scenario).is_none());
+    let own = demo::of(scenario).map_or_else(
+        || systems::experiments(scenario.spec.name),
+        |it| it.experiments,
+    );
+    let own = own.iter().filter(fits);
     own.take(3 - usize::from(recovery.is_some()))
         .chain(recovery)
         .collect()

@@ -27,6 +27,7 @@ use quorumscope_core::engine::model::spec::Spec;
 use quorumscope_core::engine::network::latency::Latency;
 use quorumscope_core::engine::scenario::{Scenario, action_from_value};
 use quorumscope_core::systems::attack::leading;
+use quorumscope_core::systems::declared::{self, Meaning};
 use quorumscope_core::systems::{self, presets};
 
 /// The run of the bare address. Its latency is constant, so that its phases are distinct.
@@ -46,6 +47,12 @@ pub fn opening_run(spec: &'static Spec) -> Scenario {
         None if spec == systems::first() => first_run(),
         None => Scenario::of(spec),
     }
+}
+
+/// Whether a preset plays at the speed that its system's opening declares.
+pub(crate) fn has_opening_speed(system: &str, preset: &str) -> bool {
+    Opening::of(system).preset == Some(preset)
+        || declared::means(system, preset, Meaning::OpeningSpeed)
 }
 
 /// Validates a scenario with the scenario parser.

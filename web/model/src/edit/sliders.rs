@@ -33,7 +33,7 @@ pub enum Move {
 impl Move {
     /// Whether its field is among the main settings of this run.
     fn is_main(&self, run: &Scenario) -> bool {
-        Field::primary(run).contains(&match self {
+        Field::main(run).contains(&match self {
             Self::Size(_) => Field::Count(run.spec.main_role()),
             Self::Traitors(_) | Self::Behaviour(_) => Field::Byzantine,
             Self::Latency(_) => Field::Latency,

@@ -1,6 +1,7 @@
 //! The caption of a run that has come to rest: its outcome in one sentence.
 
 use super::narrator::{Line, Tone};
+use quorumscope_core::analysis::demo;
 use quorumscope_core::analysis::requests::Requests;
 use quorumscope_core::analysis::situation::{Violation, trade_off};
 use quorumscope_core::engine::text::template::{Fields, say};
@@ -15,14 +16,19 @@ const REQUESTS: &str = text!(
 /// What the run has achieved, in its system's words, and the gravest property that it violates.
 #[must_use]
 pub fn conclusion(world: &dyn World) -> Line {
-    let outcome = (world.visuals().conclusion()).unwrap_or_else(|| requests(world));
+    let of_demo = demo::of(world.scenario()).and_then(|demo| (demo.conclusion)(world));
+    let outcome = of_demo
+        .or_else(|| world.visuals().conclusion())
+        .unwrap_or_else(|| requests(world));
     let violated = || world.properties().iter().filter(|it| !it.holds());
     let gravest = Violation::leading(world).or(Violation::gravest(world.properties(), &|_| true));
     let title = gravest.map(|it| world.scenario().spec.property_title(it.property.name));
+    let has_failed = !world.scenario().spec.is_programmable() && Requests::of(world).failed > 0;
+    let plain = if has_failed { Tone::Lost } else { Tone::Good };
     let (tone, text) = match (title, violated().count()) {
-        (None, _) => (Tone::Good, t!("{outcome}.", outcome)),
+        (None, _) => (plain, t!("{outcome}.", outcome)),
         (Some(title), 1) if gravest.map(|it| it.property.name) == trade_off(world.scenario()) => (
-            Tone::Good,
+            plain,
             t!(
                 "{outcome}; “{title}” is violated by design.",
                 outcome,

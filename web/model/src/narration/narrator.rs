@@ -9,6 +9,7 @@ pub mod cells;
 mod claims;
 pub mod filter;
 mod participants;
+pub(crate) mod passages;
 pub(crate) mod steps;
 pub mod story;
 
@@ -22,6 +23,7 @@ use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::engine::text::template::{Arg, Rendered, say};
 use quorumscope_core::engine::trace::event_log::{EventLog, NoEffectActions};
 use quorumscope_core::engine::trace::{DropReason, Event, EventId, EventKind, Recipients, Transit};
+use quorumscope_core::systems;
 use quorumscope_core::{t, text};
 
 /// The visual style of a line.
@@ -146,6 +148,7 @@ const CRASHES: &str = text!("{Who} crashes at random.");
 const IS_REPAIRED: &str = text!("{Who} is repaired.");
 const CITES: &str = text!("{rule}, {source}[ ({about})]");
 const VIOLATES: &str = text!("Property violated: {Promise}.");
+const VIOLATION: &str = text!("Violation: {Violation}.");
 const WITNESSES: &str = text!("{Witness}.");
 
 impl<'a> Narrator<'a> {
@@ -515,8 +518,16 @@ impl<'a> Narrator<'a> {
             say(WITNESSES, &fields)
         });
         let title = self.scenario.spec.property_title(property.promise.name);
-        let fields = self.fields().text("promise", title);
-        Some((Tone::Violation, say(VIOLATES, &fields), why))
+        // "Property violated: No stale reads" would read as its opposite.
+        let names = systems::overview(self.scenario.spec.name).violations;
+        let own = names
+            .iter()
+            .find(|(name, _)| *name == property.promise.name);
+        let sentence = match own {
+            Some((_, name)) => say(VIOLATION, &self.fields().text("violation", *name)),
+            None => say(VIOLATES, &self.fields().text("promise", title)),
+        };
+        Some((Tone::Violation, sentence, why))
     }
 }
 

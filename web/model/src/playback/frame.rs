@@ -67,9 +67,10 @@ impl Playback {
         let mut hurried = None;
         if self.is_playing()
             && let Some(rest) = &mut self.rest
-            && rest.is_awaited()
         {
-            hurried = rest.hurried_speed(left, self.clock.speed(), elapsed);
+            hurried = rest
+                .hurried_speed(left, self.clock.speed(), elapsed)
+                .filter(|_| rest.is_awaited());
         }
         let is_told = self.clock.wait.is_some_and(|it| it.tempo != Tempo::Step);
         self.clock.hurry(if self.is_speed_chosen() || is_told {

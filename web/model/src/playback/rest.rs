@@ -74,9 +74,9 @@ impl Rest {
         self.departure
     }
 
-    /// For how long the run has played towards it, in milliseconds; `None` unless it is awaited.
-    pub(crate) fn played_ms(self) -> Option<f64> {
-        self.is_awaited().then_some(self.played_ms)
+    /// For how long the run has played towards it, in milliseconds.
+    pub(crate) const fn played_ms(self) -> f64 {
+        self.played_ms
     }
 
     /// Where playback has come to rest.

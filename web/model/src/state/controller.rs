@@ -37,6 +37,8 @@ pub enum Signal<'a> {
     Advanced,
     /// The canvases are about to be painted.
     Painting,
+    /// The chart was pressed, at its cursor.
+    ChartPressed,
     /// The view is about to be rebuilt.
     Refreshing,
     /// An action has ended with a new view.

@@ -36,6 +36,8 @@ pub struct EditState {
     pub(crate) field: Option<(Rc<str>, Time)>,
     /// What the main settings remember.
     pub(crate) settings: Settings,
+    /// Which of a demo's sliders has moved last.
+    pub(crate) last_slider: usize,
     /// Why the last script action was refused.
     pub action_error: Option<Problem>,
     /// When the user injected a fault, if that was the last change.
@@ -180,7 +182,7 @@ pub(crate) fn open_scenario(state: &mut State, scenario: &Scenario) {
         && scenario.latency == before.latency
         && !state.track.baseline.fits(before);
     state.track.session.replace(scenario);
-    state.notice = None;
+    (state.notice, state.edits.last_slider) = (None, 0);
     state.ui.selection.current = None;
     state.ui.selection.viewpoint = None;
     state.ui.side.latencies.clear();

@@ -2,7 +2,7 @@
 
 use super::panels;
 use super::pictures::next_target;
-use super::{Effect, State};
+use super::{Effect, Signal, State};
 use crate::action::{Action, Change, Contact, Edit, Navigation};
 use crate::edit::setup::regions::moved;
 use crate::geometry::{Point, Stroke, at};
@@ -327,6 +327,7 @@ fn click_chart(state: &mut State, x: f32, y: f32) {
     if !hits.is_empty() {
         click(state, &hits);
     }
+    state.signal(Signal::ChartPressed);
 }
 
 /// Selects the clicked element of the diagram, and seeks to its time.

@@ -3,7 +3,7 @@
 
 use super::State;
 use super::startup::{default_speed, exact_speed};
-use crate::edit::setup::opening_run;
+use crate::edit::setup::{has_opening_speed, opening_run};
 use crate::playback::Command;
 use crate::scene::spacetime::{Extent, Window};
 use quorumscope_core::analysis::opening::Opening;
@@ -127,7 +127,10 @@ pub(crate) fn apply_opening_speed(state: &mut State) {
     let scenario = &state.track.scenario;
     let opening = Opening::of(scenario.spec.name);
     let is_opening_run = match opening.preset {
-        Some(name) => state.track.preset.is_some_and(|preset| preset.name == name),
+        Some(_) => state
+            .track
+            .preset
+            .is_some_and(|preset| has_opening_speed(scenario.spec.name, preset.name)),
         None => scenario.unannotated() == opening_run(scenario.spec),
     };
     // A slider that only passes through the opening run changes nothing.

@@ -10,6 +10,7 @@ mod combinations;
 mod conclusions;
 mod course;
 mod critical_path;
+mod demos;
 mod editing;
 mod experiments;
 mod failure_table;

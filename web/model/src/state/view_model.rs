@@ -152,7 +152,7 @@ fn clock(track: &Track, playback: &Playback) -> Clock {
         complete,
         repeats_from: steady,
         busy: session.busy(),
-        fast_forwarding: playback.is_fast_forwarding(),
+        fast_forwarding: playback.is_fast_forwarding() && !track.features.captions.is_in_passage(),
         out_of_memory: session.is_out_of_memory(),
         low_memory: session.is_low_memory(),
     }

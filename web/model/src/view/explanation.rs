@@ -9,6 +9,7 @@ use crate::scene::look::Look;
 use crate::scene::phase_bar::PhaseBar;
 use crate::ui::BottomPanel;
 use crate::visibility::Fact;
+use quorumscope_core::analysis::demo;
 use quorumscope_core::analysis::outcome::{self, Outcome, OutcomeKind};
 use quorumscope_core::analysis::overview::Bound;
 use quorumscope_core::analysis::requests::Requests;
@@ -197,8 +198,9 @@ impl View {
         let is_covered = self.shown_explanation().is_none()
             || self.ui.mode.hides_bottom
             || self.ui.viewport.narrow;
-        let is_told =
-            self.ui.mode.has_sliders && !self.clock.playing || self.is_resting && is_covered;
+        let has_conclusion = demo::of(&self.scenario).is_some() && !self.is_resting;
+        let is_told = self.ui.mode.has_sliders && !self.clock.playing && !has_conclusion
+            || self.is_resting && is_covered;
         Some(&self.explanation.as_ref().filter(|_| is_told)?.outcome)
     }
 

@@ -1,7 +1,10 @@
-//! What a main setting has changed, as one figure of two runs: "Messages: 92, was 29".
+//! What a main setting has changed.
 //!
-//! The earlier run may never have been played as far as the rest, so both runs are replayed to the
-//! point that corresponds to it.
+//! Most systems report a gain and a price over whole runs (`whole_runs`). Byzantine agreement reports
+//! one figure at the rest, "Messages: 92, was 29", since an attack may add work. The earlier run may
+//! never have been played as far, so both runs are replayed to the point that corresponds to it.
+
+pub(crate) mod whole_runs;
 
 use crate::edit::setup::{Field, byzantine_nodes, loss};
 use crate::edit::sliders::with_limit;
@@ -10,6 +13,7 @@ use crate::run::session::point::Point;
 use crate::text::capital;
 use crate::view::View;
 use crate::visibility::Fact;
+use quorumscope_core::analysis::demo;
 use quorumscope_core::analysis::outcome::slices::Sliced;
 use quorumscope_core::analysis::outcome::violation;
 use quorumscope_core::engine::base::time::{Span, Time};
@@ -72,14 +76,21 @@ impl Baseline {
         }
         let rests = (view.is_resting || view.is_over()) && !view.clock.playing && !view.clock.busy;
         self.has_rested |= rests;
-        let (field, before) = self.moved.clone().filter(|_| rests && view.can_explain())?;
+        // A demo answers a move at once, as its curve does.
+        let is_due = rests || demo::of(run).is_some();
+        let (field, before) = self
+            .moved
+            .clone()
+            .filter(|_| is_due && view.can_explain())?;
         // What a traitor has changed is then the verdict, whose reason needs the room.
         let is_told = field == Field::Byzantine && view.reader.with_world(violation).is_some();
         (!is_told && before != *run).then(|| Moved {
             field,
             runs: [before, Rc::clone(run)],
-            point: view.reader.with_world(Point::of),
-            at: view.reader.with_world(World::now),
+            rest: whole_runs::figures(run, field).is_none().then(|| {
+                view.reader
+                    .with_world(|world| (Point::of(world), world.now()))
+            }),
         })
     }
 }
@@ -97,7 +108,9 @@ fn moved_field(older: &Scenario, newer: &Scenario) -> Option<Field> {
         Field::Loss => loss(older) != loss(newer),
         _ => field.differs(older, newer),
     };
-    let fields = (older.spec == newer.spec).then(|| Field::primary(newer))?;
+    let name = |run| demo::of(run).map(|demo| demo.name);
+    let fields =
+        (older.spec == newer.spec && name(older) == name(newer)).then(|| Field::main(newer))?;
     fields.into_iter().find(differs)
 }
 
@@ -106,26 +119,36 @@ fn moved_field(older: &Scenario, newer: &Scenario) -> Option<Field> {
 pub struct Moved {
     field: Field,
     runs: [Rc<Scenario>; 2],
-    point: Point,
-    at: Time,
+    /// Where the runs are compared, unless they are as a whole.
+    rest: Option<(Point, Time)>,
 }
 
 impl Moved {
+    /// Whether it is told as a gain and a price.
+    #[must_use]
+    pub const fn is_of_whole_runs(&self) -> bool {
+        self.rest.is_none()
+    }
+
     /// The newer run as the stage shows it, and the point to which that is.
     async fn replay(&self) -> Option<(Point, Box<dyn World>)> {
-        let world = self.point.replay(&self.runs[1]).await?;
-        if world.now() == self.at {
-            return Some((self.point, world));
+        let (point, at) = self.rest?;
+        let world = point.replay(&self.runs[1]).await?;
+        if world.now() == at {
+            return Some((point, world));
         }
         // Playback can end between the last event and the time limit.
-        let point = Point::Instant(self.at);
+        let point = Point::Instant(at);
         Some((point, point.replay(&self.runs[1]).await?))
     }
 
-    /// Names the first figure that differs; `None` if a run is too long to replay, or none compares.
+    /// Says what has changed; `None` if a run is too long to replay, or none compares.
     #[must_use]
     pub fn describe(&self) -> Sliced<'_, Option<String>> {
         Box::pin(async move {
+            if self.is_of_whole_runs() {
+                return whole_runs::compared(&self.runs, self.field).await;
+            }
             let (point, newer) = self.replay().await?;
             let older = point.replay(&self.runs[0]).await?;
             // Another attack may need no change of leader, which would read as if traitors helped.
@@ -141,14 +164,20 @@ impl Moved {
             let (now, before) = pairs
                 .find(|(now, before)| now.value != before.value)
                 .unwrap_or(first);
-            let what = now.kind.title(point);
-            let [now, before] = [now, before].map(|it| it.value.as_deref().unwrap_or(NO_VALUE));
-            Some(if now == before {
-                t!("{what}: {now}, as before", what, now)
-            } else {
-                t!("{what}: {now}, was {before}", what, now, before)
-            })
+            Some(contrast(
+                &now.kind.title(point),
+                now.value.as_deref(),
+                before.value.as_deref(),
+            ))
         })
+    }
+}
+
+/// One figure of two runs.
+fn contrast(what: &str, now: Option<&str>, before: Option<&str>) -> String {
+    match [now, before].map(|value| value.unwrap_or(NO_VALUE)) {
+        [now, before] if now == before => t!("{what}: {now}, as before", what, now),
+        [now, before] => t!("{what}: {now}, was {before}", what, now, before),
     }
 }
 

@@ -1,4 +1,4 @@
-//! A system's three main settings, with the condition that its algorithm requires of them, such as
+//! A system's main settings, with the condition that its algorithm requires of them, such as
 //! n ≥ 3f + 1.
 
 mod distance;
@@ -45,6 +45,11 @@ fn primary_settings(context: &PageContext) -> Html {
     let compact = !is_overview || context.view.ui.viewport.narrow;
     let (scenario, spec) = (&context.view.scenario, context.view.scenario.spec);
     let bound = context.view.bound();
+    let fields = if compact {
+        Field::primary(scenario)
+    } else {
+        Field::main(scenario)
+    };
     let row = |field: Field| {
         let bound = bound.as_ref().filter(|it| it.setting == field.name(spec));
         let input = input(context, field, bound)?;
@@ -58,7 +63,9 @@ fn primary_settings(context: &PageContext) -> Html {
         let occasion =
             occasion.map(|text| html! { <p class="occasion" role="status">{ text }</p> });
         let timeouts = (field == Field::Latency).then(|| timeout_line(scenario));
-        let distance = (field == Field::Latency).then(|| distance::choice(context, compact));
+        // A fourth field would vanish with its own choice of regions.
+        let distance = (field == Field::Latency && Field::primary(scenario).contains(&field))
+            .then(|| distance::choice(context, compact));
         let bound = bound.map(|it| bound_line(context, it));
         // Each part keeps its position, or a line that appears would replace the focused input.
         let parts = [Some(input), bound, behaviour, occasion, timeouts, distance];
@@ -68,7 +75,7 @@ fn primary_settings(context: &PageContext) -> Html {
     };
     html! {
         <section class={classes!("primary-settings", compact.then_some("compact"))} aria-label={t!("Main settings")}>
-            { for Field::primary(scenario).into_iter().filter_map(row) }
+            { for fields.into_iter().filter_map(row) }
         </section>
     }
 }
@@ -105,7 +112,14 @@ fn sliders(context: &PageContext) -> Html {
 /// A field; its slider marks the `bound` on it.
 fn input(context: &PageContext, field: Field, bound: Option<&Bound>) -> Option<Html> {
     Some(match control_of(context, field)? {
-        Control::Number(props) => {
+        Control::Number(mut props) => {
+            // A demo's slider spans its curve. The number beside it takes larger values.
+            if let Some(&[first, .., last]) =
+                field.slider(&context.view.scenario).map(|it| it.values)
+            {
+                props.min = props.min.max(first.into()).min(props.value);
+                props.reach = props.max.min(last.into()).max(props.value);
+            }
             let threshold = bound.map_or(props.threshold, |it| it.threshold);
             let note = note(context, field).or_else(|| props.note.clone());
             html! { <Stepper {threshold} {note} ..props /> }

@@ -3,6 +3,7 @@
 use crate::browser::environment::Window;
 use crate::browser::tasks;
 use crate::widgets::PageContext;
+use quorumscope_core::analysis::demo;
 use quorumscope_core::analysis::outcome::OutcomeKind;
 use quorumscope_core::analysis::outcome::slices::advance;
 use quorumscope_model::state::Environment;
@@ -37,15 +38,24 @@ pub(super) fn WhatChanged(context: &PageContext) -> Html {
     let found = found.as_ref().filter(|it| Some(&it.0) == moved.as_ref());
     // Without a fault, the figure says more than the reason, and takes its place in the caption.
     let reason = context.view.outcome_in_caption();
+    // A frame has room for only one of the two.
+    let is_framed_result = context.view.ui.mode.has_sliders && !context.view.clock.playing;
     let alone = reason
-        .is_some_and(|it| it.kind() == OutcomeKind::Normal)
+        .map_or(
+            is_framed_result && demo::of(&context.view.scenario).is_some(),
+            |it| it.kind() == OutcomeKind::Normal,
+        )
         .then_some("alone");
+    let pair = moved
+        .as_ref()
+        .is_some_and(Moved::is_of_whole_runs)
+        .then_some("pair");
     let text = found.map(|it| it.1.clone());
     // A live region must be there before its text.
     html! {
         <>
             <p class="visually-hidden" aria-live="polite" aria-atomic="true">{ text.clone() }</p>
-            if let Some(text) = text { <p class={classes!("what-changed", alone)} aria-hidden="true">{ text }</p> }
+            if let Some(text) = text { <p class={classes!("what-changed", alone, pair)} aria-hidden="true">{ text }</p> }
         </>
     }
 }

@@ -5,7 +5,9 @@ use super::open_panel::open_panel;
 use crate::browser::icons::icon;
 use crate::features::{Inset, Slot, loader};
 use crate::widgets::PageContext;
+use quorumscope_core::analysis::demo;
 use quorumscope_core::analysis::opening::Opening;
+use quorumscope_core::systems::presets;
 use quorumscope_core::t;
 use quorumscope_model::action::commands::{self, Command};
 use quorumscope_model::ui::Panel;
@@ -53,6 +55,9 @@ fn introduction(view: &View) -> Html {
     let preset = view
         .preset
         .filter(|it| view.ui.allows(Fact::GlobalState) && is_chosen(it.name));
+    // A demo keeps its title while its sliders move.
+    let of_demo = demo::of(&view.scenario).filter(|_| view.ui.allows(Fact::GlobalState));
+    let preset = preset.or_else(|| presets::find(of_demo?.name));
     let (title, text) = preset.map_or((spec.title, t(spec.asks).into()), |it| {
         (it.title, gloss(t(it.watch)))
     });

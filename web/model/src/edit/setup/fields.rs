@@ -1,8 +1,10 @@
 //! The fields of the Settings tab, and which of them come first in a system.
 
+use quorumscope_core::analysis::demo::{self, Slider};
 use quorumscope_core::analysis::opening::Opening;
 use quorumscope_core::engine::model::knob::{Parameter, ParameterType};
 use quorumscope_core::engine::model::spec::Spec;
+use quorumscope_core::engine::network::latency::Latency;
 use quorumscope_core::engine::scenario::{Scenario, costs, resize, top_level};
 use quorumscope_core::systems::declared::Meaning;
 use quorumscope_core::systems::{declared, opening};
@@ -50,7 +52,7 @@ impl Field {
         }
         all.extend((0..spec.workload.len()).map(Self::Workload));
         for (index, parameter) in spec.knobs.iter().enumerate() {
-            if has_field(spec, parameter) {
+            if has_field(spec, parameter) && parameter.name != demo::SETTING {
                 all.push(Self::System(index));
             }
         }
@@ -88,6 +90,9 @@ impl Field {
 
     /// The three fields that are always in view.
     pub fn primary(scenario: &Scenario) -> Vec<Self> {
+        if let Some(demo) = demo::of(scenario) {
+            return Self::listed(scenario.spec, &demo.sliders.map(|slider| slider.name));
+        }
         let mut fields = Self::listed(scenario.spec, opening(scenario).settings);
         for field in [Self::Latency, Self::Loss] {
             if !fields.contains(&field) {
@@ -96,6 +101,26 @@ impl Field {
         }
         fields.truncate(3);
         fields
+    }
+
+    /// The primary fields, and the latency where there is room for a fourth. On a map, the distances
+    /// are the latency.
+    #[must_use]
+    pub fn main(scenario: &Scenario) -> Vec<Self> {
+        let mut fields = Self::primary(scenario);
+        if !fields.contains(&Self::Latency) && !matches!(scenario.latency, Latency::Regions(_)) {
+            fields.push(Self::Latency);
+        }
+        fields
+    }
+
+    /// The slider that it is in a scenario's demo.
+    #[must_use]
+    pub fn slider(self, scenario: &Scenario) -> Option<&'static Slider> {
+        demo::of(scenario)?
+            .sliders
+            .iter()
+            .find(|slider| slider.name == self.name(scenario.spec))
     }
 
     /// Whether it counts nodes other than clients.

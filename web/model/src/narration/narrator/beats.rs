@@ -17,6 +17,8 @@ const SHORTCUT: Topic = (BEAT, "shortcut", 0);
 /// milliseconds.
 const STORY_MS: f64 = 25_000.0;
 const BEAT_MS: f64 = 3_000.0;
+/// For how long a preset plays before it may skip to its first fault, in milliseconds.
+const PRELUDE_MS: f64 = 6_000.0;
 
 /// The beats that captions tell. A traitor's attack is told by the phases, so its story begins with
 /// the wait for its first timeout.
@@ -34,6 +36,8 @@ pub(crate) struct Position<'a> {
     latest: Option<(&'a Story, &'a Beat)>,
     /// When the next beat begins, and whether it is of that story.
     next: (Time, bool),
+    /// Whether any story has begun.
+    has_begun: bool,
     now: Time,
 }
 
@@ -49,6 +53,7 @@ impl<'a> Position<'a> {
                 next.next().map_or(Time::NEVER, |it| it.during.start),
                 !untold.is_empty(),
             ),
+            has_begun: !begun.is_empty(),
             now,
         }
     }
@@ -64,22 +69,34 @@ impl<'a> Position<'a> {
         self.beat().filter(|it| !is_attack || it.part != Part::Wait)
     }
 
-    /// The caption that leads straight to the next beat, in place of a `step` that would make the
-    /// story too long. The `previous` caption is never cut short.
+    /// Whether the story under way has time only for its beats, after this much playback.
+    pub(crate) fn is_overlong(&self, played_ms: f64) -> bool {
+        let (next, goes_on) = self.next;
+        let beats = self.latest.iter().flat_map(|(story, _)| &story.beats);
+        let later = beats.filter(|beat| beat.during.start > next);
+        goes_on && played_ms + BEAT_MS * later.count() as f64 > STORY_MS
+    }
+
+    /// Whether the run has been seen working, and its first fault would come late at this speed.
+    pub(crate) fn is_fault_far(&self, played_ms: f64, speed: f64) -> bool {
+        let left_ms = self.next.0.since(self.now).0 as f64 / speed;
+        !self.has_begun && self.next.0 < Time::NEVER && played_ms > PRELUDE_MS && left_ms > BEAT_MS
+    }
+
+    /// The caption that leads straight to the next beat, in place of a `step` that `is_late`. The
+    /// `previous` caption is never cut short.
     pub(crate) fn shortcut(
         &self,
         step: &Caption,
         previous: &Caption,
-        played_ms: f64,
+        is_late: bool,
     ) -> Option<Caption> {
-        let ((story, _), (next, goes_on)) = (self.latest?, self.next);
-        let later = story.beats.iter().filter(|beat| beat.during.start > next);
-        let is_late = played_ms + BEAT_MS * later.count() as f64 > STORY_MS;
+        let (next, _) = self.next;
         let is_due = match previous.during.contains(&self.now) {
             true => previous.topic == SHORTCUT,
             false => is_late && step.line.beat.is_none() && step.during.end < next,
         };
-        (goes_on && is_due).then(|| Caption {
+        is_due.then(|| Caption {
             line: Line::summary(
                 (step.line.last.0, self.now),
                 Tone::Step,

@@ -6,6 +6,7 @@ use super::{Frame, SMALL, clipped, ink, legend_label, margin_text, number, ticks
 use crate::geometry::at;
 use crate::run::sorting::insertion_sort_by_key;
 use crate::scene::{Align, Ink, Scene, Seg};
+use crate::text::quantity;
 use quorumscope_core::analysis::chart::{Curve, Curves, Stroke};
 use quorumscope_core::analysis::metric::Unit;
 use quorumscope_core::t;
@@ -21,6 +22,7 @@ pub(super) fn draw(scene: &mut Scene, shape: &Curves, frame: Frame) {
         }
     }
     draw_markers(scene, shape, x_max, frame);
+    draw_points(scene, shape, (x_max, scale), frame);
     let listed = legend(shape, frame.outer_width);
     if listed.is_empty() {
         return end_labels(scene, shape, ends, frame);
@@ -74,6 +76,7 @@ pub(super) fn legend(shape: &Curves, width: f32) -> Vec<&'static str> {
 fn tick_label(shape: &Curves, tick: f64) -> String {
     match shape.y.unit {
         Unit::Share => format!("{} %", number(tick * 100.0)),
+        Unit::Ms if tick > 0.0 && shape.runs().is_some() => quantity(Unit::Ms, tick),
         _ if tick < 0.0 => format!("−{}", number(-tick)),
         _ => number(tick),
     }
@@ -184,6 +187,43 @@ fn draw_curve(
     last_y
 }
 
+/// On a curve of a few runs with a marker on one, draws each run as a dot, with its value if that
+/// has room.
+fn draw_points(scene: &mut Scene, shape: &Curves, (x_max, scale): (f64, Scale), frame: Frame) {
+    let Some(points) = shape.runs() else {
+        return;
+    };
+    let is_marked = |x: f64| x.total_cmp(&shape.marks[0].0).is_eq();
+    let mut free_from = 0.0;
+    for &(x, y) in points {
+        let point = at(frame.x(x, x_max), scale.y(y, frame));
+        let (radius, colour) = if is_marked(x) {
+            (5.5, Ink::Warn)
+        } else {
+            (3.5, ink(shape.curves[0].key.look))
+        };
+        scene.disc(point, radius, Some(colour), None);
+        let text = quantity(shape.y.unit, y);
+        let half = super::text_width(&text) / 2.0;
+        // A label keeps clear of the marker's line, of the axis and of the curve's name.
+        let shift = match is_marked(x) || point.x - half < frame.left {
+            _ if point.x + half > frame.right => -half - 4.0,
+            true => half + 6.0,
+            false => 0.0,
+        };
+        let height = if point.y < frame.top + 30.0 {
+            (point.y + 13.0).max(frame.top + 19.0)
+        } else {
+            point.y - 11.0
+        };
+        let label = at(point.x + shift, height);
+        if label.x - half > free_from {
+            scene.text(label, text, SMALL, colour, Align::Middle);
+            free_from = label.x + half + 4.0;
+        }
+    }
+}
+
 /// Draws labelled vertical markers.
 fn draw_markers(scene: &mut Scene, shape: &Curves, x_max: f64, frame: Frame) {
     // Marker labels share the line of the y axis title.
@@ -194,6 +234,13 @@ fn draw_markers(scene: &mut Scene, shape: &Curves, x_max: f64, frame: Frame) {
             .line(at(x, frame.top - 4.0), at(x, frame.bottom), Ink::Warn, 1.0)
             .dashed();
         let half = super::text_width(name) / 2.0;
+        // Among the runs' values there is no room, so the label moves along its line.
+        let x = match shape.runs() {
+            Some(_) => x
+                .max(occupied[0].1 + half + 8.0)
+                .min(frame.outer_width - half - 1.0),
+            None => x,
+        };
         let is_free = occupied
             .iter()
             .all(|(left, right)| x + half < *left || x - half > *right);

@@ -1,10 +1,13 @@
 //! Runs a one-click experiment.
 
+use crate::action::Navigation;
 use crate::state::State;
 use crate::state::editing;
 use crate::state::follow::{Cue, follow};
 use crate::state::speed;
+use quorumscope_core::analysis::demo;
 use quorumscope_core::analysis::experiment::{Experiment, Plan};
+use quorumscope_core::engine::base::time::Time;
 use serde_json::Value;
 
 /// Applies an experiment, and plays the run up to its deciding event.
@@ -18,7 +21,7 @@ pub(crate) fn run_experiment(state: &mut State, experiment: &Experiment) {
             if is_alike {
                 speed::set_baseline(state, baseline);
             }
-            follow(state, Cue::Run);
+            follow(state, demo::of(&scenario).map_or(Cue::Run, |_| Cue::Story));
         }
         Some(Plan::Inject(action)) => inject(state, experiment, action),
         None => {}
@@ -43,6 +46,10 @@ fn inject(state: &mut State, experiment: &Experiment, mut action: Value) {
     editing::inject(state, &[action]);
     if is_fresh {
         state.track.session.join_changes();
+        // The visitor has not yet seen this cluster work.
+        if demo::of(&start).is_some() {
+            state.navigate(&Navigation::Seek(Time::ZERO));
+        }
     }
     follow(state, Cue::Action(start.script.len()));
 }

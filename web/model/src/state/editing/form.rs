@@ -10,6 +10,7 @@ use crate::state::follow::{self, Cue, follow};
 use crate::state::{State, settings};
 use crate::ui::{Notice, Target};
 use crate::visibility::Fact;
+use quorumscope_core::analysis::demo;
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::network::latency::Latency;
 use quorumscope_core::engine::scenario::Scenario;
@@ -59,6 +60,7 @@ pub(crate) fn edit(state: &mut State, edit: &Edit) {
         seek_to = None;
     }
     remember_original(state);
+    remember_slider(state, &before, &changed);
     remember_latency(state, &before.latency, &changed.latency);
     if amends {
         state.track.session.amend(&changed);
@@ -83,6 +85,14 @@ pub(crate) fn edit(state: &mut State, edit: &Edit) {
     state.on_run_changed();
     if is_main {
         follow(state, Cue::Setting);
+    }
+}
+
+/// Notes which slider of a demo has moved, for its curve.
+fn remember_slider(state: &mut State, before: &Scenario, changed: &Scenario) {
+    let mut sliders = demo::of(changed).into_iter().flat_map(|demo| &demo.sliders);
+    if let Some(index) = sliders.position(|slider| slider.value(before) != slider.value(changed)) {
+        state.edits.last_slider = index;
     }
 }
 

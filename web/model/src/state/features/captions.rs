@@ -1,16 +1,19 @@
 //! Chooses the caption, and lets playback wait for one that is new.
 
 use super::{no_effect, stories};
+use crate::edit::by_hand::has_story;
 use crate::narration::conclusion::conclusion;
 use crate::narration::narrator::beats::{self, Position};
 use crate::narration::narrator::caption::{Violation, fallback, most_severe, violations};
+use crate::narration::narrator::passages::{PASSAGE, Passages};
 use crate::narration::narrator::steps::{Caption, LULL, SKIP, Steps, Viewer};
 use crate::narration::narrator::story::NarratedLog;
 use crate::narration::narrator::{Line, Narrator, Tone};
-use crate::playback::{Command, Rest, Tempo, Wait};
+use crate::playback::{Command, Tempo, Wait};
 use crate::state::{Controller, Signal, State, follow};
 use crate::ui::{Level, Part};
 use crate::visibility::Fact;
+use quorumscope_core::analysis::demo;
 use quorumscope_core::engine::base::time::{Span, Time};
 use quorumscope_core::engine::trace::Event;
 use quorumscope_core::engine::trace::event_log::EventLog;
@@ -62,6 +65,8 @@ impl Controller for Captions {
 #[derive(Default)]
 pub(crate) struct Captioner {
     steps: Steps,
+    /// Those of a demo, with the number of stories that were known then.
+    passages: Option<(usize, Passages)>,
     playing: Option<Caption>,
     paused: Option<Line>,
     /// The outcome, which replaces the caption at the end.
@@ -105,6 +110,13 @@ impl Captioner {
             .is_some_and(|it| matches!(it.topic, LULL | SKIP))
     }
 
+    /// Whether a passage of a demo sets the speed. It skips nothing, however fast that is.
+    pub(crate) fn is_in_passage(&self) -> bool {
+        self.playing
+            .as_ref()
+            .is_some_and(|it| it.topic.0 == PASSAGE)
+    }
+
     /// The caption of the present instant.
     fn line(&self) -> Option<&Line> {
         (self.playing.as_ref().map(|it| &it.line)).or(self.paused.as_ref())
@@ -125,13 +137,16 @@ fn update_caption(state: &mut State) -> Vec<Violation> {
     };
     let mut captioner = std::mem::take(&mut state.track.features.captions);
     let previous = captioner.playing.take();
+    let (mut passage, passage_ms) = passage(state, &mut captioner).unzip();
     let violated = state.track.session.reader().with_world(|world| {
         let (narrator, track) = (narrator(state, world.event_log()), &state.track);
         let mut violated = violations(&narrator);
         if !viewer.visibility.allows(Fact::OtherNodes) {
             violated.clear();
         }
-        if state.playback.is_playing() {
+        if passage.is_some() {
+            captioner.playing = passage.take();
+        } else if state.playback.is_playing() {
             let run = (world, &*track.present, &track.marks.phases);
             captioner.steps.yield_to(stories::told(state));
             let position = Position::of(stories::told(state), track.present.now);
@@ -143,21 +158,74 @@ fn update_caption(state: &mut State) -> Vec<Violation> {
                     caption
                 }
             });
-            let played_ms = state
-                .playback
-                .rest()
-                .and_then(Rest::played_ms)
-                .filter(|_| !state.playback.is_speed_chosen());
-            let shortcut = || position.shortcut(&caption, previous.as_ref()?, played_ms?);
-            captioner.playing = Some(shortcut().unwrap_or(caption));
+            let shortcut = previous
+                .as_ref()
+                .and_then(|it| shortcut(state, &position, &caption, it));
+            captioner.playing = Some(shortcut.unwrap_or(caption));
         } else {
             captioner.paused = full_caption(state, narrator, viewer, &violated);
         }
         violated
     });
     state.track.features.captions = captioner;
-    wait_for_caption(state, previous.as_ref());
+    wait_for_caption(state, previous.as_ref(), passage_ms);
     violated
+}
+
+/// The caption of a demo that plays, and its remaining wall time. A fault that the visitor has just
+/// added is told as its story.
+fn passage(state: &State, captioner: &mut Captioner) -> Option<(Caption, f64)> {
+    let (track, ui, stories) = (&state.track, &state.ui, stories::told(state));
+    let is_told =
+        state.playback.is_playing() && ui.allows(Fact::Outcome) && ui.place.study.is_none();
+    let demo = demo::of(&track.scenario).filter(|_| is_told && track.session.horizon().1)?;
+    captioner
+        .passages
+        .take_if(|(known, _)| *known != stories.len());
+    let (_, passages) = captioner.passages.get_or_insert_with(|| {
+        (
+            stories.len(),
+            track
+                .session
+                .reader()
+                .with_world(|world| Passages::of(demo, world, stories)),
+        )
+    });
+    let rest = state.playback.rest().filter(|rest| rest.is_awaited());
+    let added = rest.and_then(|rest| track.scenario.script.get(rest.action()?));
+    let (end, until) = match added.filter(|action| has_story(action)) {
+        Some(fault) => (None, fault.at),
+        None => (follow::rest_ahead(state), Time::NEVER),
+    };
+    passages.caption(
+        &track.present,
+        end.unwrap_or_else(|| state.timeline().end()),
+        until,
+    )
+}
+
+/// The caption that skips to the next beat: in a story that has grown long, and before a preset's
+/// first fault, among repeated steps or the single steps of several clients.
+fn shortcut(
+    state: &State,
+    position: &Position<'_>,
+    step: &Caption,
+    previous: &Caption,
+) -> Option<Caption> {
+    let rest = state
+        .playback
+        .rest()
+        .filter(|_| !state.playback.is_speed_chosen())?;
+    let is_late = if rest.is_awaited() {
+        position.is_overlong(rest.played_ms())
+    } else {
+        state.track.preset.is_some()
+            && (is_repeat(state, step)
+                || state.track.scenario.clients() > 1
+                    && step.topic.0 != state.track.present.spec.name)
+            && position.is_fault_far(rest.played_ms(), state.playback.speed())
+    };
+    position.shortcut(step, previous, is_late)
 }
 
 fn is_repeat(state: &State, caption: &Caption) -> bool {
@@ -179,7 +247,7 @@ fn skips(state: &State, caption: &Caption, previous: Option<&Caption>) -> bool {
 }
 
 /// Lets playback wait until a new caption is read, and keeps a repeated one from flickering.
-fn wait_for_caption(state: &mut State, previous: Option<&Caption>) {
+fn wait_for_caption(state: &mut State, previous: Option<&Caption>, passage_ms: Option<f64>) {
     // A chosen speed, an author's note and the way to a lesson's answer set the pace themselves.
     let is_paced = state.playback.is_speed_chosen()
         || state.track.has_goal
@@ -226,7 +294,7 @@ fn wait_for_caption(state: &mut State, previous: Option<&Caption>) {
     state.playback.apply(Command::WaitFor(Some(Wait {
         at: caption.clearest,
         end: caption.during.end,
-        ms,
+        ms: passage_ms.unwrap_or(ms),
         tempo: caption.tempo,
     })));
 }

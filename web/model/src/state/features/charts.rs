@@ -2,15 +2,19 @@
 //!
 //! A plot is kept together with what it was computed from, so neither outlasts the other.
 
+use crate::action::{Action, Edit, UiAction};
+use crate::edit::setup::Field;
+use crate::edit::sliders::Move;
 use crate::run::present::RunReader;
 use crate::scene::chart::with_common_bins;
 use crate::state::{Controller, Signal, State};
 use crate::ui::BottomPanel;
 use crate::visibility::Fact;
 use quorumscope_core::analysis::chart::sweep::{Sweep, Sweeping};
-use quorumscope_core::analysis::chart::{Chart, Pick, Plot, Source};
+use quorumscope_core::analysis::chart::{Chart, Pick, Plot, Shape, Source};
 use quorumscope_core::analysis::common_charts::{COST, LATENCIES};
 use quorumscope_core::analysis::comparable::family;
+use quorumscope_core::analysis::demo::curve;
 use quorumscope_core::systems;
 use std::rc::Rc;
 
@@ -117,9 +121,38 @@ impl Controller for Charts {
                     runs.resume(&mut || !stop.passed());
                 }
             }
+            Signal::ChartPressed => {
+                if let Some(edit) = move_to_point(state) {
+                    state.dispatch(Action::Edit(edit));
+                    state.dispatch(UiAction::LeaveField.into());
+                }
+            }
             _ => {}
         }
     }
+}
+
+/// The move of a slider to the point of its curve that is nearest to the cursor.
+fn move_to_point(state: &State) -> Option<Edit> {
+    let may_edit =
+        state.shows_main_settings() && !state.ui.mode.locked && state.ui.place.study.is_none();
+    shown_chart(state).filter(|chart| may_edit && chart.name == curve::NAME)?;
+    let (plot, scenario) = (state.track.features.chart.plot()?, &state.track.scenario);
+    let Shape::Curves(shape) = &plot.shape else {
+        return None;
+    };
+    let slider = curve::slider(scenario, state.edits.last_slider);
+    let nearest = shape.nearest_run(state.ui.bottom.cursor?.0);
+    let value = nearest.filter(|_| nearest != slider.value(scenario))? as u16;
+    Some(match Field::named(scenario.spec, slider.name)? {
+        Field::Count(role) if role == scenario.spec.main_role() => {
+            Edit::moving(slider.name, Move::Size(value))
+        }
+        _ => Edit::of_field(
+            slider.name.into(),
+            Box::new(move |run| slider.with(run, value)),
+        ),
+    })
 }
 
 fn shown_chart(State { ui, track, .. }: &State) -> Option<&'static Chart> {
@@ -138,6 +171,15 @@ fn plot_main_run(state: &mut State, chart: Option<&Chart>) {
         return;
     };
     if let Source::Sweep(sweep) = chart.plot {
+        // Each slider's curve counts as a chart of its own.
+        if chart.name == curve::NAME {
+            let index = state.edits.last_slider;
+            return plot_sweep(
+                state,
+                curve::slider(&state.track.scenario, index).name,
+                curve::SWEEPS[index],
+            );
+        }
         return plot_sweep(state, chart.name, sweep);
     }
     let (stop, track) = (state.deadline(SLOW_PLOT_MS), &mut state.track);

@@ -315,3 +315,13 @@ fn playback_waits_for_a_caption_only_the_first_time() {
     page.state.playback.apply(Command::Play);
     assert!(commit(page.story()) < 1.2);
 }
+
+#[test]
+fn a_preset_skips_repeated_steps_to_reach_its_fault() {
+    for preset in ["not-my-machine", "door-falls", "one-cache-less"] {
+        let story = Page::open(&format!("?preset={preset}&autoplay=1")).story();
+        let before = story.iter().take_while(|it| !it.text.starts_with("Fault"));
+        let seconds: f64 = before.map(|it| it.seconds).sum();
+        assert!((4.0..=10.0).contains(&seconds), "{preset}: {seconds}");
+    }
+}

@@ -8,7 +8,9 @@ use crate::ui::{StepDirection, StepUnit};
 use quorumscope_core::analysis::outcome::Grade;
 use quorumscope_core::analysis::requests::unissued;
 use quorumscope_core::course::lesson::Query;
+use quorumscope_core::engine::base::time::Span;
 use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::model::stage::duration;
 use quorumscope_core::engine::world::{World, open};
 use quorumscope_core::systems;
 use quorumscope_testkit::expected::expected;
@@ -59,6 +61,20 @@ fn phrases(world: &dyn World) -> Vec<String> {
     filled.collect()
 }
 
+/// The figure with which a demo concludes, if it has words of its own.
+fn demo_phrase(world: &dyn World) -> Option<String> {
+    let value = |query| Query::shown(query, world).unwrap();
+    let time = |query| duration(Span((value(query).parse::<f64>().unwrap() * 1000.0) as u64));
+    Some(match world.scenario().settings.name("demo")? {
+        "scaling" | "availability" => {
+            format!("{} of {} requests fail", value("failed"), value("asked"))
+        }
+        "caching" => time("latency_mean_ms"),
+        "parallelism" => time("finished_ms"),
+        _ => return None,
+    })
+}
+
 /// Whether a phrase occurs in a text, and not as part of a longer number.
 fn has_phrase(text: &str, phrase: &str) -> bool {
     let is_digit = |it: char| it.is_ascii_digit();
@@ -80,7 +96,7 @@ fn faults(name: &str, scenario: &Scenario) -> Vec<String> {
         let (mut so_far, now) = (open(scenario), page.now());
         so_far.record(true);
         so_far.run_until(now, u64::MAX);
-        let phrases = phrases(so_far.as_ref());
+        let phrases = demo_phrase(&*so_far).map_or_else(|| phrases(&*so_far), |it| vec![it]);
         // A violation of liveness may be known only at the time limit.
         let both = world.properties().iter().zip(so_far.properties());
         let violated = both

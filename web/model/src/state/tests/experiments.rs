@@ -3,10 +3,12 @@
 use super::*;
 use crate::action::Navigation;
 use crate::edit::experiments::fitting;
+use quorumscope_core::analysis::demo;
 use quorumscope_core::analysis::experiment::{Experiment, Plan, RECOVERIES};
 use quorumscope_core::course::lesson::Query;
 use quorumscope_core::engine::check::no_effect::warning;
 use quorumscope_core::engine::world::{World, open};
+use quorumscope_core::systems::declared::{Meaning, named};
 use quorumscope_core::systems::{self, presets};
 use quorumscope_testkit::expected::expected;
 use std::collections::BTreeSet;
@@ -96,11 +98,23 @@ pub(super) fn opening(system: &str) -> Scenario {
 /// Plays the experiments of all opening runs.
 fn play_openings(depth: u32) -> Vec<(&'static str, Findings)> {
     let play = |name: &'static str| {
-        let (mut page, mut findings) = (paused(&opening(name)), Findings::default());
-        assert_eq!(fitting(&page.state.view.scenario).len(), 3, "{name}");
-        for percent in MOMENTS {
-            let path = format!("{name} at {percent} %");
-            play_all(&mut page, (percent, depth), &path, &mut findings);
+        let mut findings = Findings::default();
+        // A demo has experiments of its own, so the system's are played on another preset.
+        let others = demo::all(name)
+            .iter()
+            .skip(1)
+            .map(|demo| demo.name)
+            .chain(named(name, Meaning::OpeningSpeed));
+        for run in others
+            .map(|it| presets::find(it).unwrap().scenario())
+            .chain([opening(name)])
+        {
+            let mut page = paused(&run);
+            assert_eq!(fitting(&run).len(), 3, "{name}");
+            for percent in MOMENTS {
+                let path = format!("{name} at {percent} %");
+                play_all(&mut page, (percent, depth), &path, &mut findings);
+            }
         }
         (name, findings)
     };

@@ -165,8 +165,8 @@ fn every_main_setting_of_every_system_moves_back() {
 fn way_back(run: &Scenario, opening: &Scenario, field: Field) -> Move {
     let stop_at = |value: f64| {
         let mut scale = stops::Scale::default();
-        let position = stops::position(&scale.stops(1.0, 2000.0, value), value);
-        scale.stops(1.0, 2000.0, 1.0)[position]
+        let position = stops::position(&scale.stops(0.0, 2000.0, value), value);
+        scale.stops(0.0, 2000.0, 1.0)[position]
     };
     let other = |args: &knob::Args| {
         let value = args.0.get(field.name(run.spec)).cloned();

@@ -3,15 +3,16 @@
 use super::*;
 use crate::action::{Action, Change, Edit, External};
 use crate::address::{self, options::options};
-use crate::edit::setup::{check, latency, reconciled};
-use crate::edit::sliders::Move;
+use crate::edit::setup::{check, latency, opening_run, reconciled, with_count};
+use crate::edit::sliders::{Move, Sliders};
 use crate::state::features::{links, outcome, stories};
 use crate::state::startup::Startup;
 use crate::state::{Environment, State, editing, update};
 use crate::ui::Theme;
+use quorumscope_core::analysis::metric::DROPPED;
 use quorumscope_core::analysis::outcome::slices::finish;
 use quorumscope_core::engine::model::knob::{self, ParameterType, Value};
-use quorumscope_core::export::link::query_of;
+use quorumscope_core::export::link::{query_of, read_over};
 use quorumscope_core::systems;
 
 struct Address(String);
@@ -142,7 +143,15 @@ fn a_traitor_is_not_credited_with_the_requests_of_an_added_client() {
 fn another_position(run: &Scenario, field: Field) -> (&'static str, Move) {
     let (spec, name) = (run.spec, field.name(run.spec));
     let (takes, args) = match field {
-        Field::Count(role) => return ("nodes", Move::Size(run.cast.count(role) + 1)),
+        Field::Count(role) if role == spec.main_role() => {
+            return ("nodes", Move::Size(run.cast.count(role) + 2));
+        }
+        Field::Count(role) => {
+            return (
+                name,
+                Move::Other(with_count(run, role, run.cast.count(role) + 1).into()),
+            );
+        }
         Field::Byzantine => {
             return (
                 "traitors",
@@ -193,19 +202,23 @@ fn another_position(run: &Scenario, field: Field) -> (&'static str, Move) {
 fn every_main_setting_of_every_system_has_a_figure() {
     let mut wrong = Vec::new();
     for spec in systems::known() {
-        let run = Rc::new(crate::edit::setup::opening_run(spec));
-        for field in Field::primary(&run) {
+        let run = Rc::new(cured(&opening_run(spec)));
+        for field in Field::main(&run) {
             let mut frame = Frame::open("");
             frame.act(Change::Watch(Rc::clone(&run)).into());
             frame.baseline = Baseline::new(&frame.state.view);
             let (id, change) = another_position(&run, field);
             let says = frame.slide(id, change).at_rest();
             let view = &frame.state.view;
-            let agrees = frame.baseline.follow(view).is_none_or(|moved| {
-                let (point, replayed) = finish(moved.replay()).unwrap();
-                figures(&*replayed, point, field)
-                    == view.reader.with_world(|it| figures(it, point, field))
-            });
+            let agrees = frame
+                .baseline
+                .follow(view)
+                .filter(|it| it.rest.is_some())
+                .is_none_or(|moved| {
+                    let (point, replayed) = finish(moved.replay()).unwrap();
+                    figures(&*replayed, point, field)
+                        == view.reader.with_world(|it| figures(it, point, field))
+                });
             let is_told = field == Field::Byzantine && view.reader.with_world(violation).is_some();
             let line = format!("{} {id}: {says:?}", spec.name);
             println!("{line}");
@@ -215,4 +228,128 @@ fn every_main_setting_of_every_system_has_a_figure() {
         }
     }
     assert!(wrong.is_empty(), "{wrong:#?}");
+}
+
+/// A demo with its first slider one step up, on which its other sliders depend. Other runs stay.
+fn cured(run: &Scenario) -> Scenario {
+    demo::of(run).map_or_else(
+        || run.clone(),
+        |demo| demo.sliders[0].with(run, demo.sliders[0].values[1]),
+    )
+}
+
+/// A run with the parameters of a link.
+fn over(run: &Scenario, query: &str) -> Scenario {
+    let (changed, problems) = read_over(run, &query_of(&format!("?{query}")));
+    assert!(
+        problems.is_empty() && changed != *run,
+        "{query}: {problems:?}"
+    );
+    changed
+}
+
+/// The mean of each metric over ten seeds, with a few that every system has.
+fn means(run: &Scenario) -> Vec<(&'static str, f64)> {
+    let worlds = (1..=10).map(|seed| {
+        finish(Point::End.replay(&Scenario {
+            seed,
+            ..run.clone()
+        }))
+        .unwrap()
+    });
+    let worlds = Vec::from_iter(worlds);
+    let mean = |measure: fn(&dyn World) -> Option<f64>| {
+        let values = Vec::from_iter(worlds.iter().filter_map(|world| measure(&**world)));
+        values.iter().sum::<f64>() / values.len() as f64
+    };
+    let own = systems::metrics_of(run.spec.name)
+        .iter()
+        .map(|it| (it.name, mean(it.measure)));
+    Vec::from_iter(own.chain([
+        ("last_event_ms", mean(|world| Some(world.now().ms()))),
+        ("lost", mean(DROPPED.measure)),
+        (
+            "sent",
+            mean(|world| Some(world.stats().total_sent() as f64)),
+        ),
+        (
+            "violations",
+            mean(|world| Some(violation(world).is_some().into())),
+        ),
+    ]))
+}
+
+#[test]
+fn every_main_setting_moves_its_run_in_the_stated_direction() {
+    let path = concat!(
+        env!("CARGO_MANIFEST_DIR"),
+        "/src/view/slider/directions.txt"
+    );
+    let (stated, mut wrong) = (std::fs::read_to_string(path).unwrap(), Vec::new());
+    let runs = systems::known().into_iter().flat_map(|spec| {
+        let demos = demo::all(spec.name).iter().skip(1);
+        let demos = demos.map(|it| (it.name, systems::presets::find(it.name).unwrap().scenario()));
+        demos.chain([(spec.name, opening_run(spec))])
+    });
+    for (name, opening) in runs {
+        for field in Field::main(&opening) {
+            let case = format!("{name} {}:", field.name(opening.spec));
+            let line = stated
+                .lines()
+                .find_map(|line| line.strip_prefix(&case))
+                .unwrap_or("");
+            let option = |key: &str| line.split("; ").find_map(|part| part.strip_prefix(key));
+            let run =
+                option("given ").map_or_else(|| opening.clone(), |query| over(&opening, query));
+            let usual = || {
+                Sliders::default()
+                    .moved(&run, &another_position(&run, field).1)
+                    .unwrap()
+                    .scenario
+            };
+            let moved = option("to ").map_or_else(usual, |query| over(&run, query));
+            let claims = line.split("; ").next().unwrap();
+            let changes = means(&run).into_iter().zip(means(&moved));
+            let found = Vec::from_iter(changes.filter_map(|((metric, before), (_, after))| {
+                Some(format!(
+                    "{metric} {}",
+                    ["falls", "stays", "rises"][(after.partial_cmp(&before)? as i8 + 1) as usize]
+                ))
+            }));
+            if !claims
+                .split(',')
+                .all(|claim| found.iter().any(|it| it == claim.trim()))
+            {
+                wrong.push(format!("{case} {}", found.join(", ")));
+            }
+        }
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+#[test]
+fn a_move_reports_its_gain_and_its_price_over_whole_runs() {
+    let mut frame = Frame::open("preset=scaling");
+    assert_eq!(
+        frame.slide("servers", Move::Size(3)).at_rest().unwrap(),
+        "Failed requests: 0, was 34 · Cores to pay for: 3, was 1"
+    );
+    for spec in systems::known() {
+        let (run, is_declared) = (
+            Scenario::of(spec),
+            systems::overview(spec.name).figures.is_some(),
+        );
+        assert_eq!(
+            whole_runs::figures(&run, Field::Latency).is_some(),
+            is_declared,
+            "{}",
+            spec.name
+        );
+        assert_ne!(
+            Field::primary(&run).contains(&Field::Byzantine),
+            is_declared,
+            "{}",
+            spec.name
+        );
+    }
 }

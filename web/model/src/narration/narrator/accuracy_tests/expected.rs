@@ -195,6 +195,18 @@ fn event_field(narrator: &Narrator<'_>, event: &Event, name: &str) -> Option<Arg
             let name = narrator.properties[usize::from(*property)].promise.name;
             text(&narrator.scenario.spec.property_title(name))
         }
+        (
+            "violation",
+            EventKind::Broken {
+                promise: property, ..
+            },
+        ) => {
+            let name = narrator.properties[usize::from(*property)].promise.name;
+            text(
+                &quorumscope_core::systems::overview(narrator.scenario.spec.name)
+                    .violation(name, ""),
+            )
+        }
         _ => message_field(narrator, event, name),
     }
 }
