@@ -35,6 +35,15 @@ pub fn hundredths(value: f32) -> String {
     }
 }
 
+/// A measured value with its unit, to about three digits.
+pub(crate) fn quantity(unit: Unit, value: f64) -> String {
+    if unit == Unit::Ms {
+        return duration(Span((value * 1000.0) as u64));
+    }
+    let number = numeral(unit.shown(value).trim_end_matches(".0"));
+    format!("{number} {}", unit.sign()).trim_end().into()
+}
+
 #[cfg(test)]
 mod tests {
     #[test]
@@ -44,13 +53,4 @@ mod tests {
             ["-0.25", "-1.50", "-2"]
         );
     }
-}
-
-/// A measured value with its unit, to about three digits.
-pub(crate) fn quantity(unit: Unit, value: f64) -> String {
-    if unit == Unit::Ms {
-        return duration(Span((value * 1000.0) as u64));
-    }
-    let number = numeral(unit.shown(value).trim_end_matches(".0"));
-    format!("{number} {}", unit.sign()).trim_end().into()
 }

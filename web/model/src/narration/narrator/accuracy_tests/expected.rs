@@ -176,36 +176,15 @@ fn event_field(narrator: &Narrator<'_>, event: &Event, name: &str) -> Option<Arg
         ("until", EventKind::TimerSet { until, .. } | EventKind::WorkBegun { until, .. }) => {
             text(&ms(*until))
         }
-        (
-            "witness",
-            EventKind::Broken {
-                promise: property,
-                witness,
-            },
-        ) => {
-            let property = &narrator.properties[usize::from(*property)];
-            text(&names.witness(&property.witnesses[*witness as usize]))
-        }
-        (
-            "promise",
-            EventKind::Broken {
-                promise: property, ..
-            },
-        ) => {
-            let name = narrator.properties[usize::from(*property)].promise.name;
-            text(&narrator.scenario.spec.property_title(name))
-        }
-        (
-            "violation",
-            EventKind::Broken {
-                promise: property, ..
-            },
-        ) => {
-            let name = narrator.properties[usize::from(*property)].promise.name;
-            text(
-                &quorumscope_core::systems::overview(narrator.scenario.spec.name)
-                    .violation(name, ""),
-            )
+        ("witness" | "promise" | "violation", EventKind::Broken { promise, witness }) => {
+            let property = &narrator.properties[usize::from(*promise)];
+            let spec = narrator.scenario.spec;
+            text(&match name {
+                "witness" => names.witness(&property.witnesses[*witness as usize]),
+                "promise" => spec.property_title(property.promise.name),
+                _ => quorumscope_core::systems::overview(spec.name)
+                    .violation(property.promise.name, ""),
+            })
         }
         _ => message_field(narrator, event, name),
     }
