@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { command, showBelow } from './controls.mjs';
-import { accessible, fitsSideways, openPage } from './harness.mjs';
+import { accessible, becomes, fitsSideways, openPage } from './harness.mjs';
 
 test('a newcomer chooses a system and reads its charts by keyboard', async () => {
   const page = await openPage({ calm: true });
@@ -13,7 +13,7 @@ test('a newcomer chooses a system and reads its charts by keyboard', async () =>
   await systems.getByRole('button', { name: /^Load balancing and scaling/ }).click();
   await showBelow(page, 'Load');
   await command(page, 'To the end', 'playback-options');
-  await page.locator('.clock b').getByText(/^1\d\.\d+ s$/).waitFor();
+  await page.locator('.clock b').getByText('9000.0 ms').waitFor();
   const chart = page.locator('.chart canvas');
   await chart.focus();
   await page.keyboard.press('ArrowRight');
@@ -39,4 +39,27 @@ test('every chart of Hadoop fits a phone and says what it shows', async () => {
   }
   await accessible(page);
   assert.match(await page.locator('.chart canvas').getAttribute('aria-label'), /All counts/);
+});
+
+test('a press on the curve moves the slider, and the move reports its gain and its price', async () => {
+  const page = await openPage({ calm: true });
+  await page.getByRole('button', { name: 'PBFT' }).click();
+  await page.getByRole('dialog', { name: 'Choose a system' }).getByRole('button', { name: /^Load balancing and scaling/ }).click();
+  const curve = page.locator('.chart canvas');
+  const servers = () => page.getByRole('textbox', { name: 'Servers' }).inputValue();
+  await page.locator('.chart .asks').getByText(/Failed requests.+Servers/).waitFor();
+  await page.getByText('As a table').click();
+  await becomes(() => page.locator('.chart tbody tr').count(), 8);
+  await page.getByText('As a table').click();
+  const { width, height } = await curve.boundingBox();
+  await curve.click({ position: { x: width * 0.4, y: height / 2 } });
+  await becomes(servers, '3');
+  await page.locator('.what-changed').getByText(/Failed requests: 0, was [1-9]\d+ · Cores to pay for: 3, was 1/).waitFor();
+  await accessible(page);
+
+  await page.waitForURL(/n=3/);
+  await page.reload();
+  await becomes(servers, '3');
+  await page.getByRole('slider', { name: /^Cores/ }).press('ArrowRight');
+  await page.locator('.chart .asks').getByText(/Failed requests.+Cores/).waitFor();
 });
