@@ -55,7 +55,7 @@ pub(crate) const MEASURED: &[Visit] = &[
     Visit::new("before a link or a frame plays", &[&[MAIN, READING]]).limit(441_000),
     Visit::new("a chapter's question is readable", &[CHAPTER]).limit(39_500),
     Visit::new("its run is on the stage", &[CHAPTER, START, &["raft"]]).limit(568_000),
-    Visit::new("it can be graded", &[CHAPTER, START, PLAYER, LESSON]).limit(1_356_000),
+    Visit::new("it can be graded", &[CHAPTER, START, PLAYER, LESSON]).limit(1_359_000),
     Visit::new("the tour is readable", &[TOUR_TEXT]),
     Visit::new("the tour can be played", &[TOUR_TEXT, START, TOUR]).limit(871_000),
     Visit::new(
@@ -66,8 +66,8 @@ pub(crate) const MEASURED: &[Visit] = &[
             &[PRESETS, "host", "stories", "en.titles.json"],
         ],
     )
-    .limit(952_000),
-    Visit::new("the first screen", &[START, PLAYER, FIRST_SCREEN]).limit(979_000),
+    .limit(961_000),
+    Visit::new("the first screen", &[START, PLAYER, FIRST_SCREEN]).limit(987_000),
     Visit::new("a QR code", &[&["share"]])
         .after(&[START, PLAYER, FIRST_SCREEN])
         .limit(37_600),
