@@ -1,4 +1,4 @@
-// The first screen: few controls, three settings, the phase bar, one caption and one verdict.
+// The first screen: few controls, the main settings, the phase bar, one caption and one verdict.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -25,7 +25,7 @@ async function inView(locator, height = Infinity) {
 }
 
 for (const [device, options] of [['desktop', {}], ['phone', PHONE]]) {
-  test(`on a ${device}, every system opens with its stage, three settings and at most 35 controls`, async () => {
+  test(`on a ${device}, every system opens with its stage, its main settings and at most 35 controls`, async () => {
     const page = await open('', options);
     await page.locator('.system').click();
     const cards = await page.locator('.systems .card').all();
@@ -48,7 +48,10 @@ for (const [device, options] of [['desktop', {}], ['phone', PHONE]]) {
       );
       assert.ok(controls <= 35, `${system} has ${controls} controls`);
       const settings = await page.locator('.primary-settings > div > .field:first-child').all();
-      assert.equal(settings.length, 3, system);
+      // A desktop has room for the latency after the system's own three settings.
+      const hasFourth = device === 'desktop' && settings.length > 3;
+      assert.equal(settings.length, hasFourth ? 4 : 3, system);
+      if (hasFourth) assert.match(await settings[3].innerText(), /^Latency/, system);
       for (const part of [...settings, page.locator('.stage').first()]) await inView(part);
       await fitsSideways(page);
     }
