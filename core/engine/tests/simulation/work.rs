@@ -299,7 +299,6 @@ fn operations_come_at_their_rate_and_faster_in_a_surge() {
 #[test]
 fn unsupported_actions_are_rejected() {
     for action in [
-        json!({ "do": "weaken", "node": 1, "per_mille": 100 }),
         json!({ "do": "set-clock", "node": 1, "offset_ms": 5 }),
         json!({ "do": "event", "node": 1 }),
     ] {
