@@ -39,6 +39,13 @@ impl Wave<'_> {
         self.times.iter().copied().max().unwrap_or(self.first.at)
     }
 
+    /// When the nodes have acted that follow the first within `jitter`, and so act together.
+    fn start(&self, jitter: Span) -> Time {
+        let times = self.times.iter().copied();
+        let together = times.filter(|time| *time <= self.first.at + jitter);
+        together.max().unwrap_or(self.first.at)
+    }
+
     /// The nodes that have acted by an instant.
     fn nodes_by(&self, at: Time) -> Vec<NodeId> {
         let acted = self
@@ -326,7 +333,11 @@ impl<'a> Plot<'a> {
             }
             // Playback rests on the last beat, which so waits for all of its nodes.
             let is_last = index + 1 == told.len() && closing.peek().is_none() && worse.is_none();
-            let at = if is_last { wave.end() } else { wave.first.at };
+            let at = if is_last {
+                wave.end()
+            } else {
+                wave.start(Span(self.delay.0 / 4))
+            };
             self.add_wave(&mut beats, wave, at, has_recovery(&told[..index]));
         }
         let ends_on_wave = closing.peek().is_none();
