@@ -211,7 +211,12 @@ fn every_supported_fault_changes_some_run() {
             let drawn = scenarios_with(spec, fault, lie, prerequisites(fault));
             let matters = any_scenario(&drawn, |scenario| {
                 let program = scenario.with_code(&Code::single(CLOCK_GOSSIP));
-                last_action_matters(program.as_ref().unwrap_or(scenario), fault, None)
+                let mut scenario = program.unwrap_or_else(|_| scenario.clone());
+                // A slow CPU needs something to process.
+                if fault.name == "weaken" && !spec.uses.work {
+                    scenario.set_processing(Span::from_ms(1));
+                }
+                last_action_matters(&scenario, fault, None)
             });
             assert!(matters, "{} does nothing to {}", fault.name, spec.name);
         }

@@ -175,10 +175,10 @@ fn every_lasting_fault_can_be_lifted_and_healed() {
     ));
     assert_eq!(
         network.clone().heal(Time::ZERO),
-        (0..13).collect::<Vec<_>>()
+        (0..14).collect::<Vec<_>>()
     );
-    for entry in 0..13 {
-        assert!(entry >= 11 || !is_fault_free(&network));
+    for entry in 0..14 {
+        assert!(entry >= 12 || !is_fault_free(&network));
         network.end_faults(entry, Time::ZERO);
     }
     assert!(is_fault_free(&network));
