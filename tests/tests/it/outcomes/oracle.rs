@@ -317,7 +317,7 @@ impl<'a> Trace<'a> {
         } else if starts(&["replicas that agree", "nodes that agree", "replicas ask"]) {
             return vec![(n - 1) / 3 + 1];
         } else if starts(&["others"])
-            && ["faults", "the run also"]
+            && ["the run had", "the run also"]
                 .iter()
                 .any(|it| before.starts_with(it))
         {
