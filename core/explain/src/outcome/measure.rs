@@ -54,7 +54,7 @@ pub(crate) struct Record {
 pub(crate) struct Fault {
     /// Its index in the script, and those of the actions that continue it, such as a restart.
     pub(super) indices: Vec<usize>,
-    /// Its `until` is when it really ended, or will.
+    /// Its `until` is when it really ended.
     pub(super) action: FaultInjection,
     pub(super) has_acted: bool,
     pub(super) has_only_withheld: bool,
@@ -202,9 +202,7 @@ pub(super) fn faults(world: &dyn World) -> Vec<Fault> {
             faults.push(Fault {
                 indices: vec![begun.index],
                 action: FaultInjection {
-                    until: begun
-                        .ended
-                        .or(action.until.filter(|end| *end <= world.scenario().until)),
+                    until: begun.ended,
                     ..action.clone()
                 },
                 has_acted: begun.has_acted && !is_moot,
