@@ -7,22 +7,21 @@
 
 pub mod assignment;
 pub mod chapters;
-pub mod code;
 pub mod curriculum;
 pub mod finding;
 pub mod glossary;
-pub mod gradebook;
-pub mod intake;
 pub mod labs;
 pub mod lesson;
 pub mod library;
+mod marking;
 #[doc(hidden)]
 pub mod prebuilt;
 pub mod progress;
 pub mod search;
 pub mod trial;
 pub mod variants;
-pub mod xapi;
+
+pub use marking::{code, gradebook, intake, xapi};
 
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::model::protocol::NodeId;

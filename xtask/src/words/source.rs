@@ -29,9 +29,9 @@ const FOLDERS: [&str; 10] = [
 ];
 /// Path prefixes whose strings are machine-readable or belong to file formats.
 const IGNORED_FILES: [&str; 12] = [
-    "core/course/src/intake/headings.rs",
-    "core/course/src/intake/html.rs",
-    "core/course/src/intake/paths.rs",
+    "core/course/src/marking/intake/headings.rs",
+    "core/course/src/marking/intake/html.rs",
+    "core/course/src/marking/intake/paths.rs",
     "course/retired.md",
     "core/course/src/chapters",
     "core/course/src/lesson/keywords.rs",

@@ -192,7 +192,7 @@ fn the_core_does_no_io() {
     let io = ["std::fs", "std::net", "std::env", "std::process"];
     forbid(&CORE, &[], &io);
     // The zip library reads bytes in memory only through `Read` and `Cursor`.
-    forbid(&CORE, &["src/intake/archive.rs"], &["std::io"]);
+    forbid(&CORE, &["src/marking/intake/archive.rs"], &["std::io"]);
     forbid(&CORE, &[], &["std::thread", "println!", "dbg!"]);
 }
 

@@ -1,11 +1,11 @@
 //! Exports a learner's progress as Experience API statements (ADL, xAPI 1.0.3).
 
-use super::assignment::Learner;
-use super::chapters::LISTED;
-use super::curriculum::Curriculum;
-use super::lesson::{Figures, Lesson, Prose, Step, Task};
-use super::library;
-use super::progress::{Progress, Record, name_of};
+use crate::assignment::Learner;
+use crate::chapters::LISTED;
+use crate::curriculum::Curriculum;
+use crate::lesson::{Figures, Lesson, Prose, Step, Task};
+use crate::library;
+use crate::progress::{Progress, Record, name_of};
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use serde_json::{Value, json};
 use sha1::{Digest, Sha1};

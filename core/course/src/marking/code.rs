@@ -3,11 +3,11 @@
 //! A code proves only that its runs reach their goals: not who made them, when, or in how many
 //! attempts.
 
-use super::curriculum::Curriculum;
-use super::lesson::{Evaluation, Outcome, Step, Task, Verdict};
-use super::library;
-use super::progress::{Progress, Record};
+use crate::curriculum::Curriculum;
 use crate::labs::as_handed_out;
+use crate::lesson::{Evaluation, Outcome, Step, Task, Verdict};
+use crate::library;
+use crate::progress::{Progress, Record};
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::text;

@@ -3,8 +3,8 @@
 //! A file is recognized by its contents. Archives and mail are opened, and every other format
 //! becomes rows of cells, in which the codes and their students are found.
 
-use super::gradebook::Lms;
-use super::progress::Progress;
+use crate::gradebook::Lms;
+use crate::progress::Progress;
 use person::Person;
 use quorumscope_engine::t;
 use quorumscope_export::source;
