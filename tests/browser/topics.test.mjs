@@ -28,13 +28,14 @@ test('the list of systems begins with the reasons to distribute', async () => {
   assert.equal(settings.demo, 'delegation');
 });
 
-test('a typed text is counted, and stays text', async () => {
-  const page = await openPage({ path: '?preset=parallelism&motion=0' });
+test('a text that is typed during playback is counted, and stays text', async () => {
+  const page = await openPage({ path: '?preset=parallelism&autoplay=1' });
   const field = page.getByRole('textbox', { name: 'Input text' });
-  await field.fill('<b>x</b> owl\nowl owl');
+  await field.fill('<b>x</b> owl\n');
+  await field.pressSequentially('owl owl', { delay: 100 });
   await field.blur();
   await scenarioOf(page, (scenario) => scenario.settings.text.includes('owl'));
   await page.getByRole('slider', { name: 'Instant' }).press('End');
-  await page.locator('main').getByText(/owl\W+3/).first().waitFor({ state: 'attached' });
-  assert.ok((await page.locator('main').textContent()).includes('<b>x</b>'));
+  const stage = page.getByRole('img', { name: /owl 3/ });
+  assert.ok((await stage.getAttribute('aria-label')).includes('<b>x</b> 1'));
 });

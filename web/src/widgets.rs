@@ -3,6 +3,7 @@
 pub(crate) mod annotated;
 pub(crate) mod audit;
 pub(crate) mod clues;
+pub(crate) mod committed;
 mod context;
 pub(crate) mod counterexample;
 pub(crate) mod dialog;

@@ -4,6 +4,7 @@ use super::statements::Statements;
 use super::{learn, open};
 use crate::browser::lms::Package;
 use crate::widgets::PageContext;
+use crate::widgets::committed::Committed;
 use crate::widgets::dialog::{copy_callback, use_cleared_by};
 use quorumscope_core::course::assignment::Learner;
 use quorumscope_core::course::code::{TEXT_MARK, encode_with_answers};
@@ -133,16 +134,17 @@ pub(super) fn Code(props: &CodeProps) -> Html {
 }
 
 fn name_fields(context: &PageContext, progress: &Progress) -> Html {
-    let changed = |learn: fn(Rc<str>) -> CourseAction| {
-        context.act.reform(move |event: Event| {
+    let field = |learn: fn(Rc<str>) -> CourseAction, autocomplete: &'static str| {
+        let onchange = context.act.reform(move |event: Event| {
             let field = event.target_unchecked_into::<HtmlInputElement>();
             Change::Study(learn(field.value().into())).into()
-        })
+        });
+        move |node: NodeRef| html! { <input ref={node} type="text" maxlength="80" {autocomplete} onchange={&onchange} /> }
     };
     html! {
         <>
-            <label>{ t!("Your name") }<input type="text" maxlength="80" autocomplete="name" value={progress.who.clone()} onchange={changed(CourseAction::SetName)} /></label>
-            <label>{ t!("Course keyword, if your teacher gave you one") }<input type="text" maxlength="80" autocomplete="off" value={progress.course.clone()} onchange={changed(CourseAction::SetKeyword)} /></label>
+            <label>{ t!("Your name") }<Committed value={progress.who.clone()} field={field(CourseAction::SetName, "name")} /></label>
+            <label>{ t!("Course keyword, if your teacher gave you one") }<Committed value={progress.course.clone()} field={field(CourseAction::SetKeyword, "off")} /></label>
         </>
     }
 }

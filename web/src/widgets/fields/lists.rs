@@ -2,6 +2,7 @@
 
 use super::edit;
 use crate::widgets::PageContext;
+use crate::widgets::committed::Committed;
 use quorumscope_core::engine::model::knob::{Parameter, ParameterType, Value};
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::scenario::Scenario;
@@ -35,39 +36,20 @@ pub(crate) fn field(context: &PageContext, parameter: &'static Parameter) -> Htm
             input.report_validity();
         }
     });
-    let hint = format!("{name}-hint");
+    let onblur = context.on(UiAction::LeaveField);
+    let field = move |node: NodeRef| {
+        html! {
+            <input ref={node} id={name} type="text" spellcheck="false" autocomplete="off"
+                placeholder={t!("such as {nodes}", nodes = example)} aria-describedby={format!("{name}-hint")}
+                onchange={&onchange} onblur={&onblur} />
+        }
+    };
     html! {
         <div key={name} class="field stack">
             <label for={name}>{ t(parameter.title) }</label>
-            <ListInput id={name} value={value.unwrap_or_default()} {example} {onchange} onblur={context.on(UiAction::LeaveField)} />
-            <span class="hint" id={hint}>{ t(parameter.says) }</span>
+            <Committed value={value.unwrap_or_default()} {field} />
+            <span class="hint" id={format!("{name}-hint")}>{ t(parameter.says) }</span>
         </div>
-    }
-}
-
-#[derive(PartialEq, Properties)]
-struct ListProps {
-    id: &'static str,
-    value: AttrValue,
-    example: &'static str,
-    onchange: Callback<Event>,
-    onblur: Callback<FocusEvent>,
-}
-
-/// The text is set only when the setting changes, so that a frame does not undo typing.
-#[component]
-fn ListInput(props: &ListProps) -> Html {
-    let node = use_node_ref();
-    use_effect_with((node.clone(), props.value.clone()), |(node, value)| {
-        if let Some(input) = node.cast::<HtmlInputElement>() {
-            input.set_value(value);
-            input.set_custom_validity("");
-        }
-    });
-    html! {
-        <input ref={node} id={props.id} type="text" spellcheck="false" autocomplete="off"
-            placeholder={t!("such as {nodes}", nodes = props.example)} aria-describedby={format!("{}-hint", props.id)}
-            onchange={&props.onchange} onblur={&props.onblur} />
     }
 }
 

@@ -2,6 +2,7 @@
 
 use super::byzantine::switches;
 use super::{edit, lists, ms, plot};
+use crate::widgets::committed::Committed;
 use crate::widgets::{Choice, ChoiceProps, NumberField, NumberProps, PageContext};
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::model::knob::{
@@ -428,13 +429,18 @@ pub(crate) fn free_text(
     });
     let onchange =
         change.reform(|event: Event| event.target_unchecked_into::<HtmlTextAreaElement>().value());
-    let hint = format!("{id}-hint");
+    let onblur = context.on(UiAction::LeaveField);
+    let field = move |node: NodeRef| {
+        html! {
+            <textarea ref={node} {id} rows="3" spellcheck="false" maxlength={knob::MAX_CHARACTERS.to_string()}
+                aria-describedby={format!("{id}-hint")} onchange={&onchange} onblur={&onblur} />
+        }
+    };
     html! {
         <div key={name} class="field stack">
             <label for={id}>{ t(parameter.title) }</label>
-            <textarea {id} rows="3" spellcheck="false" maxlength={knob::MAX_CHARACTERS.to_string()}
-                aria-describedby={hint.clone()} {value} {onchange} onblur={context.on(UiAction::LeaveField)} />
-            <span class="hint" id={hint}>{ says }</span>
+            <Committed {value} {field} />
+            <span class="hint" id={format!("{id}-hint")}>{ says }</span>
         </div>
     }
 }
