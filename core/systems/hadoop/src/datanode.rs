@@ -2,6 +2,7 @@
 
 mod map_task;
 mod pipeline;
+pub(super) mod reads;
 mod reduce_task;
 
 use super::content::Content;
@@ -59,6 +60,8 @@ pub struct DataNode {
     output_locations: Rc<LiteMap<(Job, u32), NodeId>>,
     /// The completed attempts, each with its output block if it is a reduce.
     done: Rc<Vec<(Attempt, Block)>>,
+    /// What its latest tasks have read, for the stage.
+    pub(super) reads: Rc<Vec<Rc<reads::Read>>>,
     /// The cached block list, until the disk changes [4].
     block_report: Option<Rc<[Block]>>,
     /// The ID of the latest work item.
@@ -86,6 +89,7 @@ impl DataNode {
             outputs: Rc::default(),
             output_locations: Rc::default(),
             done: Rc::default(),
+            reads: Rc::default(),
             block_report: None,
             work_id: 0,
             deadlines: Deadlines::new(),
@@ -118,6 +122,7 @@ impl DataNode {
                 _ => self.journal.clone(),
             },
             tasks: self.tasks,
+            reads: Rc::clone(&self.reads),
             deduplicator: self.deduplicator.rebooted(),
             ..Self::new(self.context.clone())
         }
@@ -221,7 +226,7 @@ impl DataNode {
 
     fn on_message(&mut self, from: NodeId, msg: &Msg, now: i64, out: &mut Out<Hadoop>) {
         if let Some((attempt, map, words)) = msg.as_partition() {
-            return self.on_partition(attempt, map, &words, now, out);
+            return self.on_partition(attempt, (from, map), &words, now, out);
         }
         match msg {
             Msg::Block {

@@ -16,6 +16,7 @@ use quorumscope_core::analysis::overview::Bound;
 use quorumscope_core::engine::base::json;
 use quorumscope_core::engine::base::time::Span;
 use quorumscope_core::engine::model::knob::{MAX_CHARACTERS, ParameterType};
+use quorumscope_core::engine::model::schematic::Job;
 use quorumscope_core::engine::model::stage::duration;
 use quorumscope_core::engine::network::latency::Latency;
 use quorumscope_core::engine::scenario::Scenario;
@@ -93,8 +94,10 @@ fn input_text(context: &PageContext) -> Option<Html> {
         .iter()
         .find(|parameter| parameter.takes == ParameterType::TEXT)?;
     let limit = t!(
-        "Each line is a block. At most {count} characters.",
-        count = MAX_CHARACTERS
+        "Each line is a block. At most {count} characters; up to {lines} lines and {words} distinct words are drawn.",
+        count = MAX_CHARACTERS,
+        lines = Job::MAX_BLOCKS,
+        words = Job::MAX_WORDS
     );
     Some(free_text(
         context,

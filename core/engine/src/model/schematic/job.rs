@@ -32,6 +32,13 @@ pub struct Job {
     pub cargo: Vec<Option<Cargo>>,
 }
 
+impl Job {
+    /// The most blocks that are drawn.
+    pub const MAX_BLOCKS: u32 = 12;
+    /// The most distinct words that are drawn.
+    pub const MAX_WORDS: usize = 32;
+}
+
 /// A block of the input.
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
@@ -80,6 +87,8 @@ pub struct Task {
     pub state: TaskState,
     /// The words that it will count or has counted, with their counts so far.
     pub counts: Counts,
+    /// The DataNode from whose disk a map task has read its block.
+    pub source: Option<NodeId>,
     /// What a reduce task has fetched, by the index of the map attempt.
     pub inputs: Vec<(usize, Counts)>,
 }

@@ -4,6 +4,7 @@ use super::super::content::Content;
 use super::super::message::Nodes;
 use super::super::names::{Attempt, Block, task_label};
 use super::super::{Hadoop, Msg, rules};
+use super::reads::Read;
 use super::{DataNode, Deadline, TASK_STEPS};
 use crate::namenode::datanodes::rack;
 use quorumscope_engine::base::sorted::ascending;
@@ -48,7 +49,9 @@ impl DataNode {
         out.note(Annotation::Began(attempt.to_task()));
         let index = self.maps.len() - 1;
         match self.disk.get(block).map(Rc::clone) {
-            Some(local) if local.is_intact() => self.start_counting(index, local, out),
+            Some(local) if local.is_intact() => {
+                self.start_counting(index, self.context.id(), local, out)
+            }
             local => {
                 let at = self.context.id();
                 if local.is_some() {
@@ -121,7 +124,7 @@ impl DataNode {
                 if let Some((_, deadline)) = map.pending_read.take() {
                     self.deadlines.cancel(deadline, Deadline::Read(map.attempt));
                 }
-                self.start_counting(index, Rc::clone(content), out);
+                self.start_counting(index, from, Rc::clone(content), out);
             } else {
                 let namenode = self.maps[index].namenode;
                 out.send(namenode, Msg::BadCopy { block, at: from });
@@ -130,7 +133,24 @@ impl DataNode {
         }
     }
 
-    fn start_counting(&mut self, index: usize, content: Rc<Content>, out: &mut Out<Hadoop>) {
+    fn start_counting(
+        &mut self,
+        index: usize,
+        from: NodeId,
+        content: Rc<Content>,
+        out: &mut Out<Hadoop>,
+    ) {
+        let attempt = self.maps[index].attempt;
+        self.record(|_| {
+            let words = content.tally();
+            Read {
+                attempt,
+                map: attempt.task,
+                from,
+                sums: words.clone(),
+                words,
+            }
+        });
         let work_id = self.start_task_step(self.context.settings.map, 0, out);
         let map = &mut self.maps[index];
         map.content = Some(content);

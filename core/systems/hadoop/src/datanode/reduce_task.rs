@@ -6,6 +6,7 @@ use super::super::names::{Attempt, Block, File, Job, task_label};
 use super::super::word_counts::WordCounts;
 use super::super::{Hadoop, Msg, flaw, rules};
 use super::pipeline::Upstream;
+use super::reads::Read;
 use super::{DataNode, Deadline, TASK_STEPS};
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::model::protocol::{NodeId, Out};
@@ -110,18 +111,36 @@ impl DataNode {
     }
 
     fn fetch_one(&mut self, index: usize, map: u32, out: &mut Out<Hadoop>) {
-        let reduce = &mut self.reduces[index];
+        let reduce = &self.reduces[index];
         let (attempt, source) = (reduce.attempt, reduce.sources[map as usize]);
         if source != self.context.id() {
             out.send(source, Msg::Fetch { attempt, map });
         } else if let Some(output) = self.outputs.get(&(attempt.job, map)) {
             let reduces = self.context.settings.reduces;
-            reduce
-                .sums
-                .add(&output.tally().partition(attempt.task, reduces));
-            reduce.missing.remove(&map.into());
-            out.note(Annotation::Took(attempt.to_task(), map));
+            let words = output.tally().partition(attempt.task, reduces);
+            self.add_partition(index, (source, map), &words, out);
         }
+    }
+
+    fn add_partition(
+        &mut self,
+        index: usize,
+        (from, map): (NodeId, u32),
+        words: &WordCounts,
+        out: &mut Out<Hadoop>,
+    ) {
+        let reduce = &mut self.reduces[index];
+        let attempt = reduce.attempt;
+        reduce.sums.add(words);
+        reduce.missing.remove(&map.into());
+        out.note(Annotation::Took(attempt.to_task(), map));
+        self.record(|node| Read {
+            attempt,
+            map,
+            from,
+            words: words.clone(),
+            sums: node.reduces[index].sums.clone(),
+        });
     }
 
     /// Fetches the output of a map that finished after this reduce started (early shuffle).
@@ -164,7 +183,7 @@ impl DataNode {
     pub(super) fn on_partition(
         &mut self,
         attempt: Attempt,
-        map: u32,
+        (from, map): (NodeId, u32),
         words: &WordCounts,
         now: i64,
         out: &mut Out<Hadoop>,
@@ -172,10 +191,8 @@ impl DataNode {
         let Some(index) = self.reduce_index(attempt) else {
             return;
         };
-        let reduce = &mut self.reduces[index];
-        if reduce.missing.remove(&map.into()) {
-            reduce.sums.add(words);
-            out.note(Annotation::Took(attempt.to_task(), map));
+        if self.reduces[index].missing.contains(&map.into()) {
+            self.add_partition(index, (from, map), words, out);
             self.maybe_start_reduce(index, now, out);
         }
     }

@@ -20,9 +20,7 @@ use quorumscope_engine::world::{InFlight, World};
 
 /// The largest job that has a schematic.
 const MAX_DATANODES: u16 = 12;
-const MAX_BLOCKS: u32 = 12;
 const MAX_REDUCES: u32 = 6;
-const MAX_DISTINCT_WORDS: usize = 32;
 /// The words of generated blocks are counted in each frame.
 const MAX_GENERATED_WORDS: u32 = 200;
 /// A longer block shows only the shares of its words.
@@ -32,7 +30,7 @@ pub(super) fn build(world: &dyn World, flights: &[InFlight]) -> Option<Job> {
     let run = &Run::of(world)?;
     let (membership, settings) = (run.membership(), settings(run));
     let is_small = membership.count(DATANODES) <= MAX_DATANODES
-        && settings.blocks <= MAX_BLOCKS
+        && settings.blocks <= Job::MAX_BLOCKS
         && settings.reduces <= MAX_REDUCES
         && settings.words <= MAX_GENERATED_WORDS;
     let ([Hadoop::Client(client)], true) = (&run.nodes[membership.servers().into()..], is_small)
@@ -87,7 +85,7 @@ fn vocabulary(settings: &Settings) -> Option<Vec<&'static str>> {
     }
     match words.len() {
         0 => Some(WORDS.into()),
-        count => (count <= MAX_DISTINCT_WORDS).then_some(words),
+        count => (count <= Job::MAX_WORDS).then_some(words),
     }
 }
 

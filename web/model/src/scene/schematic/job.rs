@@ -146,7 +146,7 @@ fn predecessor(job: &Job, index: usize) -> Option<usize> {
         .rposition(|other| (other.is_reduce, other.number) == (own.is_reduce, own.number))
 }
 
-/// Draws a DataNode's lane and its blocks. Those that another node maps are spare copies.
+/// Draws a DataNode's lane and its blocks. A block that was read elsewhere is a spare copy.
 fn draw_lane(
     canvas: &mut Canvas<'_>,
     node: &Node<'_>,
@@ -172,20 +172,21 @@ fn draw_lane(
         words::block_width(job),
     );
     for (index, replica) in replicas.iter().enumerate() {
-        let mut maps = job
+        let maps = job
             .tasks
             .iter()
             .zip(places)
             .filter(|(task, _)| !task.is_reduce && task.number == replica.block)
             .filter(|(task, _)| task.state != TaskState::Lost);
         let (is_mapped, bounds) = (maps.clone().next().is_some(), grid.chip(index));
-        let own = maps.find(|(task, _)| task.node == id);
+        let readers = maps.filter(|(task, _)| task.source == Some(id));
+        let is_read = readers.clone().next().is_some();
         words::draw_block(
             canvas.above,
             job,
             replica.block,
             bounds,
-            !is_down && (own.is_some() || !is_mapped),
+            !is_down && (is_read || !is_mapped),
         );
         if replica.is_corrupted {
             canvas
@@ -193,7 +194,7 @@ fn draw_lane(
                 .rounded_rect(bounds, 3.5, None, Some((Ink::Bad, 2.0)));
             observer_icon(canvas.above, at(bounds.right(), bounds.y));
         }
-        if let Some((_, map)) = own.filter(|_| grid.is_one_column()) {
+        for (_, map) in readers.filter(|(task, _)| task.node != id || grid.is_one_column()) {
             let path = shuffle::Curve(
                 at(bounds.right(), bounds.center().y),
                 at(map.x, map.center().y),

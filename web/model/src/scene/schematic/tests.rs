@@ -204,6 +204,34 @@ fn the_shuffle_stays_and_a_lost_task_moves_to_a_copy() {
 }
 
 #[test]
+fn a_map_output_is_lost_with_its_node_until_all_reduces_have_it() {
+    for (ms, expected) in [(3000, TaskState::Lost), (20_000, TaskState::Done)] {
+        let crash =
+            json!({ "script": [{ "at_ms": ms, "do": "crash", "node": 1 }], "until_ms": 30_000 });
+        let states =
+            [ms - 1, ms + 1].map(|ms| data::<Job>(&run("parallelism", &crash, ms)).tasks[0].state);
+        assert_eq!(states, [TaskState::Done, expected]);
+    }
+}
+
+#[test]
+fn a_finished_map_has_a_source_which_may_be_remote() {
+    let mut remote = 0;
+    for preset in quorumscope_core::systems::presets_of("hadoop") {
+        let present = run(preset.name, &json!({}), 20_000);
+        let tasks = present
+            .board
+            .schematic
+            .iter()
+            .flat_map(|_| &data::<Job>(&present).tasks);
+        for map in tasks.filter(|task| !task.is_reduce && task.state == TaskState::Done) {
+            remote += usize::from(map.source.expect(preset.name) != map.node);
+        }
+    }
+    assert!(remote > 0);
+}
+
+#[test]
 fn any_text_is_legible() {
     let many = Vec::from_iter((0..32).map(|word| format!("w{word}"))).join(" ");
     for text in [

@@ -3,6 +3,7 @@
 use super::indexed;
 use crate::Hadoop;
 use crate::datanode::TASK_STEPS;
+use crate::datanode::reads::Read;
 use crate::names::is_of;
 use crate::stage::{Run, datanode, is_up, settings, task_name};
 use crate::word_counts::WordCounts;
@@ -15,8 +16,6 @@ struct Record {
     id: annotation::Task,
     node: NodeId,
     has_succeeded: bool,
-    /// The indices of the map attempts whose output it has fetched.
-    sources: Vec<usize>,
 }
 
 impl Record {
@@ -24,12 +23,23 @@ impl Record {
         self.id.sort == 1
     }
 
+    fn reads<'a>(&self, run: &'a Run<'_>) -> impl Iterator<Item = &'a Read> {
+        let all = match run.node(self.node) {
+            Hadoop::Worker(node) => &node.reads[..],
+            _ => &[],
+        };
+        all.iter()
+            .map(|read| &**read)
+            .filter(|read| read.attempt.to_task() == self.id)
+    }
+
     fn is_same_task(&self, other: &Self) -> bool {
         (self.id.sort, self.id.number) == (other.id.sort, other.id.number)
     }
 }
 
-/// The attempts of an operation's latest submission. A map's output is the count of its block.
+/// The attempts of an operation's latest submission. The input only names the words that a task
+/// will count: every count is one that its DataNode has held.
 pub(super) fn attempts(run: &Run<'_>, op: Op, input: &[WordCounts], words: &[&str]) -> Vec<Task> {
     let (records, reduces) = (records(run, op), settings(run).reduces);
     let mut whole = WordCounts::default();
@@ -40,22 +50,31 @@ pub(super) fn attempts(run: &Run<'_>, op: Op, input: &[WordCounts], words: &[&st
             (record.node, record.is_reduce(), number as usize);
         task.name = task_name(task.is_reduce, number);
         task.state = state(run, record, &records);
+        let last = record.reads(run).last();
+        let held = last.map_or(Vec::new(), |read| indexed(&read.sums, words));
         if !task.is_reduce {
-            task.counts = indexed(&input[task.number], words);
+            task.source = last.map(|read| read.from);
+            task.counts = if last.is_some() {
+                held
+            } else {
+                indexed(&input[task.number], words)
+            };
             return task;
         }
-        let own = |counts: &WordCounts| indexed(&counts.partition(number, reduces), words);
-        task.inputs = record
-            .sources
-            .iter()
-            .map(|&map| (map, own(&input[records[map].id.number as usize])))
-            .collect();
-        task.counts = own(&whole);
-        for (word, sum) in &mut task.counts {
-            let parts = task.inputs.iter().flat_map(|(_, counts)| counts);
-            *sum = parts
-                .filter_map(|(other, count)| (other == word).then_some(count))
-                .sum();
+        task.inputs = Vec::from_iter(record.reads(run).filter_map(|read| {
+            let is_source = |map: &Record| {
+                !map.is_reduce() && (map.node, map.id.number) == (read.from, read.map)
+            };
+            Some((
+                records.iter().position(is_source)?,
+                indexed(&read.words, words),
+            ))
+        }));
+        task.counts = held;
+        for (word, _) in indexed(&whole.partition(number, reduces), words) {
+            if let Err(place) = task.counts.binary_search_by_key(&word, |(word, _)| *word) {
+                task.counts.insert(place, (word, 0));
+            }
         }
         task
     };
@@ -80,7 +99,6 @@ fn records(run: &Run<'_>, op: Op) -> Vec<Record> {
                     id,
                     node: entry.node,
                     has_succeeded: false,
-                    sources: Vec::new(),
                 };
                 match all
                     .iter_mut()
@@ -93,14 +111,6 @@ fn records(run: &Run<'_>, op: Op) -> Vec<Record> {
             Annotation::Ended(id, true) => {
                 if let Some(index) = find(id) {
                     all[index].has_succeeded = true;
-                }
-            }
-            Annotation::Took(id, map) => {
-                let source = all.iter().rposition(|record| {
-                    !record.is_reduce() && record.id.number == map && record.has_succeeded
-                });
-                if let Some(index) = find(id) {
-                    all[index].sources.extend(source);
                 }
             }
             _ => {}
@@ -116,8 +126,15 @@ fn state(run: &Run<'_>, record: &Record, all: &[Record]) -> TaskState {
             .iter()
             .any(|other| other.is_same_task(record) && other.id.attempt > record.id.attempt);
         let has_output = matches!(run.node(record.node), Hadoop::Worker(node) if node.outputs.keys().any(|(_, map)| *map == record.id.number));
-        let is_lost =
-            !record.is_reduce() && is_repeated && !(has_output && is_up(run, record.node));
+        let has_fetched = |reduce| {
+            all.iter().any(|other| {
+                other.is_reduce()
+                    && other.id.number == reduce
+                    && other.reads(run).any(|read| read.map == record.id.number)
+            })
+        };
+        let is_kept = record.is_reduce() || has_output && is_up(run, record.node);
+        let is_lost = !is_kept && (is_repeated || !(0..settings(run).reduces).all(has_fetched));
         return if is_lost {
             TaskState::Lost
         } else {
