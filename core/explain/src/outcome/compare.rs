@@ -20,6 +20,7 @@ use quorumscope_engine::analysis::requests::Requests;
 use quorumscope_engine::analysis::situation::Violation;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::check::property::{Property, Witness};
+use quorumscope_engine::fault::ActionKind;
 use quorumscope_engine::world::World;
 use std::cell::OnceCell;
 
@@ -120,13 +121,24 @@ impl Evidence {
             .properties
             .iter()
             .any(|it| it.promise.gravity > property.gravity);
-        if (has_failures || has_graver && !scenario.spec.is_programmable())
-            && let Some(whole) = Trials::of_one_run().run(scenario).await
-        {
-            seen.aftermath = Some(work::requests(&*whole));
-            seen.kept = kept(&*whole);
+        let has_sequel = has_failures || has_graver && !scenario.spec.is_programmable();
+        let may_heal = scenario
+            .script
+            .iter()
+            .any(|action| action.until.is_some() || action.kind() == ActionKind::Repair);
+        let whole = match has_sequel || may_heal {
+            true => Trials::of_one_run().run(scenario).await,
+            false => None,
+        };
+        if let Some(whole) = whole.as_deref().filter(|_| has_sequel) {
+            seen.aftermath = Some(work::requests(whole));
+            seen.kept = kept(whole);
         }
-        Self::new(world, run, Finding::Violated(property), seen, &trials).await
+        let mut evidence = Self::new(world, run, Finding::Violated(property), seen, &trials).await;
+        if let Some(whole) = whole {
+            evidence.run.add_later_ends(&*whole);
+        }
+        evidence
     }
 
     /// That for an ended run, apart from any violation.

@@ -113,6 +113,15 @@ impl Record {
         self.leaders = leaders::history(world, explainer, trials).await;
     }
 
+    /// Enters when the lasting faults end in the whole run, of which this is the beginning.
+    pub(super) fn add_later_ends(&mut self, whole: &dyn World) {
+        for (fault, later) in self.faults.iter_mut().zip(faults(whole)) {
+            if fault.action.fault.lasts {
+                fault.action.until = later.action.until;
+            }
+        }
+    }
+
     /// The faults that had an effect.
     pub(super) fn acted(&self) -> impl Iterator<Item = &Fault> {
         self.faults.iter().filter(|it| it.has_acted)
