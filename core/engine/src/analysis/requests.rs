@@ -98,6 +98,13 @@ pub(crate) fn waiting_clients(world: &dyn World) -> Vec<NodeId> {
     clients
 }
 
+/// Whether all clients are down, and a request is open.
+pub(crate) fn are_abandoned(world: &dyn World) -> bool {
+    let mut clients = world.scenario().cast.matching(NodeFilter::Asking);
+    clients.all(|client| !world.node_status(client).up)
+        && issued_requests(world).any(|request| request.is_open_at(world.now()))
+}
+
 /// Whether the workload or the script has work that is still to come.
 pub(super) fn are_more_planned(world: &dyn World) -> bool {
     let scenario = world.scenario();

@@ -6,7 +6,7 @@ use super::timeouts::Timeout;
 use super::work;
 use crate::analysis::operations::Operations;
 pub use crate::analysis::requests::is_working;
-use crate::analysis::requests::{unissued, waiting_clients};
+use crate::analysis::requests::{are_abandoned, unissued, waiting_clients};
 pub use crate::analysis::voters::Electorate;
 use crate::check::property::{Property, Witness};
 use crate::model::protocol::{About, Claim, Label, NodeId, Op, Rule};
@@ -81,7 +81,9 @@ impl Backlog {
     }
 
     pub fn remains(self, world: &dyn World) -> bool {
-        let has_work = || !(self.waiting)(world).is_empty() || (self.is_incomplete)(world);
+        let has_work = || {
+            !(self.waiting)(world).is_empty() || (self.is_incomplete)(world) || are_abandoned(world)
+        };
         work::late_response(world).is_some()
             || !world.scenario().spec.is_programmable() && has_work()
     }
@@ -122,6 +124,21 @@ impl Explainer {
         achieved: work::conclusion,
         ..Self::PLAIN
     };
+
+    /// A system's own explainer, or else the general one, without the code of its reasons.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn without_reasons(explainer: Option<&Self>) -> Self {
+        Self {
+            violated: Self::PLAIN.violated,
+            held: Self::PLAIN.held,
+            awaited: Self::PLAIN.awaited,
+            ..match explainer {
+                Some(own) => *own,
+                None => Self::GENERAL,
+            }
+        }
+    }
 }
 
 /// How to follow the leaders of a system in which each slot counts its rounds anew.

@@ -31,7 +31,7 @@ impl Grade {
             _ if finding.property(run).is_some() => Self::Violated,
             _ if run.is_unfinished || run.requests.failed > 0 => Self::Failed,
             Finding::Unchecked(_) => Self::Unchecked,
-            // The clients have crashed before any response, so no work shows how it went.
+            // No request has got a response, so no work shows how it went.
             Finding::Tolerated if run.requests.answered == 0 && run.requests.open() > 0 => {
                 Self::Unchecked
             }

@@ -114,3 +114,44 @@ fn split_brain_is_no_design_even_if_the_timeouts_alone_cause_it() {
         &["accepts"],
     );
 }
+
+#[test]
+fn a_fault_that_heals_after_the_violation_is_named_with_its_end() {
+    let limited = json!({ "at_ms": 500, "do": "isolate", "node": 0, "until_ms": 2000 });
+    let healed = [
+        at(500, "isolate", 0),
+        json!({ "at_ms": 2000, "do": "heal" }),
+    ];
+    for script in [&[limited][..], &healed] {
+        check(
+            "?protocol=detector",
+            script,
+            "violated",
+            "(500 ms to 2 s)",
+            &["since"],
+        );
+    }
+}
+
+#[test]
+fn the_crash_of_the_only_client_during_its_last_request_is_not_tolerated() {
+    let mut tried = 0;
+    for spec in quorumscope_core::systems::known() {
+        let default = quorumscope_core::engine::scenario::Scenario::of(spec);
+        if default.clients() == 1
+            && default.workload.number("requests") > Some(0)
+            && !spec.is_programmable()
+        {
+            let link = format!("?protocol={}&requests=1", spec.name);
+            check(
+                &link,
+                &[json!({ "at_ms": 1, "do": "crash", "node": default.total_nodes() - 1 })],
+                "stuck",
+                "is down",
+                &[],
+            );
+            tried += 1;
+        }
+    }
+    assert!(tried >= 4, "{tried}");
+}

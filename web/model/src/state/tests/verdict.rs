@@ -94,5 +94,5 @@ fn a_job_whose_client_has_crashed_is_not_green() {
     page.finish(Change::Watch(Scenario::parse(document).unwrap().into()));
     page.finish(Navigation::End);
     page.settle();
-    assert_eq!(page.state.view.verdict().grade, Grade::Unchecked);
+    assert_eq!(page.state.view.verdict().grade, Grade::Failed);
 }
