@@ -54,6 +54,7 @@ async function answer(page, cpu) {
 const median = (values) => values.toSorted((a, b) => a - b)[values.length >> 1];
 
 const CASES = [
+  { name: 'a frame of five Raft servers', query: 'protocol=raft', measure: frame },
   { name: 'a frame at n = 31', query: 'n=31', measure: frame },
   { name: 'a frame on the map', query: 'preset=round-the-world', measure: frame },
   ...['scaling', 'caching', 'parallelism', 'write-then-read'].map((preset) => (

@@ -30,7 +30,7 @@ use crate::run::phases::PhaseState;
 use crate::run::present::{Present, RunReader};
 use crate::run::time_scale::TimeScale;
 use crate::run::timeline::Timeline;
-use crate::scene::layout::Layout;
+use crate::scene::layout::{Layout, LayoutCache};
 use crate::text::capital;
 use crate::ui::{BottomPanel, Level, Notice, Panel, Part, Target};
 use crate::visibility::Fact;
@@ -141,6 +141,8 @@ pub struct View {
     pub final_hash: Option<u64>,
     /// Whether the trace hash matches that in the link.
     pub matches_link: bool,
+    /// Shared with the earlier views.
+    pub(crate) layouts: Rc<LayoutCache>,
     /// The playback state.
     pub clock: Clock,
     /// The UI state.
@@ -353,7 +355,7 @@ impl View {
     /// The positions of the nodes on the stage.
     #[must_use]
     pub fn layout(&self) -> Layout {
-        Layout::of(self.ui.viewport.stage, &self.present)
+        self.layouts.get(self.ui.viewport.stage, &self.present)
     }
 
     /// Whether the main run's votes are counted on the stage.

@@ -20,12 +20,14 @@
 //! Illustrations, panels and the atlas are reached through `hooks`, so that their code stays out of
 //! the first download.
 
+mod cache;
 mod cards;
 pub(super) mod dots;
 pub(super) mod regions;
 mod ring;
 mod tiers;
 
+pub use cache::LayoutCache;
 pub(super) use cards::GROWTH;
 pub use cards::{Partner, SizeRequest};
 pub use dots::{shape, zoom};

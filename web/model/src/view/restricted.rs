@@ -25,7 +25,7 @@ impl View {
             // The user's own selection. The inspector asks before it tells a message's fate.
             focus: _, details: _,
             // These only arrange events that are shown.
-            diagram_scale: _, repeats: _,
+            diagram_scale: _, repeats: _, layouts: _,
             // These tell nothing of what happens in the run.
             version: _, forecast: _, final_hash: _, matches_link: _, can_undo: _, can_redo: _,
             notice: _, action_error: _, caption_is_edit: _, is_resting: _,

@@ -1,0 +1,90 @@
+//! Keeps the last layout: fitting cards costs more than all else in an animation frame.
+
+use super::{Layout, Partner, SizeRequest};
+use crate::geometry::Rect;
+use crate::run::present::Present;
+use crate::run::schematic::Sizes;
+use crate::scene::{atlas, headline, node_panel};
+use quorumscope_core::engine::model::membership::Membership;
+use quorumscope_core::engine::model::stage::Arrangement;
+use quorumscope_core::engine::network::latency::Regions;
+use std::cell::RefCell;
+use std::rc::Rc;
+
+/// What a layout depends on, besides the arrangement.
+#[derive(Debug, PartialEq)]
+struct Inputs {
+    size: (f32, f32),
+    system: &'static str,
+    membership: Membership,
+    cards: Vec<SizeRequest>,
+    regions: Option<Rc<Regions>>,
+    has_atlas: bool,
+    partner: Option<Rc<Partner>>,
+    schematic: Option<Sizes>,
+    panel: Option<Rect>,
+}
+
+/// The last layout, with what it was computed from.
+#[derive(Debug, Default)]
+pub struct LayoutCache(RefCell<Option<(Inputs, Arrangement, Layout)>>);
+
+impl LayoutCache {
+    /// The same as [`Layout::of`].
+    pub fn get(&self, size: (f32, f32), present: &Present) -> Layout {
+        let board = &present.board;
+        // An illustration may move its nodes at any time.
+        if board.illustration.is_some() {
+            return Layout::of(size, present);
+        }
+        let place = node_panel::own(present, None)
+            .and_then(|panel| panel.place(size, headline::HEIGHT, present.servers()));
+        let inputs = Inputs {
+            size,
+            system: present.spec.name,
+            membership: present.membership,
+            cards: SizeRequest::of(board),
+            regions: board.regions.clone(),
+            has_atlas: atlas::painter(present).is_some(),
+            partner: board.partner.clone(),
+            schematic: board.schematic.as_ref().map(|subject| subject.sizes),
+            panel: place.map(|place| place.panel),
+        };
+        let last = self
+            .0
+            .take()
+            .filter(|(old, arrangement, _)| *old == inputs && *arrangement == board.arrangement);
+        let (inputs, arrangement, layout) =
+            last.unwrap_or_else(|| (inputs, board.arrangement.clone(), Layout::of(size, present)));
+        self.0.replace(Some((inputs, arrangement, layout.clone())));
+        layout
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::run::session::Session;
+    use crate::scene::stage::legibility::{NARROW_FRAME, STAGES, seek};
+    use quorumscope_core::engine::base::time::Time;
+    use quorumscope_core::systems::{LISTED, presets_of};
+
+    #[test]
+    #[ignore = "slow tier"]
+    fn a_kept_layout_is_that_of_the_present() {
+        let caches = [STAGES[0], NARROW_FRAME].map(|size| (size, LayoutCache::default()));
+        for preset in LISTED.iter().flat_map(|system| presets_of(system.name)) {
+            let mut session = Session::open(&preset.scenario());
+            for ms in [0, 900] {
+                let present = seek(&mut session, Time(ms * 1000));
+                for (size, cache) in &caches {
+                    assert!(
+                        cache.get(*size, &present) == Layout::of(*size, &present),
+                        "{} at {ms} ms",
+                        preset.name
+                    );
+                }
+            }
+        }
+    }
+}
