@@ -36,6 +36,8 @@ pub struct Registry {
     /// Whether its messages have sizes.
     pub has_sizes: Table<bool>,
     pub explainers: Table<Option<&'static Explainer>>,
+    /// The same without their reasons, so that a page with only a story does not download those.
+    pub story_explainers: Table<Explainer>,
     pub cues: Table<&'static [Cue]>,
     pub bounds: Table<fn(&Scenario) -> Option<Bound>>,
     pub demos: Table<&'static [Demo]>,
@@ -109,6 +111,7 @@ macro_rules! define_registry {
                 families: &[$(($system::SPEC.name, $system::EXTRAS.family)),*],
                 has_sizes: &[$(($system::SPEC.name, $crate::model::workload::has_sizes($system::SPEC.workload))),*],
                 explainers: &[$(($linked::SPEC.name, $linked::EXTRAS.explainer)),*],
+                story_explainers: &[$(($linked::SPEC.name, $crate::outcome::explainer::Explainer::without_reasons($linked::EXTRAS.explainer))),*],
                 cues: &[$(($linked::SPEC.name, $linked::EXTRAS.cues)),*],
                 bounds: &[$(($linked::SPEC.name, $linked::EXTRAS.overview.bound)),*],
                 demos: &[$(($linked::SPEC.name, $linked::EXTRAS.overview.demos)),*],
