@@ -19,6 +19,7 @@ mod diagram;
 mod editing;
 mod editor;
 mod events;
+mod experiments;
 mod export;
 mod failure_table;
 mod faults;
@@ -101,7 +102,8 @@ loader::table! {
     host:           MAIN,     [Framed];
     sweep:          GLOSSARY, [Dialog(Dialog::Sweep)];
     overview:       MAIN,     [If(State::shows_main_settings)];
-    guide:          GLOSSARY, [Panel(Panel::Overview), If(State::shows_suggestion), If(|it| it.view.ui.selection.sign.is_some())];
+    experiments:    MAIN,     [Panel(Panel::Overview)];
+    guide:          GLOSSARY, [If(State::shows_terms), If(State::shows_suggestion), If(|it| it.view.ui.selection.sign.is_some())];
     traitor:        MAIN,     [If(|it| !it.view.pending_choices().is_empty())];
     broken_rule:    MAIN,     [If(|it| removed(&it.view.scenario.settings).is_some())];
     warnings:       MAIN,     [If(|it| it.view.may_warn_of_inputs())];

@@ -11,8 +11,7 @@ use yew::prelude::*;
 /// and not before the run has begun, so that the first screen gains no control.
 pub(crate) fn annotated(view: &View, text: &str) -> Html {
     let words = |part: &str| {
-        let is_still = !view.clock.playing && view.present.now > Time::ZERO;
-        let glossed = is_still.then(|| loader::inset(Inset::Glossed(part)));
+        let glossed = view.is_still().then(|| loader::inset(Inset::Glossed(part)));
         glossed.flatten().unwrap_or_else(|| part.into())
     };
     let (mut parts, mut from) = (Vec::new(), 0);

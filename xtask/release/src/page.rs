@@ -5,6 +5,7 @@ use anyhow::Result;
 use std::fs;
 use std::path::PathBuf;
 use std::time::SystemTime;
+use xshell::cmd;
 use xtask::module::{self, Glue, Modules, Profile, Variant};
 use xtask::stamp::Stamp;
 use xtask::{binaryen, lab, project, site, tools, words};
@@ -31,6 +32,8 @@ pub(crate) fn build() -> Result<()> {
     for file in shell.read_dir(others.and(packed)?)? {
         shell.copy_file(file, &parts)?;
     }
+    let glue = parts.join(visits::GLUE);
+    cmd!(shell, "node xtask/src/minify.mjs {glue}").run()?;
     let needs = split::needs()?;
     site::write(&parts, &needs, &project::dist())?;
     visits::record(&needs)?;

@@ -25,16 +25,17 @@ pub(crate) struct Visit {
 
 pub(crate) const HTML: &str = "index.html";
 pub(crate) const MAIN: &str = "quorumscope-web_bg.wasm";
+pub(crate) const GLUE: &str = "quorumscope-web.js";
 const WORKER: &str = "worker_bg.wasm";
 const READING: &str = "reading";
 const PRESETS: &str = "whole_pbft";
 
 /// What plays a link.
-const START: &[&str] = &[HTML, "quorumscope-web.js", "parts.js", MAIN, READING];
+const START: &[&str] = &[HTML, GLUE, "parts.js", MAIN, READING];
 /// The parts that every page but the tour loads before its other features.
 const PLAYER: &[&str] = &["player", "links", "captions"];
 /// The further features that the bare address shows.
-const FIRST_SCREEN: &[&str] = &["overview", "guide", "diagram"];
+const FIRST_SCREEN: &[&str] = &["overview", "experiments", "diagram"];
 /// The text of `?chapter=raft&step=1`.
 const CHAPTER: &[&str] = &[HTML, "en-raft.steps.json"];
 /// What grades that step, beside the player.

@@ -63,6 +63,12 @@ impl State {
             || compared.any(|it| it.present.board.regions.is_some())
     }
 
+    /// Whether a paused run's caption beside the overview should link its glossary terms.
+    #[must_use]
+    pub fn shows_terms(&self) -> bool {
+        self.view.is_still() && self.has_need(Need::Panel(Panel::Overview))
+    }
+
     /// Whether the side panel may suggest a next step.
     #[must_use]
     pub fn shows_suggestion(&self) -> bool {

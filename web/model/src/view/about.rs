@@ -9,6 +9,12 @@ use quorumscope_core::systems::comparison::short_title;
 use quorumscope_core::t;
 
 impl View {
+    /// Whether the run has begun, and is paused.
+    #[must_use]
+    pub fn is_still(&self) -> bool {
+        !self.clock.playing && self.present.now.0 > 0
+    }
+
     /// Whether to say that nodes can be broken: once the first request has been answered, in a run
     /// in which nothing has failed yet.
     #[must_use]

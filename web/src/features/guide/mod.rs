@@ -1,6 +1,5 @@
-//! What to try: the experiments, the suggested next step, and what the signs on the stage mean.
+//! The texts with glossary terms: the suggested next step, and what the signs on the stage mean.
 
-mod experiments;
 mod next_step;
 mod signs;
 
@@ -16,7 +15,6 @@ pub(super) struct Entry;
 impl Feature for Entry {
     fn view(&self, slot: Slot, context: &PageContext) -> Option<Html> {
         Some(match slot {
-            Slot::Panel(Panel::Overview) => overview(context),
             Slot::AbovePanel if next_step::has_suggestion(context) => {
                 html! { <div class="next">{ next_step::next(context) }</div> }
             }
@@ -31,15 +29,5 @@ impl Feature for Entry {
             Inset::Signs(context) => Some(signs::list(&context.view)),
             _ => None,
         }
-    }
-}
-
-fn overview(context: &PageContext) -> Html {
-    let view = &context.view;
-    html! {
-        <>
-            { size_warning(context) }
-            if view.ui.allows(Fact::GlobalState) && view.ui.offers(Panel::Faults) { <experiments::Experiments ..context.clone() /> }
-        </>
     }
 }

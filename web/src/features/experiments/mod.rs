@@ -1,7 +1,9 @@
 //! The one-click experiments below the main settings.
 
 use crate::browser::icons::icon;
+use crate::features::{Feature, Slot};
 use crate::widgets::PageContext;
+use crate::widgets::fields::forecast::size_warning;
 use quorumscope_core::analysis::experiment::Experiment;
 use quorumscope_core::engine::network::latency::Latency;
 use quorumscope_core::systems::declared::has_cases;
@@ -11,11 +13,26 @@ use quorumscope_model::edit::experiments::fitting;
 use quorumscope_model::edit::setup::{latency, with_traitors};
 use quorumscope_model::edit::variation::Variation;
 use quorumscope_model::ui::{BottomPanel, Panel};
+use quorumscope_model::visibility::Fact;
 use std::rc::Rc;
 use yew::prelude::*;
 
+pub(super) struct Entry;
+
+impl Feature for Entry {
+    fn view(&self, slot: Slot, context: &PageContext) -> Option<Html> {
+        let ui = &context.view.ui;
+        matches!(slot, Slot::Panel(Panel::Overview)).then(|| html! {
+            <>
+                { size_warning(context) }
+                if ui.allows(Fact::GlobalState) && ui.offers(Panel::Faults) { <Experiments ..context.clone() /> }
+            </>
+        })
+    }
+}
+
 #[component]
-pub(crate) fn Experiments(context: &PageContext) -> Html {
+fn Experiments(context: &PageContext) -> Html {
     let view = &context.view;
     let offered = use_memo(Rc::clone(&view.scenario), |scenario| fitting(scenario));
     let button = |experiment: &'static Experiment| {
