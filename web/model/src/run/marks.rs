@@ -1,5 +1,9 @@
 //! An incremental index of the events that the timeline and the diagram mark.
 
+mod spacing;
+
+pub use spacing::spaced;
+
 use crate::run::idle::IdleTime;
 use crate::run::phases::Phases;
 use crate::run::present::RunReader;

@@ -114,9 +114,11 @@ pub fn free_place((w, h): (f32, f32), layout: &Layout, is_busy: bool) -> Option<
     aside.or_else(|| free.next().filter(|_| !is_busy))
 }
 
-/// Whether a straight line between two nodes leads through an area. Of many nodes, a sample is tried.
+/// Whether a straight line between two nodes leads through or near an area. Of many nodes, a sample is tried.
 fn is_on_a_path(area: Rect, layout: &Layout) -> bool {
     const SAMPLE: usize = 12;
+    // Paths bend, and a label is wider than its message.
+    let area = Rect::from_center(area.center(), (area.w + 48.0, area.h));
     let nodes = || (layout.nodes.iter()).step_by(layout.nodes.len() / SAMPLE + 1);
     nodes().any(|from| {
         nodes().any(|to| {

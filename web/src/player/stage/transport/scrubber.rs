@@ -6,7 +6,7 @@ use crate::widgets::timeline::{THUMB, x};
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::t;
 use quorumscope_model::action::{Action, Navigation, Pointer};
-use quorumscope_model::run::marks::{Tick, TickKind};
+use quorumscope_model::run::marks::{Tick, TickKind, spaced};
 use quorumscope_model::run::timeline::Timeline;
 use quorumscope_model::visibility::Fact;
 use std::rc::Rc;
@@ -21,6 +21,10 @@ const MAX_FLAGS: usize = 16;
 const MIN_GAP: f64 = 0.025;
 /// With more ticks than this, response ticks move below the track so as not to hide it.
 const DENSE_TICKS: usize = 80;
+/// An iframe narrower than this many pixels has a short timeline.
+const NARROW: f32 = 480.0;
+/// Markers on that timeline are this fraction of it apart.
+const SHORT_GAP: f64 = 0.14;
 
 /// The scrubber, with the script's action handles.
 pub(super) fn scrubber(context: &PageContext, action_handles: Html) -> Html {
@@ -44,6 +48,7 @@ pub(super) fn scrubber(context: &PageContext, action_handles: Html) -> Html {
         })
     };
     let leave = context.on::<PointerEvent>(Pointer::Hover(None));
+    let is_short = view.ui.mode.embed && view.ui.viewport.stage.0 * view.ui.viewport.scale < NARROW;
     let now = part(view.present.now);
     let span = |class: &'static str, from: f64, to: f64| {
         let style = format!("x:{};width:calc({:.5} * (100% - 16px))", x(from), to - from);
@@ -62,7 +67,7 @@ pub(super) fn scrubber(context: &PageContext, action_handles: Html) -> Html {
                 { span("gone", 0.0, now) }
                 <rect class="round" hidden={off} style={format!("x:{};width:calc({:.5} * (100% - 16px))", x(from), to - from)} y="5" height="26" rx="3" />
             </svg>
-            if view.ui.allows(Fact::OtherNodes) { <Ticks ticks={view.ticks.clone()} timeline={view.timeline.clone()} /> }
+            if view.ui.allows(Fact::OtherNodes) { <Ticks ticks={view.ticks.clone()} timeline={view.timeline.clone()} {is_short} /> }
             <input type="range" min="0" max={RESOLUTION.to_string()} step="1" aria-label={t!("Instant")} aria-valuetext={view.present.now.to_string()}
                 value={(now * RESOLUTION).round().to_string()} {oninput} {onpointermove} onpointerleave={leave} />
             { action_handles }
@@ -74,13 +79,20 @@ pub(super) fn scrubber(context: &PageContext, action_handles: Html) -> Html {
 struct TicksProps {
     ticks: Rc<[Tick]>,
     timeline: Timeline,
+    is_short: bool,
 }
 
 /// The ticks, which playback does not rerender. The many response ticks share one SVG path.
 #[component]
-fn Ticks(TicksProps { ticks, timeline }: &TicksProps) -> Html {
+fn Ticks(
+    TicksProps {
+        ticks,
+        timeline,
+        is_short,
+    }: &TicksProps,
+) -> Html {
     let (mut responses, mut others) = (String::new(), Vec::new());
-    let stroke = if ticks.len() > DENSE_TICKS {
+    let stroke = if *is_short || ticks.len() > DENSE_TICKS {
         "24v3"
     } else {
         "10v16"
@@ -97,6 +109,9 @@ fn Ticks(TicksProps { ticks, timeline }: &TicksProps) -> Html {
         all.push((Time(it.from.0.midpoint(it.to.0)), TickKind::Skip));
     }
     all.extend(ticks.iter());
+    if *is_short {
+        all = spaced(&all, timeline, SHORT_GAP);
+    }
     for (at, kind) in all {
         let part = timeline.fraction(at);
         if kind == TickKind::Response {

@@ -1,0 +1,72 @@
+//! Chooses the markers for which a short timeline has room.
+
+use super::{Tick, TickKind};
+use crate::run::timeline::Timeline;
+
+/// The kinds that compete for room, the most important first.
+const RANKS: [TickKind; 7] = [
+    TickKind::Violation,
+    TickKind::Cause,
+    TickKind::Note,
+    TickKind::ActionBegan,
+    TickKind::ActionEnded,
+    TickKind::Round,
+    TickKind::Skip,
+];
+
+/// The markers that are at least the fraction `gap` of the timeline apart. Thin strokes all stay,
+/// and a violation without room becomes one.
+#[must_use]
+pub fn spaced(ticks: &[Tick], timeline: &Timeline, gap: f64) -> Vec<Tick> {
+    let mut kept = Vec::from_iter(
+        ticks
+            .iter()
+            .copied()
+            .filter(|(_, kind)| !RANKS.contains(kind)),
+    );
+    let mut taken: Vec<f64> = Vec::new();
+    for rank in RANKS {
+        for &(at, kind) in ticks.iter().filter(|(_, kind)| *kind == rank) {
+            let place = timeline.fraction(at);
+            if taken.iter().all(|other| (other - place).abs() >= gap) {
+                taken.push(place);
+                kept.push((at, kind));
+            } else if kind == TickKind::Violation {
+                kept.push((at, TickKind::CrowdedViolation));
+            }
+        }
+    }
+    kept
+}
+
+#[cfg(test)]
+mod tests {
+    use super::TickKind::{ActionBegan, CrowdedViolation, Response, Round, Violation};
+    use crate::run::timeline::Lulls;
+    use quorumscope_core::engine::base::time::{Span, Time};
+
+    #[test]
+    fn the_more_important_of_two_close_markers_stays() {
+        let timeline = Lulls::default().timeline(Time(100_000), Span::from_ms(100), &[]);
+        let ticks = [
+            (10, Round),
+            (12, ActionBegan),
+            (13, Response),
+            (50, Round),
+            (80, Violation),
+            (85, Violation),
+        ]
+        .map(|(at, kind)| (Time(at * 1000), kind));
+        let kept = super::spaced(&ticks, &timeline, 0.1);
+        assert_eq!(
+            kept,
+            [
+                ticks[2],
+                ticks[4],
+                (ticks[5].0, CrowdedViolation),
+                ticks[1],
+                ticks[3]
+            ]
+        );
+    }
+}
