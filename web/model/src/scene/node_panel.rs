@@ -28,6 +28,8 @@ pub(super) const MARGIN: f32 = 8.0;
 const PAD: f32 = 8.0;
 /// A narrower stage has no panel.
 const MIN_WIDTH: f32 = 340.0;
+/// On a narrower stage, a panel beside the nodes leaves them tiny.
+const ROOMY_WIDTH: f32 = 1.5 * MIN_WIDTH;
 /// The least height that a panel below them leaves to a few nodes, and to more.
 const MIN_HEIGHTS: (f32, f32) = (150.0, 200.0);
 
@@ -91,7 +93,7 @@ impl Place {
             (w * 0.5 - 20.0).floor().max(MIN_NODES.0),
             h - top - height - MARGIN / 2.0,
         );
-        let is_shared = spare >= TALLY_HEIGHT && w >= 1.5 * MIN_WIDTH;
+        let is_shared = spare >= TALLY_HEIGHT && w >= ROOMY_WIDTH;
         let y = top + if is_shared { spare } else { spare / 2.0 };
         let fits = w >= MIN_WIDTH && h - top >= MIN_NODES.1 && (is_shared || servers <= 4);
         fits.then_some(Self {

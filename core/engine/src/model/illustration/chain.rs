@@ -16,6 +16,8 @@ pub struct Chain {
     pub note: Text,
     /// The server that all others talk to. The stage draws only its links, as a star.
     pub hub: Option<NodeId>,
+    /// Whether later blocks commit earlier ones, so that even a narrow stage needs the chain.
+    pub is_pipelined: bool,
     /// The node's current view.
     pub view: u64,
     /// The newest blocks, by ascending view. The page shows the views that fit.

@@ -36,6 +36,7 @@ pub(crate) fn chain(world: &dyn World, candidates: &[NodeId]) -> Option<Chain> {
         .or(t!("Blocks of {node}", node = cast.short(id)));
     (chain.node, chain.hub, chain.view) = (id, Some(replica.leader()), replica.view.into());
     (chain.blocks, chain.gap) = (tree.blocks(), t!("no block").into());
+    chain.is_pipelined = replica.is_chained();
     chain.annotation = tree.refusal().or_else(|| tree.bracket());
     chain.note = tree.note(&chain.blocks);
     chain.description = describe(&chain, &cast.name(id));

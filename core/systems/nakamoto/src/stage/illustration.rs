@@ -21,6 +21,19 @@ pub(crate) fn illustrate(world: &dyn World, _: Option<NodeId>) -> Illustration {
     let nodes = nodes(world);
     let mut picture = Illustration::new(Placement::CardRing(nodes.iter().map(Node::id).collect()));
     picture.discs = nodes.iter().map(disc).collect();
+    // The power that all miners but one have would only crowd the ring.
+    let usual = nodes.last().map(power).unwrap_or_default();
+    let equal = Vec::from_iter(
+        picture
+            .discs
+            .iter_mut()
+            .filter(|disc| disc.caption.full == usual),
+    );
+    if equal.len() > 2 && equal.len() + 1 >= nodes.len() {
+        for disc in equal {
+            disc.caption = Text::default();
+        }
+    }
     let mut tree = Tree::default();
     if let Some(main) = main_miner(world).or(nodes.first().map(|it| &it.miner)) {
         let mut window = Window::of(nodes, &main.tip);
@@ -43,8 +56,8 @@ fn key(miner: &Miner) -> Text {
     let (block, node) = (format!("{}.1", last.0), cast.short(last));
     let mut clauses = vec![t!("{block}: first block of {node}", block, node)];
     clauses.extend((needed > 1).then(|| t!("1/{needed}: one of {needed} confirmations", needed)));
-    clauses.push(t!("filled: confirmed").into());
-    clauses.join(" · ").into()
+    let short = clauses.join(" · ");
+    Text::from(format!("{short} · {}", t!("filled: confirmed"))).or(short)
 }
 
 fn disc(node: &Node) -> Disc {

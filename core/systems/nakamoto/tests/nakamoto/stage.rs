@@ -103,10 +103,14 @@ fn the_key_explains_the_boxes_and_the_powers_add_up() {
         tree(&*at("nakamoto-double-spend", 550)).key.full,
         "3.1: first block of M3 · 1/3: one of 3 confirmations · filled: confirmed"
     );
-    let discs = picture(&*at("nakamoto-attacker", 1)).discs;
-    let shares = discs
+    let world = at("nakamoto-attacker", 1);
+    let discs = picture(&*world).discs;
+    for (disc, share) in discs
         .iter()
-        .map(|it| it.caption.full.trim_end_matches(" %"));
-    let sum: f64 = shares.map(|it| it.parse::<f64>().unwrap()).sum();
-    assert!((sum - 100.0).abs() < 0.25, "{sum}");
+        .zip(["10 %", "22.5 %", "22.5 %", "22.5 %", "22.5 %"])
+    {
+        assert!(world.visuals().card(disc.node).spoken().contains(share));
+    }
+    let captions = Vec::from_iter(discs.iter().map(|disc| &disc.caption.full));
+    assert_eq!(captions, ["10 %", "", "", "", ""]);
 }

@@ -22,7 +22,13 @@ pub(super) fn card(run: &Run<'_>, node: NodeId) -> Card {
         Role::Client(client) => client_card(client),
         Role::Service(service) => services::card(run, node, service),
     };
-    card.title = run.membership().name(node).into();
+    // Programs address nodes by names that do not tell a newcomer their role.
+    let name = run.membership().name(node);
+    card.title = match run.node(node).role {
+        Role::Server(_) => Text::from(t!("Server {name}", name)).or(name),
+        Role::Client(_) => Text::from(t!("Client {name}", name)).or(name),
+        Role::Service(_) => name.into(),
+    };
     card
 }
 

@@ -18,6 +18,6 @@ fn cards_count_probes_and_calls_and_name_the_last_messages() {
     assert_eq!(figure(&*world, "answered"), "1 / 4");
     assert_eq!(
         card(&*world, 0).spoken(),
-        "n0. 2 received. got echo from c0. sent echo_ok to c0"
+        "Server n0. 2 received. got echo from c0. sent echo_ok to c0"
     );
 }

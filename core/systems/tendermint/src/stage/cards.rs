@@ -28,6 +28,10 @@ pub(super) fn card(run: &Run<'_>, node: NodeId) -> Card {
         false => Tone::Plain,
     };
     let tag = Text::from(t!("height {slot}, round {round}", slot, round));
+    let brief = match round {
+        0 => t!("height {height}", height = slot),
+        _ => t!("round {round}", round),
+    };
     let level = run.timeout_left(node).filter(|_| up);
     let timer = Row::Meter {
         label: if up { t(validator.step.name()) } else { "" }.into(),
@@ -37,7 +41,7 @@ pub(super) fn card(run: &Run<'_>, node: NodeId) -> Card {
     };
     let proposer = run.membership().short(validator.proposer());
     Card {
-        tag: tag.or(format!("h{slot} r{round}")).toned(tone),
+        tag: tag.or(brief).toned(tone),
         central: up && validator.is_proposer(),
         rows: vec![
             progress(run, validator),

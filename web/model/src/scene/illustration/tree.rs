@@ -21,6 +21,8 @@ const LINE: f32 = 16.0;
 const MARKER_ROOM: f32 = 64.0;
 /// A short chain is drawn up to this much larger, to fill the stage.
 const MAX_ZOOM: f32 = 1.5;
+/// A narrower tree has no room for its key beside its note.
+const NARROW: f32 = 400.0;
 /// The sides of a block.
 const RIGHT: (f32, f32) = (1.0, 0.0);
 const ABOVE: (f32, f32) = (0.0, -1.0);
@@ -156,7 +158,8 @@ impl Drawing<'_> {
     /// Writes the key and the note in a line at the top of an area, and returns what remains; `None`
     /// if there is no key, or a fork needs that room.
     fn tree_key(&mut self, area: Rect, tree: &Tree) -> Option<Rect> {
-        if tree.key.is_empty() || area.h < 3.0 * (BLOCK_HEIGHT + 4.0) + 12.0 + LINE {
+        const MIN_HEIGHT: f32 = 3.0 * (BLOCK_HEIGHT + 4.0) + 12.0 + LINE;
+        if tree.key.is_empty() || area.h < MIN_HEIGHT {
             return None;
         }
         let (y, mut room) = (area.y + 2.0, area.w - 2.0);
@@ -167,11 +170,25 @@ impl Drawing<'_> {
             room -= note.width + LINE;
             note.draw(self.above, at(area.right(), y), Align::End);
         }
-        if let Some(key) = Pen::NOTE.fit(&tree.key, room) {
+        // A narrow stage has the key in a line of its own, below the miners and the blocks.
+        let (whole, mut rest) = (
+            self.layout.size.0 - 8.0,
+            rect(area.x, area.y + LINE, area.w, area.h - LINE),
+        );
+        if area.w < NARROW
+            && self.layout.cards.is_empty()
+            && rest.h >= MIN_HEIGHT
+            && let Some(key) = Pen::NOTE.fit(&tree.key, whole)
+        {
+            let line = rect(4.0, area.bottom() - 8.0, whole, 12.0);
+            key.draw(self.above, line.center(), Align::Middle);
+            self.taken.push(line);
+            rest.h -= 8.0;
+        } else if let Some(key) = Pen::NOTE.fit(&tree.key, room) {
             key.draw(self.above, at(area.x + 2.0, y), Align::Start);
         }
         self.taken.push(rect(area.x, y - 6.0, area.w, 12.0));
-        Some(rect(area.x, area.y + LINE, area.w, area.h - LINE))
+        Some(rest)
     }
 
     /// The blocks that may be shown. The markers of a hidden block move to its public ancestor.

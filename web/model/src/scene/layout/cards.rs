@@ -15,6 +15,8 @@ use quorumscope_core::engine::model::stage::{Arrangement, Card, Flow, Group, Slo
 pub(super) const MIN_WIDTH: f32 = 50.0;
 /// A narrower card says less than a small node.
 const LEGIBLE_WIDTH: f32 = 66.0;
+/// A single tier whose cards have less than this share of their width may become a ring.
+const SQUEEZED: f32 = 0.8;
 /// On a ring of more nodes than this, small nodes say more than cropped cards.
 const MAX_CROPPED: usize = 5;
 /// The minimum gap between cards.
@@ -152,11 +154,18 @@ fn best(
         });
     }
     // The messages of a single tier would pass behind its other line of cards. A ring has room.
-    let is_wrapped = all.len() == 1 && in_tiers.as_ref().is_some_and(|it| it.1.is_wrapped());
-    if count < COMPACT && (arrangement.flow == Flow::Ring || is_wrapped) {
+    let is_wrapped = all.len() == 1 && in_tiers.as_ref().is_some_and(|(_, row)| row.is_wrapped());
+    let is_squeezed = all.len() == 1
+        && in_tiers
+            .as_ref()
+            .is_some_and(|(_, row)| row.cards[0].w < SQUEEZED * requests[0].width);
+    if count < COMPACT && (arrangement.flow == Flow::Ring || is_wrapped || is_squeezed) {
         ring::candidates(requests, count, area, &mut |it| consider(&mut on_ring, it));
     }
-    on_ring.or(in_tiers)
+    let shown = |(_, candidate): &(f32, Candidate)| visibility(&all, &candidate.cards);
+    let is_better =
+        |ring: &_| is_wrapped || in_tiers.as_ref().is_none_or(|row| shown(ring) > shown(row));
+    on_ring.filter(is_better).or(in_tiers)
 }
 
 /// The layout of a board's cards in an area; `None` if there are none, or no room for them.

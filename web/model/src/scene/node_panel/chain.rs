@@ -4,7 +4,7 @@ mod block;
 mod columns;
 
 use super::marks::{Palette, STRONG, TITLE, background, centred, write};
-use super::{Content, PAD, Place};
+use super::{Content, PAD, Place, ROOMY_WIDTH};
 use crate::geometry::{Point, Rect, at, rect};
 use crate::run::present::Present;
 use crate::scene::layout::Layout;
@@ -27,8 +27,9 @@ const VIEWS_Y: f32 = 98.0;
 
 impl Content for Chain {
     fn place(&self, size: (f32, f32), top: f32, servers: usize) -> Option<Place> {
+        let beside = Place::beside(size, top, servers, HEIGHT);
         Place::below(size, top, servers, HEIGHT)
-            .or_else(|| Place::beside(size, top, servers, HEIGHT))
+            .or(beside.filter(|_| self.is_pipelined || size.0 >= ROOMY_WIDTH))
     }
 
     /// Beside two rows of servers, the clients move to the middle, from where no card is in the way.
