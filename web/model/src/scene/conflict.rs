@@ -38,6 +38,8 @@ pub(crate) trait Painter {
     fn fact(&self, scene: &mut Scene, fact: &Fact, row: Rect);
     /// See [`partition::wall`].
     fn wall(&self, lane: &Lane, present: &Present, layout: &Layout) -> Option<f32>;
+    /// Small areas along the line of a partition.
+    fn line_areas(&self, present: &Present, layout: &Layout) -> Vec<Rect>;
     /// Draws the line of a partition and the facts of a violation, on the layers of the links, of
     /// the nodes, and of what lies in front of the messages.
     fn causes(
@@ -58,6 +60,12 @@ impl Painter for Conflicts {
 
     fn wall(&self, lane: &Lane, present: &Present, layout: &Layout) -> Option<f32> {
         partition::wall(lane, &*partition::Border::of(present, layout)?)
+    }
+
+    fn line_areas(&self, present: &Present, layout: &Layout) -> Vec<Rect> {
+        let border = partition::Border::of(present, layout);
+        let pieces = border.iter().flat_map(|border| &border.pieces);
+        Vec::from_iter(pieces.map(|[start, _]| Rect::from_center(*start, (1.0, 1.0))))
     }
 
     fn fact(&self, scene: &mut Scene, fact: &Fact, row: Rect) {

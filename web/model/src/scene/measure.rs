@@ -47,16 +47,26 @@ pub fn abridged(name: &str, (size, bold): (f32, bool), room: f32) -> Option<Stri
     forms.find(|form| width(form, size, bold) <= room)
 }
 
-/// Breaks a text between words into lines that fit `room`.
+/// Breaks a text between words into lines that fit `room`. A unit stays with its number.
 #[must_use]
 pub fn wrap(text: &str, (size, bold): (f32, bool), room: f32) -> Vec<String> {
     let mut lines: Vec<String> = Vec::new();
-    for word in text.split(' ').filter(|word| !word.is_empty()) {
+    let mut words = text.split(' ').filter(|word| !word.is_empty()).peekable();
+    while let Some(word) = words.next() {
+        let is_unit = |next: &&str| {
+            matches!(
+                next.trim_end_matches([',', '.', ')']),
+                "ms" | "s" | "min" | "%"
+            )
+        };
+        let word = words
+            .next_if(is_unit)
+            .map_or_else(|| word.into(), |unit| format!("{word} {unit}"));
         match lines.last_mut() {
             Some(line) if width(&format!("{line} {word}"), size, bold) <= room => {
-                line.extend([" ", word]);
+                line.extend([" ", &word]);
             }
-            _ => lines.push(word.into()),
+            _ => lines.push(word),
         }
     }
     lines
@@ -95,5 +105,16 @@ impl Mark {
             } => Some(bounds(*at, text, (*size, *bold), *align)),
             _ => None,
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn no_line_ends_between_a_number_and_its_unit() {
+        assert_eq!(
+            super::wrap("after 1.6 s, so", (12.0, false), 1.0),
+            ["after", "1.6 s,", "so"]
+        );
     }
 }

@@ -64,7 +64,14 @@ pub(super) fn draw_all(
             Target::Node(actor.id),
         );
     }
+    // Across the line of a partition, a label would seem to belong to the other side.
+    let start = taken.len();
+    if let Some(painter) = super::conflict::painter().filter(|_| view.viewpoint.is_none()) {
+        taken.append(&mut painter.line_areas(present, layout));
+    }
+    let line = start..taken.len();
     labels::draw(scene, &nodes, layout, taken);
+    taken.drain(line);
 }
 
 impl<'a> SmallNode<'a> {

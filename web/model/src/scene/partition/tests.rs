@@ -6,7 +6,7 @@ use crate::run::exercise::Concealment;
 use crate::run::session::Session;
 use crate::scene::Mark;
 use crate::scene::stage::draw_stage;
-use crate::scene::stage::legibility::{STAGES, problems, render};
+use crate::scene::stage::legibility::{STAGES, problems, render, texts};
 use crate::scene::stage_view::StageView;
 use quorumscope_core::engine::base::time::{Span, Time};
 use quorumscope_core::engine::model::protocol::NodeId;
@@ -43,6 +43,16 @@ fn check(present: &Present, name: &str) {
     for size in STAGES {
         let (layout, scene) = render(present, size);
         assert!(has_line(&scene), "{name} on {size:?}");
+        if layout.cards.is_empty() && present.board.illustration.is_none() {
+            let line = Border::of(present, &layout).unwrap();
+            for (text, _, bounds) in texts(&scene) {
+                let is_crossed = line.pieces.iter().any(|[start, _]| bounds.contains(*start));
+                assert!(
+                    !(is_crossed && text.starts_with("side ")),
+                    "{name} on {size:?}"
+                );
+            }
+        }
         let sites = sites(present, &layout);
         let pieces = pieces(&sites, rect(0.0, 0.0, size.0, size.1));
         let has_two = sites.iter().all(|it| it.1 < 2);
