@@ -47,15 +47,22 @@ pub(crate) struct Args {
 impl Args {
     pub(super) fn perform(mut self) -> Outcome {
         let (scenario, shown) = self.input.read_with_view()?;
-        self.node = self.node.or(shown
-            .tabs
-            .failing
-            .map(|node| node.0)
-            .filter(|node| *node < scenario.servers()));
-        let column = shown
-            .comparison
-            .filter(|other| !matches!(other, Variation::Without(_) | Variation::WithoutCauses(_)));
-        self.beside = self.beside.or(column.map(|other| other.to_string()));
+        match shown.tabs.failing.filter(|_| self.node.is_none()) {
+            Some(NodeId(node)) if node < scenario.servers() => self.node = Some(node),
+            Some(NodeId(node)) => style::warn(&format!(
+                "the link's failing node {node} has no effect: it is no server"
+            )),
+            None => {}
+        }
+        match shown.comparison.filter(|_| self.beside.is_none()) {
+            Some(Variation::Without(_) | Variation::WithoutCauses(_)) => {
+                style::warn(
+                    "the link's comparison has no effect: the first row already is the run without faults",
+                );
+            }
+            Some(column) => self.beside = Some(column.to_string()),
+            None => {}
+        }
         let beside = self.check(&scenario)?;
         let question = Question::new(&scenario, self.node.map(NodeId), beside.as_ref());
         let table = match finish(question.answer()) {

@@ -77,7 +77,15 @@ impl Input {
                     name == "view" && value.split(',').any(|part| part == "failures")
                 })
         };
-        let opened = |link: &str| address::read(link).map_err(|problem| problem.to_string());
+        let opened = |link: &str| {
+            let run = address::read(link).map_err(|problem| problem.to_string())?;
+            if run.view.comparison.is_none() && has_comparison(link) {
+                style::warn(
+                    "the link's comparison has no effect: it names no system and no change",
+                );
+            }
+            Ok::<_, String>(run)
+        };
         let has_run = |link: &str| {
             link.contains('#')
                 || link::query_of(link)

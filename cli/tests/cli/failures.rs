@@ -141,3 +141,13 @@ fn the_figure_has_the_width_of_a_page_of_notes_unless_it_has_a_size() {
     assert!(svg(&[]).contains(r#"viewBox="0 0 720 "#));
     assert!(svg(&["--size", "column"]).contains(r#"viewBox="0 0 390 "#));
 }
+
+#[test]
+fn what_the_table_cannot_take_from_a_link_gets_a_warning() {
+    for view in ["beside=nothing", "beside=without:1"] {
+        let link = format!("?preset=crashed-primary&view=failures&{view}");
+        let output = quorumscope(&["failures", &link], "");
+        assert!(output.status.success(), "{view}");
+        assert!(text(&output.stderr).contains("has no effect"), "{view}");
+    }
+}
