@@ -35,7 +35,7 @@ fn summary_label(view: &View, actor: &Actor, lag: u64) -> String {
     }
     let words = view.present.spec.words;
     let mut parts = vec![node];
-    let leader = words.leads.filter(|_| summary.leads);
+    let leader = words.leads.filter(|_| view.present.is_crowned(actor));
     parts.extend(leader.map(|leader| t(leader).to_owned()));
     parts.extend(states(view, actor, lag));
     let round = words.round.map(t);

@@ -159,6 +159,18 @@ pub struct Present {
 }
 
 impl Present {
+    /// Whether a node leads. Where quorums choose the leader, a traitor's own word is not enough: a
+    /// correct server must follow it, if any is running.
+    #[must_use]
+    pub fn is_crowned(&self, actor: &Actor) -> bool {
+        if !actor.summary.leads || actor.status.honest || self.spec.quorums.is_none() {
+            return actor.summary.leads;
+        }
+        let is_correct = |other: &&Actor| !other.client && other.status.honest && other.status.up;
+        let mut correct = self.actors.iter().filter(is_correct).peekable();
+        correct.peek().is_none() || correct.any(|other| other.summary.leader == Some(actor.id))
+    }
+
     /// A node's display name in pictures, such as `LB0`.
     #[must_use]
     pub fn short(&self, actor: &Actor) -> String {

@@ -77,7 +77,7 @@ impl<'a> Status<'a> {
         status.down = down == nodes.len();
         status.byzantine = actors().all(|actor| !actor.status.honest);
         status.silent = actors().all(|actor| actor.status.silent);
-        status.leads = is_crowned(first, present) && !status.down && nodes.len() == 1;
+        status.leads = present.is_crowned(first) && !status.down && nodes.len() == 1;
         status.side = first.status.side.filter(all_on_side);
         status.tags = status.fault_tags(first, down, actors().any(|it| !it.status.honest));
         if let (Some(conflict), &[node]) = (&present.board.conflict, nodes) {
@@ -119,17 +119,6 @@ impl<'a> Status<'a> {
     }
 }
 
-/// Whether a node leads. Where quorums choose the leader, a traitor's own word is not enough: a
-/// correct server must follow it, if any is running.
-fn is_crowned(actor: &Actor, present: &Present) -> bool {
-    if !actor.summary.leads || actor.status.honest || present.spec.quorums.is_none() {
-        return actor.summary.leads;
-    }
-    let is_correct = |it: &&Actor| !it.client && it.status.honest && it.status.up;
-    let mut correct = present.actors.iter().filter(is_correct).peekable();
-    correct.peek().is_none() || correct.any(|it| it.summary.leader == Some(actor.id))
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -138,10 +127,10 @@ mod tests {
     #[test]
     fn a_traitor_is_crowned_only_while_a_correct_server_follows_it() {
         let mut present = at(&mut attacked(4, 1, "two-faced"), 10);
-        assert!(is_crowned(&present.actors[0], &present));
+        assert!(present.is_crowned(&present.actors[0]));
         for actor in &mut present.actors[1..] {
             actor.summary.leader = Some(NodeId(1));
         }
-        assert!(!is_crowned(&present.actors[0], &present));
+        assert!(!present.is_crowned(&present.actors[0]));
     }
 }
