@@ -37,6 +37,14 @@ pub const DOT: u8 = 0;
 /// The shape of a response.
 #[doc(hidden)]
 pub const DIAMOND: u8 = 3;
+#[doc(hidden)]
+pub const TRIANGLE_UP: u8 = 2;
+#[doc(hidden)]
+pub const PENTAGON: u8 = 5;
+#[doc(hidden)]
+pub const STAR: u8 = 6;
+#[doc(hidden)]
+pub const TRIANGLE_DOWN: u8 = 7;
 /// The shape of a rejection, which no kind has by default.
 #[doc(hidden)]
 pub const CROSS: u8 = u8::MAX;

@@ -15,6 +15,7 @@ use super::{BALANCERS, Msg, PROVIDERS, SERVERS, Service, Settings};
 use crate::server::Procedure;
 use quorumscope_engine::declarations::opening::{Opening, Panel};
 use quorumscope_engine::model::extensions::{CROSS, DIAMOND, DOT, Extensions};
+use quorumscope_engine::model::extensions::{PENTAGON, STAR, TRIANGLE_DOWN, TRIANGLE_UP};
 use quorumscope_engine::model::protocol::{NodeId, Op};
 use quorumscope_engine::model::schematic::Schematic;
 use quorumscope_engine::model::stage::{
@@ -44,21 +45,32 @@ pub(super) const EXTENSIONS: &Extensions = &Extensions::NONE
     .schematic(Schematic::Queues(schematic::build))
     // A request keeps its colour and shape from hop to hop, and so does its response.
     .hues(&[
-        FIRST,
-        FIRST,
-        FIRST,
-        FIRST,
-        Hue::RED,
-        ROUTINE,
-        ROUTINE,
-        FIRST,
-        FIRST,
-        UPDATE,
-        ROUTINE,
-        ROUTINE,
+        FIRST,    // request
+        FIRST,    // dispatch
+        FIRST,    // result
+        FIRST,    // response
+        Hue::RED, // rejection
+        ROUTINE,  // health check
+        ROUTINE,  // its reply
+        FIRST,    // provider call
+        FIRST,    // its reply
+        UPDATE,   // state update
+        ROUTINE,  // scale-out
+        ROUTINE,  // ready
     ])
     .shapes(&[
-        DOT, DOT, DIAMOND, DIAMOND, CROSS, 5, 6, DOT, DIAMOND, DOT, 2, 7,
+        DOT,           // request
+        DOT,           // dispatch
+        DIAMOND,       // result
+        DIAMOND,       // response
+        CROSS,         // rejection
+        PENTAGON,      // health check
+        STAR,          // its reply
+        DOT,           // provider call
+        DIAMOND,       // its reply
+        DOT,           // state update
+        TRIANGLE_UP,   // scale-out
+        TRIANGLE_DOWN, // ready
     ])
     .check_argument(Procedure::check_argument);
 

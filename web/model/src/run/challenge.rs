@@ -7,7 +7,7 @@ use quorumscope_core::engine::scenario::Scenario;
 
 /// The outcome of an attempt.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Verdict {
+pub enum Ending {
     /// The property holds to the end.
     Holds,
     /// Only the broken protocol violates the property, at this time.
@@ -42,7 +42,7 @@ impl Evaluation {
     }
 
     /// Simulates while `has_time` allows. Returns the verdict once it is known.
-    pub fn advance(&mut self, has_time: &mut dyn FnMut() -> bool) -> Option<Verdict> {
+    pub fn advance(&mut self, has_time: &mut dyn FnMut() -> bool) -> Option<Ending> {
         let (session, until) = &mut self.run;
         session.advance(*until, has_time);
         let violation = session.reader().with_world(|world| {
@@ -52,13 +52,13 @@ impl Evaluation {
         });
         let is_over = session.due().is_none() || session.now() >= *until;
         match (self.violation, violation) {
-            (Some(at), Some(_)) => Some(Verdict::BothFail(at)),
+            (Some(at), Some(_)) => Some(Ending::BothFail(at)),
             (None, Some(_)) => {
                 (self.violation, *session) = (violation, Session::open(&self.correct));
                 None
             }
-            _ if session.is_out_of_memory() => Some(Verdict::TooLarge),
-            (earlier, None) => is_over.then(|| earlier.map_or(Verdict::Holds, Verdict::Won)),
+            _ if session.is_out_of_memory() => Some(Ending::TooLarge),
+            (earlier, None) => is_over.then(|| earlier.map_or(Ending::Holds, Ending::Won)),
         }
     }
 }

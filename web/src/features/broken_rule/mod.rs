@@ -12,7 +12,7 @@ use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::t;
 use quorumscope_model::action::{Action, Edit, UiAction};
 use quorumscope_model::edit::rules;
-use quorumscope_model::run::challenge::{Evaluation, Verdict};
+use quorumscope_model::run::challenge::{Ending, Evaluation};
 use quorumscope_model::text::ms;
 use quorumscope_model::ui::Dialog;
 use quorumscope_model::view::View;
@@ -114,8 +114,8 @@ fn Challenge(Props { context, rule }: &Props) -> Html {
 
 /// Checks the attempt in the background; `None` until that is done.
 #[hook]
-fn use_verdict(scenario: &Rc<Scenario>, property: &'static str) -> Option<Verdict> {
-    let checked = use_state(|| None::<(Rc<Scenario>, Verdict)>);
+fn use_verdict(scenario: &Rc<Scenario>, property: &'static str) -> Option<Ending> {
+    let checked = use_state(|| None::<(Rc<Scenario>, Ending)>);
     let set_verdict = checked.setter();
     use_effect_with(Rc::clone(scenario), move |attempt| {
         let (attempt, wanted) = (Rc::clone(attempt), Rc::new(()));
@@ -140,12 +140,12 @@ fn use_verdict(scenario: &Rc<Scenario>, property: &'static str) -> Option<Verdic
 fn challenge_status(
     view: &View,
     rule: &RemovableRule,
-    verdict: Option<Verdict>,
+    verdict: Option<Ending>,
 ) -> (&'static str, String) {
     let some = view.scenario.spec.property_title(rule.property);
     let reached = |at| view.present.now >= at || view.is_over();
     match verdict {
-        Some(Verdict::Won(at)) if reached(at) && view.scenario.script.is_empty() => (
+        Some(Ending::Won(at)) if reached(at) && view.scenario.script.is_empty() => (
             "won",
             t!(
                 "No fault is needed: this run violates {some} at {at}. The correct protocol does not.",
@@ -153,7 +153,7 @@ fn challenge_status(
                 at = ms(at)
             ),
         ),
-        Some(Verdict::Won(at)) if reached(at) => (
+        Some(Ending::Won(at)) if reached(at) => (
             "won",
             t!(
                 "You broke it: this run violates {some} at {at}. The correct protocol survives the same script.",
@@ -161,15 +161,15 @@ fn challenge_status(
                 at = ms(at)
             ),
         ),
-        Some(Verdict::BothFail(at)) if reached(at) => (
+        Some(Ending::BothFail(at)) if reached(at) => (
             "void",
             t!(
                 "This does not count: the correct protocol also violates {some} under this script. Use fewer or milder faults.",
                 some
             ),
         ),
-        Some(Verdict::TooLarge) => ("void", t!("This run is too large to be judged.").into()),
-        Some(Verdict::Holds) if view.is_over() => (
+        Some(Ending::TooLarge) => ("void", t!("This run is too large to be judged.").into()),
+        Some(Ending::Holds) if view.is_over() => (
             "",
             t!(
                 "This run did not violate {some}. Go back in time, and try other faults.",

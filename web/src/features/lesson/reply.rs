@@ -21,14 +21,14 @@ use yew::prelude::*;
 
 /// The first lines of a reply.
 #[derive(Default)]
-struct Verdict {
+struct Feedback {
     /// Whether the learner is right, if that is judged.
     good: Option<bool>,
     text: String,
     detail: Option<Html>,
 }
 
-impl Verdict {
+impl Feedback {
     fn new(good: Option<bool>, text: &str) -> Self {
         Self {
             good,
@@ -81,7 +81,7 @@ pub(super) fn Reply(context: &PageContext) -> Html {
         return Html::default();
     };
     let study = page.study;
-    let Verdict { good, text, detail } = verdict(&page, step);
+    let Feedback { good, text, detail } = verdict(&page, step);
     let is_revealed =
         matches!(study.phase, Phase::Explained(_) | Phase::Reached(_)) && !study.is_pass_outdated();
     let explained = is_revealed && !step.explanation.is_empty();
@@ -122,7 +122,7 @@ pub(super) fn Reply(context: &PageContext) -> Html {
     }
 }
 
-fn verdict(page: &Page<'_>, step: &Step) -> Verdict {
+fn verdict(page: &Page<'_>, step: &Step) -> Feedback {
     let (phase, runs) = (page.study.phase, &page.study.runs);
     // While a failing run is shrunk, its first description stays.
     let failure = match phase {
@@ -130,24 +130,24 @@ fn verdict(page: &Page<'_>, step: &Step) -> Verdict {
         _ => runs.attempt.as_ref().and_then(|it| it.failure.as_deref()),
     };
     if let Some(failure) = failure {
-        return Verdict {
+        return Feedback {
             detail: Some(
                 html! { <><p>{ failure }</p>{ clues::list(page.context, clues::of_failed_test(page.context)) }</> },
             ),
-            ..Verdict::new(Some(false), t!("Not passed yet."))
+            ..Feedback::new(Some(false), t!("Not passed yet."))
         };
     }
     if let Some(rejection) = &page.study.runs.rejection {
-        return Verdict::new((phase == Phase::Missed).then_some(false), rejection);
+        return Feedback::new((phase == Phase::Missed).then_some(false), rejection);
     }
     match (phase, &step.task) {
-        (Phase::Explained(_), _) if step.withheld => Verdict::new(
+        (Phase::Explained(_), _) if step.withheld => Feedback::new(
             None,
             t!("Your first answer is saved. It is graded after you hand it in."),
         ),
-        (Phase::Evaluating(_), _) => Verdict::new(None, t!("Simulating…")),
+        (Phase::Evaluating(_), _) => Feedback::new(None, t!("Simulating…")),
         (Phase::Running(_), Task::Choice(_) | Task::Number(_)) => {
-            Verdict::new(None, t!("Watch the run for the answer."))
+            Feedback::new(None, t!("Watch the run for the answer."))
         }
         (Phase::Explained(Answer::Option(index)), Task::Choice(options)) => {
             let correct = step.correct_option(page.study.runs.outcome.as_deref());
@@ -157,51 +157,51 @@ fn verdict(page: &Page<'_>, step: &Step) -> Verdict {
             // Show the option's reply only if the run agrees with how the author marked that
             // option.
             let fits = option.correct == (index == correct);
-            Verdict::graded(
+            Feedback::graded(
                 index == correct,
                 html! { if fits { { page.text(&option.reply) } } },
             )
         }
         (Phase::Explained(answer), Task::Number(number)) => number_verdict(page, number, answer),
         (Phase::Explained(answer), Task::Accusation(_)) => match judgement(page, answer) {
-            Some((right, detail)) => Verdict::about(right, detail),
+            Some((right, detail)) => Feedback::about(right, detail),
             None => unanswerable(),
         },
         (Phase::Explained(_), Task::OwnWords) if step.explanation.is_empty() => {
-            Verdict::new(None, t!("Your answer is saved."))
+            Feedback::new(None, t!("Your answer is saved."))
         }
-        (Phase::Explained(_), Task::OwnWords) => Verdict::new(None, t!("Model answer")),
-        _ if page.study.is_pass_outdated() => Verdict::new(
+        (Phase::Explained(_), Task::OwnWords) => Feedback::new(None, t!("Model answer")),
+        _ if page.study.is_pass_outdated() => Feedback::new(
             None,
             t!(
                 "The program has changed since it passed. Your result code holds the earlier version until this one passes too."
             ),
         ),
-        (Phase::Reached(None), _) if step.is_lab() => Verdict::new(
+        (Phase::Reached(None), _) if step.is_lab() => Feedback::new(
             Some(true),
             t!("All tests pass. Your result code now holds this program."),
         ),
-        (Phase::Reached(stars), _) => Verdict::new(Some(true), reached(stars)),
-        (Phase::Missed, Task::Point(point)) => Verdict {
+        (Phase::Reached(stars), _) => Feedback::new(Some(true), reached(stars)),
+        (Phase::Missed, Task::Point(point)) => Feedback {
             detail: Some(html! { <p lang={page.lang()}>{ translatable(point.hint.clone()) }</p> }),
-            ..Verdict::new(Some(false), t!("This is not the event."))
+            ..Feedback::new(Some(false), t!("This is not the event."))
         },
-        (Phase::Missed, _) => Verdict::new(
+        (Phase::Missed, _) => Feedback::new(
             None,
             t!("This run does not reach the goal. Change it, undo, or restart the step."),
         ),
-        _ => Verdict::default(),
+        _ => Feedback::default(),
     }
 }
 
-fn unanswerable() -> Verdict {
-    Verdict::new(
+fn unanswerable() -> Feedback {
+    Feedback::new(
         None,
         t!("This question has no answer, so yours was not counted."),
     )
 }
 
-fn number_verdict(page: &Page<'_>, number: &Number, answer: Answer) -> Verdict {
+fn number_verdict(page: &Page<'_>, number: &Number, answer: Answer) -> Feedback {
     let runs = &page.study.runs;
     let Some(value) = runs.outcome.as_ref().and_then(|outcome| outcome.number) else {
         return unanswerable();
@@ -209,7 +209,7 @@ fn number_verdict(page: &Page<'_>, number: &Number, answer: Answer) -> Verdict {
     let value_text = format!("{} {}", Figures::number(value), number.unit);
     let detail = html! { <p>{ translatable(t!("Answer:")) }{ " " }<b>{ value_text }</b></p> };
     let right = (answer == Answer::Number).then(|| number.accepts(&runs.typed, value));
-    Verdict::about(right, detail)
+    Feedback::about(right, detail)
 }
 
 fn reached(stars: Option<u8>) -> &'static str {
