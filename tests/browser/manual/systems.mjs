@@ -22,7 +22,7 @@ const INSTANTS = {
   raft: ['leaders-of-two-terms', 2.985],
   service: ['one-slow-server', 5.48],
   snapshot: ['snapshot-in-flight', 0.019],
-  store: ['write-then-read', 0.14],
+  store: ['write-then-read', 0.3],
   tendermint: ['tendermint-lock', 0.735],
   vote: ['a-vote', 0.085],
 };
