@@ -50,11 +50,11 @@ test('a dot opens its card under the pointer', async () => {
 test('a cut takes the clients on its side with it', async () => {
   const page = await openPage({ path: '?preset=majority-answers&t=0.2' });
   const stage = await page.locator('.stage canvas').first().boundingBox();
-  const [upper, lower] = [await node(page, 0).boundingBox(), await node(page, 1).boundingBox()];
-  const y = (upper.y + upper.height + lower.y) / 2;
-  await page.mouse.move(stage.x + 8, y);
+  const [left, right] = [await node(page, 0).boundingBox(), await node(page, 1).boundingBox()];
+  const x = (left.x + left.width + right.x) / 2;
+  await page.mouse.move(x, stage.y + 30);
   await page.mouse.down();
-  await page.mouse.move(stage.x + stage.width - 8, y, { steps: 8 });
+  await page.mouse.move(x, stage.y + stage.height - 4, { steps: 8 });
   await page.mouse.up();
   const cut = ({ script }) => script?.find((order) => order.do === 'partition');
   const { groups } = cut(await scenarioOf(page, cut));
