@@ -115,7 +115,7 @@ test('a message under way is found by keyboard, and dropped while time waits', a
 test('seen through one node, the page shows what that node has heard, and nothing else', async () => {
   const page = await openPage({ path: '?preset=two-of-four&autoplay=0&t=0.19' });
   await replica(page, 3).click();
-  await page.getByRole('button', { name: 'Details', exact: true }).click();
+  await page.locator('.stage').getByRole('button', { name: 'Inspect', exact: true }).click();
   await page.getByRole('button', { name: 'Show only what it knows' }).click();
   await page.getByText('Local knowledge of replica 3').waitFor();
   assert.equal(await page.locator('.main').getByRole('button', { name: /Byzantine|traitor|two-faced/ }).count(), 0);

@@ -3,7 +3,7 @@
 use crate::read;
 
 /// Their paths.
-pub const DOCUMENTS: [&str; 9] = [
+pub const DOCUMENTS: [&str; 11] = [
     "README.md",
     "ARCHITECTURE.md",
     "CONTRIBUTING.md",
@@ -12,6 +12,8 @@ pub const DOCUMENTS: [&str; 9] = [
     "docs/maintainers/translating.md",
     "docs/maintainers/loading.md",
     "docs/maintainers/places.md",
+    "docs/maintainers/simulation.md",
+    "docs/maintainers/analyses.md",
     "docs/maintainers/system-crates.md",
 ];
 

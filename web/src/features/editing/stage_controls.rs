@@ -83,7 +83,7 @@ pub(super) fn node_faults(context: &PageContext) -> Option<Html> {
     Some(html! {
         <div class={classes!("node-faults", "on-stage", is_in_the_way.then_some("aside"))} role="group" aria-label={label} {style}>
             <>{ for all.into_iter().map(button) }</>
-            if has_details { <button type="button" class="button bare" onclick={inspect(context)}>{ t!("Details") }</button> }
+            if has_details { <button type="button" class="button bare" onclick={inspect(context)}>{ t!("Inspect") }</button> }
         </div>
     })
 }

@@ -4,6 +4,7 @@ use crate::browser::icons::icon;
 use crate::widgets::PageContext;
 use crate::widgets::annotated::annotated;
 use crate::widgets::timeline::instant;
+use quorumscope_core::analysis::opening::Opening;
 use quorumscope_core::analysis::outcome::OutcomeKind;
 use quorumscope_core::analysis::overview::Occurs;
 use quorumscope_core::engine::model::workload::REQUESTS;
@@ -151,7 +152,13 @@ fn opening(view: &View) -> String {
         .iter()
         .find(|system| is_alone && system.name == scenario.spec.name)
     {
-        return t(system.asks).into();
+        // The system's question need not fit a run on another subject.
+        let preset = view
+            .preset
+            .filter(|preset| Some(preset.name) != Opening::of(system.name).preset);
+        return view
+            .given_title()
+            .unwrap_or_else(|| t(preset.map_or(system.asks, |preset| preset.title)).into());
     }
     let mut actions = scenario.script.iter().map(|action| action.fault.name);
     let requests = scenario.workload.number(REQUESTS.name).unwrap_or(0) > 0

@@ -57,7 +57,7 @@ pub(super) const WITHOUT: Preset = Preset {
     chapter: Chapter::Timing,
     story: "Clients at eight sites use the origin directly, without a CDN. Every request travels to \
         Virginia, so latency grows with distance.",
-    watch: "The response time of each site on the map.",
+    watch: "The farther a site is from Virginia, the longer its requests travel.",
     document: r#"
 {
   "protocol": "cache",

@@ -69,7 +69,7 @@ pub(crate) const ALL: &[Lesson] = &[
     },
     Lesson {
         asks: "What if the primary is Byzantine?",
-        button: "Make the primary Byzantine",
+        button: "Let the primary lie",
         script: |_| vec![byzantine(0, "two-faced")],
         watch: |_| {
             t!("The primary equivocates: it sends conflicting proposals to different backups. Does either \

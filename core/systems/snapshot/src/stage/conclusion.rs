@@ -13,7 +13,7 @@ pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
     };
     Some(match snapshot.ended {
         None => t!(
-            "Only {count} of {all} nodes completed the last snapshot",
+            "{count} of {all} nodes completed the last snapshot",
             count = snapshot.complete.count(),
             all = run.nodes.len()
         ),
