@@ -50,7 +50,7 @@ impl DataNode {
         let index = self.maps.len() - 1;
         match self.disk.get(block).map(Rc::clone) {
             Some(local) if local.is_intact() => {
-                self.start_counting(index, self.context.id(), local, out)
+                self.start_counting(index, self.context.id(), local, out);
             }
             local => {
                 let at = self.context.id();

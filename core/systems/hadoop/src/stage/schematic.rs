@@ -45,8 +45,18 @@ pub(super) fn build(world: &dyn World, flights: &[InFlight]) -> Option<Job> {
         .collect();
     job.blocks = vec![Block::default(); settings.blocks as usize];
     let mut stored = Vec::new();
-    if let Some(op) = read_client(client, &mut job) {
+    if let Some((op, sums)) = read_client(client, &mut job) {
         let input = Vec::from_iter((0..settings.blocks).map(|index| settings.block(op, index)));
+        // Colours go by index, so the generated words that do not occur come last.
+        let occurs = |word: &&str| {
+            input
+                .iter()
+                .flat_map(WordCounts::non_zero)
+                .any(|(other, _)| other == *word)
+        };
+        let (used, unused): (Vec<_>, Vec<_>) = job.words.iter().copied().partition(occurs);
+        job.words = [used, unused].concat();
+        job.result = sums.map_or(Vec::new(), |sums| indexed(sums, &job.words));
         stored = stored_blocks(run, op, &input);
         for (index, block) in job.blocks.iter_mut().enumerate() {
             block.name = stored
@@ -103,14 +113,12 @@ fn indexed(counts: &WordCounts, words: &[&str]) -> Counts {
 
 /// The words of a short block in order.
 fn text(settings: &Settings, op: Op, block: usize, words: &[&str]) -> Vec<usize> {
+    let position = |word: &str| words.iter().position(|known| *known == word);
     let text: Vec<usize> = match settings.lines.get(block) {
-        Some(line) => line
-            .split_whitespace()
-            .filter_map(|word| words.iter().position(|known| *known == word))
-            .collect(),
+        Some(line) => line.split_whitespace().filter_map(position).collect(),
         None => (0..settings.words)
             .take(MAX_SPELLED + 1)
-            .map(|index| word_at(op, block as u32, index))
+            .filter_map(|index| position(WORDS[word_at(op, block as u32, index)]))
             .collect(),
     };
     if text.len() > MAX_SPELLED {
@@ -120,19 +128,21 @@ fn text(settings: &Settings, op: Op, block: usize, words: &[&str]) -> Vec<usize>
     }
 }
 
-/// Enters what the client holds, and returns its current or last operation.
-fn read_client(client: &Client, job: &mut Job) -> Option<Op> {
+/// Enters whether the client is storing, and returns its current or last operation with the sums
+/// that it has read.
+fn read_client<'a>(client: &'a Client, job: &mut Job) -> Option<(Op, Option<&'a WordCounts>)> {
     let Some(workflow) = client.workflows.first() else {
         let (op, sums) = client.last_result.as_ref()?;
-        job.result = indexed(sums, &job.words);
-        return Some(*op);
+        return Some((*op, Some(sums)));
     };
+    job.is_storing = matches!(
+        workflow.step,
+        Step::Allocating { .. } | Step::Writing { .. }
+    );
     match &workflow.step {
-        Step::Allocating { .. } | Step::Writing { .. } => job.is_storing = true,
-        Step::Reading { sums, .. } => job.result = indexed(sums, &job.words),
-        _ => {}
+        Step::Reading { sums, .. } => Some((workflow.op, Some(sums))),
+        _ => Some((workflow.op, None)),
     }
-    Some(workflow.op)
 }
 
 /// The ID of each input block. If the NameNode has lost the file, the disks still have its blocks.

@@ -199,8 +199,9 @@ fn draw_lane(
                 at(bounds.right(), bounds.center().y),
                 at(map.x, map.center().y),
             );
+            // The line of a remote read crosses lanes that are drawn later.
             canvas
-                .below
+                .messages
                 .path(path.up_to(1.0), None, Some((Ink::Edge, 1.25)));
         }
     }
