@@ -2,15 +2,11 @@
 
 use crate::browser::surface::Surface;
 use crate::browser::theme::Theme;
-use quorumscope_core::engine::model::membership::Membership;
-use quorumscope_core::engine::model::stage::Arrangement;
-use quorumscope_core::engine::network::latency::Regions;
 use quorumscope_model::run::present::Present;
-use quorumscope_model::run::schematic::Sizes;
+use quorumscope_model::scene::Scene;
 use quorumscope_model::scene::layout::{LayoutCache, zoom};
 use quorumscope_model::scene::stage::draw_stage;
 use quorumscope_model::scene::stage_view::StageView;
-use quorumscope_model::scene::{Scene, atlas};
 use std::rc::Rc;
 
 /// The stage's canvas and the cached node layout.

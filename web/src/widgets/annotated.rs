@@ -1,7 +1,6 @@
 //! A sentence about the run, in which requests have their colours and terms explain themselves.
 
 use crate::features::{Inset, loader};
-use quorumscope_core::engine::base::time::Time;
 use quorumscope_model::run::colours::requests_in;
 use quorumscope_model::view::View;
 use quorumscope_model::visibility::Fact;

@@ -4,10 +4,7 @@ mod next_step;
 mod signs;
 
 use crate::features::{Feature, Inset, Slot};
-use crate::widgets::fields::forecast::size_warning;
 use crate::widgets::{PageContext, glossed};
-use quorumscope_model::ui::Panel;
-use quorumscope_model::visibility::Fact;
 use yew::prelude::*;
 
 pub(super) struct Entry;

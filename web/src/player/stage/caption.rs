@@ -156,9 +156,7 @@ fn opening(view: &View) -> String {
         let preset = view
             .preset
             .filter(|preset| Some(preset.name) != Opening::of(system.name).preset);
-        return view
-            .given_title()
-            .unwrap_or_else(|| t(preset.map_or(system.asks, |preset| preset.title)).into());
+        return t(preset.map_or(system.asks, |preset| preset.title)).into();
     }
     let mut actions = scenario.script.iter().map(|action| action.fault.name);
     let requests = scenario.workload.number(REQUESTS.name).unwrap_or(0) > 0

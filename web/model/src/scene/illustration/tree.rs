@@ -171,16 +171,17 @@ impl Drawing<'_> {
             note.draw(self.above, at(area.right(), y), Align::End);
         }
         // A narrow stage has the key in a line of its own, below the miners and the blocks.
-        let (whole, mut rest) = (
-            self.layout.size.0 - 8.0,
-            rect(area.x, area.y + LINE, area.w, area.h - LINE),
-        );
+        let line = rect(4.0, area.bottom() - 8.0, self.layout.size.0 - 8.0, 12.0);
+        let mut rest = rect(area.x, area.y + LINE, area.w, area.h - LINE);
         if area.w < NARROW
-            && self.layout.cards.is_empty()
+            && self
+                .layout
+                .nodes
+                .iter()
+                .all(|node| node.card.is_none() && node.bounds().bottom() < line.y)
             && rest.h >= MIN_HEIGHT
-            && let Some(key) = Pen::NOTE.fit(&tree.key, whole)
+            && let Some(key) = Pen::NOTE.fit(&tree.key, line.w)
         {
-            let line = rect(4.0, area.bottom() - 8.0, whole, 12.0);
             key.draw(self.above, line.center(), Align::Middle);
             self.taken.push(line);
             rest.h -= 8.0;
