@@ -235,6 +235,14 @@ impl Outcome {
     }
 }
 
+/// The explainer for all code that a story reaches. [`explainer()`] would link the reasons too.
+fn story_explainer(scenario: &Scenario) -> Explainer {
+    let own = deferred::lookup(registry().story_explainers, scenario.spec.name, |system| {
+        Explainer::without_reasons(system.explainer)
+    });
+    own.unwrap_or(Explainer::GENERAL)
+}
+
 fn explainer(scenario: &Scenario) -> &'static Explainer {
     let own = deferred::lookup(registry().explainers, scenario.spec.name, |it| it.explainer);
     own.flatten().unwrap_or(&Explainer::GENERAL)

@@ -355,7 +355,7 @@ impl View {
     /// The positions of the nodes on the stage.
     #[must_use]
     pub fn layout(&self) -> Layout {
-        self.layouts.get(self.ui.viewport.stage, &self.present)
+        Layout::clone(&self.layouts.get(self.ui.viewport.stage, &self.present))
     }
 
     /// Whether the main run's votes are counted on the stage.

@@ -68,9 +68,9 @@ pub(crate) const MEASURED: &[Visit] = &[
         ],
     )
     .limit(965_000),
-    Visit::new("the first screen", &[START, PLAYER, FIRST_SCREEN]).limit(993_000),
+    Visit::new("the first screen", &[START, PLAYER, FIRST_SCREEN]).limit(950_000),
     Visit::new("a QR code", &[&["share"]])
-        .after(&[START, PLAYER, FIRST_SCREEN])
+        .after(&[START, PLAYER, FIRST_SCREEN, &["guide"]])
         .limit(38_200),
     Visit::new("the world map", &[&["atlas", lab::LAND]])
         .after(&[START, PLAYER, FIRST_SCREEN])

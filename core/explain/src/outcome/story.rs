@@ -16,8 +16,8 @@ mod watch;
 mod whole;
 mod words;
 
-use super::explainer::Explainer;
 use super::slices::pause;
+use super::story_explainer;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::declarations::cue::Cue;
 use quorumscope_engine::fault::FaultInjection;
@@ -177,7 +177,7 @@ pub async fn of(scenario: &Scenario) -> Vec<Story> {
     if !is_possible(scenario) {
         return Vec::new();
     }
-    let (explainer, cues) = (&explainer(scenario), cues(scenario));
+    let (explainer, cues) = (&story_explainer(scenario), cues(scenario));
     let run = watch::run(scenario, explainer, cues).await;
     let calm = watch::run(&scenario.baseline(), explainer, cues).await;
     let whole = whole::Whole::of(&*run.world, &*calm.world).await;
@@ -196,11 +196,4 @@ pub async fn of(scenario: &Scenario) -> Vec<Story> {
 #[must_use]
 pub fn cues(scenario: &Scenario) -> &'static [Cue] {
     deferred::lookup(registry().cues, scenario.spec.name, |it| it.cues).unwrap_or_default()
-}
-
-fn explainer(scenario: &Scenario) -> Explainer {
-    let own = deferred::lookup(registry().story_explainers, scenario.spec.name, |system| {
-        Explainer::without_reasons(system.explainer)
-    });
-    own.unwrap_or(Explainer::GENERAL)
 }

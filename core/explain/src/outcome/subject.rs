@@ -3,8 +3,8 @@
 //! A cache serves stale reads by design. That is the subject of a run in which nothing else
 //! happens, but it must not hide a crash or failed requests.
 
-use super::explainer;
 use super::measure::{violated_at, work};
+use super::story_explainer;
 use super::trials::Trials;
 use quorumscope_engine::analysis::situation::Violation;
 use quorumscope_engine::check::assumptions::FaultAssumptions;
@@ -16,7 +16,7 @@ use quorumscope_engine::world::World;
 /// Whether a scenario's settings give a property up, before any fault.
 pub(super) fn is_given_up(scenario: &Scenario, property: &Property) -> bool {
     let design = FaultAssumptions::with_byzantine(scenario, 0);
-    !explainer(scenario).is_consensus
+    !story_explainer(scenario).is_consensus
         && !scenario.spec.is_programmable()
         && design.broken.is_none()
         && matches!(design.guarantee(property), Guarantee::Never(_))

@@ -27,15 +27,15 @@ struct Inputs {
 
 /// The last layout, with what it was computed from.
 #[derive(Debug, Default)]
-pub struct LayoutCache(RefCell<Option<(Inputs, Arrangement, Layout)>>);
+pub struct LayoutCache(RefCell<Option<(Inputs, Arrangement, Rc<Layout>)>>);
 
 impl LayoutCache {
     /// The same as [`Layout::of`].
-    pub fn get(&self, size: (f32, f32), present: &Present) -> Layout {
+    pub fn get(&self, size: (f32, f32), present: &Present) -> Rc<Layout> {
         let board = &present.board;
         // An illustration may move its nodes at any time.
         if board.illustration.is_some() {
-            return Layout::of(size, present);
+            return Layout::of(size, present).into();
         }
         let place = node_panel::own(present, None)
             .and_then(|panel| panel.place(size, headline::HEIGHT, present.servers()));
@@ -54,9 +54,15 @@ impl LayoutCache {
             .0
             .take()
             .filter(|(old, arrangement, _)| *old == inputs && *arrangement == board.arrangement);
-        let (inputs, arrangement, layout) =
-            last.unwrap_or_else(|| (inputs, board.arrangement.clone(), Layout::of(size, present)));
-        self.0.replace(Some((inputs, arrangement, layout.clone())));
+        let (inputs, arrangement, layout) = last.unwrap_or_else(|| {
+            (
+                inputs,
+                board.arrangement.clone(),
+                Layout::of(size, present).into(),
+            )
+        });
+        self.0
+            .replace(Some((inputs, arrangement, Rc::clone(&layout))));
         layout
     }
 }
@@ -79,7 +85,7 @@ mod tests {
                 let present = seek(&mut session, Time(ms * 1000));
                 for (size, cache) in &caches {
                     assert!(
-                        cache.get(*size, &present) == Layout::of(*size, &present),
+                        *cache.get(*size, &present) == Layout::of(*size, &present),
                         "{} at {ms} ms",
                         preset.name
                     );
