@@ -42,12 +42,13 @@ for (const [device, options] of [['desktop', {}], ['phone', PHONE]]) {
       await page.locator('.system').click();
       await card.click();
       const system = await text(page, '.system');
+      assert.ok(await page.locator('.invitation nav button').count() <= 5, 'the line of topics has its own limit');
       // Nodes are the picture, and their number is a setting.
-      const controls = await page.locator(':is(button, input, select, summary, a[href]):not(.actor):visible').evaluateAll(
+      const controls = await page.locator(':is(button, input, select, summary, a[href]):not(.actor, .invitation nav *):visible').evaluateAll(
         (all) => all.map((control) => control.getBoundingClientRect()).filter(({ top, bottom }) => bottom > 0 && top < innerHeight).length,
       );
       assert.ok(controls <= 35, `${system} has ${controls} controls`);
-      const settings = await page.locator('.primary-settings > div > .field:first-child').all();
+      const settings = await page.locator('.primary-settings > div > .field:first-child:visible').all();
       // A desktop has room for the latency after the system's own three settings.
       const hasFourth = device === 'desktop' && settings.length > 3;
       assert.equal(settings.length, hasFourth ? 4 : 3, system);
