@@ -63,10 +63,11 @@ impl State {
             || compared.any(|it| it.present.board.regions.is_some())
     }
 
-    /// Whether a paused run's caption beside the overview should link its glossary terms.
+    /// Whether the overview's introduction, or the caption beside it, links its glossary terms.
     #[must_use]
     pub fn shows_terms(&self) -> bool {
-        self.view.is_still() && self.has_need(Need::Panel(Panel::Overview))
+        self.has_need(Need::Panel(Panel::Overview))
+            && (self.view.is_still() || self.view.introduced_preset().is_some())
     }
 
     /// Whether the side panel may suggest a next step.

@@ -3,12 +3,34 @@
 use super::View;
 use crate::ui::BottomPanel;
 use crate::visibility::Fact;
+use quorumscope_core::analysis::demo;
+use quorumscope_core::analysis::opening::Opening;
+use quorumscope_core::analysis::preset::Preset;
 use quorumscope_core::engine::fault::Family;
 use quorumscope_core::engine::scenario::OwnedNote;
 use quorumscope_core::systems::comparison::short_title;
+use quorumscope_core::systems::presets;
 use quorumscope_core::t;
 
 impl View {
+    /// The preset whose title and viewing hint open the overview, in place of the system's own.
+    #[must_use]
+    pub fn introduced_preset(&self) -> Option<&'static Preset> {
+        if !self.ui.allows(Fact::GlobalState) {
+            return None;
+        }
+        let opening = Opening::of(self.scenario.spec.name).preset;
+        let is_chosen = |name| {
+            self.ui.side.scenario_chosen
+                || opening.map_or(!self.scenario.script.is_empty(), |opening| opening != name)
+        };
+        // A demo keeps its title while its sliders move.
+        let of_demo = || presets::find(demo::of(&self.scenario)?.name);
+        self.preset
+            .filter(|preset| is_chosen(preset.name))
+            .or_else(of_demo)
+    }
+
     /// Whether the run has begun, and is paused.
     #[must_use]
     pub fn is_still(&self) -> bool {

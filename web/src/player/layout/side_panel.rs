@@ -5,14 +5,10 @@ use super::open_panel::open_panel;
 use crate::browser::icons::icon;
 use crate::features::{Inset, Slot, loader};
 use crate::widgets::PageContext;
-use quorumscope_core::analysis::demo;
-use quorumscope_core::analysis::opening::Opening;
-use quorumscope_core::systems::presets;
 use quorumscope_core::t;
 use quorumscope_model::action::commands::{self, Command};
 use quorumscope_model::ui::Panel;
 use quorumscope_model::view::View;
-use quorumscope_model::visibility::Fact;
 use yew::prelude::*;
 
 /// The side panel. It is marked as busy while any feature that the page needs `is_loading`.
@@ -46,18 +42,7 @@ pub(crate) fn side_panel(context: &PageContext, is_loading: bool) -> Html {
 fn introduction(view: &View) -> Html {
     let gloss = |text| loader::inset(Inset::Glossed(text)).unwrap_or_else(|| text.into());
     let spec = view.scenario.spec;
-    let is_chosen = |name| {
-        view.ui.side.scenario_chosen
-            || Opening::of(spec.name)
-                .preset
-                .map_or(!view.scenario.script.is_empty(), |it| it != name)
-    };
-    let preset = view
-        .preset
-        .filter(|it| view.ui.allows(Fact::GlobalState) && is_chosen(it.name));
-    // A demo keeps its title while its sliders move.
-    let of_demo = demo::of(&view.scenario).filter(|_| view.ui.allows(Fact::GlobalState));
-    let preset = preset.or_else(|| presets::find(of_demo?.name));
+    let preset = view.introduced_preset();
     let (title, text) = preset.map_or((spec.title, t(spec.asks).into()), |it| {
         (it.title, gloss(t(it.watch)))
     });
