@@ -56,7 +56,7 @@ pub(crate) const MEASURED: &[Visit] = &[
     Visit::new("before a link or a frame plays", &[&[MAIN, READING]]).limit(441_000),
     Visit::new("a chapter's question is readable", &[CHAPTER]).limit(39_500),
     Visit::new("its run is on the stage", &[CHAPTER, START, &["raft"]]).limit(568_000),
-    Visit::new("it can be graded", &[CHAPTER, START, PLAYER, LESSON]).limit(1_364_000),
+    Visit::new("it can be graded", &[CHAPTER, START, PLAYER, LESSON]).limit(1_368_000),
     Visit::new("the tour is readable", &[TOUR_TEXT]),
     Visit::new("the tour can be played", &[TOUR_TEXT, START, TOUR]).limit(875_000),
     Visit::new(
@@ -67,8 +67,8 @@ pub(crate) const MEASURED: &[Visit] = &[
             &[PRESETS, "host", "stories", "en.titles.json"],
         ],
     )
-    .limit(965_000),
-    Visit::new("the first screen", &[START, PLAYER, FIRST_SCREEN]).limit(950_000),
+    .limit(947_000),
+    Visit::new("the first screen", &[START, PLAYER, FIRST_SCREEN]).limit(947_000),
     Visit::new("a QR code", &[&["share"]])
         .after(&[START, PLAYER, FIRST_SCREEN, &["guide"]])
         .limit(38_200),
