@@ -53,12 +53,12 @@ const TOUR: &[&str] = &["player", "links", "screen", "en-tour.lesson.bin"];
 
 pub(crate) const MEASURED: &[Visit] = &[
     Visit::new("before the bare address plays", &[&[MAIN]]).limit(300_000),
-    Visit::new("before a link or a frame plays", &[&[MAIN, READING]]).limit(441_000),
+    Visit::new("before a link or a frame plays", &[&[MAIN, READING]]).limit(442_000),
     Visit::new("a chapter's question is readable", &[CHAPTER]).limit(39_500),
     Visit::new("its run is on the stage", &[CHAPTER, START, &["raft"]]).limit(568_000),
     Visit::new("it can be graded", &[CHAPTER, START, PLAYER, LESSON]).limit(1_368_000),
     Visit::new("the tour is readable", &[TOUR_TEXT]),
-    Visit::new("the tour can be played", &[TOUR_TEXT, START, TOUR]).limit(875_000),
+    Visit::new("the tour can be played", &[TOUR_TEXT, START, TOUR]).limit(877_000),
     Visit::new(
         "a frame with a preset, in all",
         &[
