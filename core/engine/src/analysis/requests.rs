@@ -98,11 +98,16 @@ pub(crate) fn waiting_clients(world: &dyn World) -> Vec<NodeId> {
     clients
 }
 
-/// Whether all clients are down, and a request is open.
+/// Whether an honest client is down with a request open. Like the [`unissued`] ones, such a request
+/// does not count under a steady load, unless no client is left to keep the load up.
 pub(crate) fn are_abandoned(world: &dyn World) -> bool {
     let mut clients = world.scenario().cast.matching(NodeFilter::Asking);
-    clients.all(|client| !world.node_status(client).up)
-        && issued_requests(world).any(|request| request.is_open_at(world.now()))
+    if is_steady(world) && clients.any(|client| world.node_status(client).up) {
+        return false;
+    }
+    let open = issued_requests(world).filter(|request| request.is_open_at(world.now()));
+    open.map(|request| world.node_status(request.op.client))
+        .any(|client| client.honest && !client.up)
 }
 
 /// Whether the workload or the script has work that is still to come.

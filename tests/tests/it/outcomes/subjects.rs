@@ -134,7 +134,7 @@ fn a_fault_that_heals_after_the_violation_is_named_with_its_end() {
 }
 
 #[test]
-fn the_crash_of_the_only_client_during_its_last_request_is_not_tolerated() {
+fn the_crash_of_any_client_during_its_last_request_is_not_tolerated() {
     let mut tried = 0;
     for spec in quorumscope_core::systems::known() {
         let default = quorumscope_core::engine::scenario::Scenario::of(spec);
@@ -142,16 +142,23 @@ fn the_crash_of_the_only_client_during_its_last_request_is_not_tolerated() {
             && default.workload.number("requests") > Some(0)
             && !spec.is_programmable()
         {
-            let link = format!("?protocol={}&requests=1", spec.name);
-            check(
-                &link,
-                &[json!({ "at_ms": 1, "do": "crash", "node": default.total_nodes() - 1 })],
-                "stuck",
-                "is down",
-                &[],
-            );
+            let crash = [json!({ "at_ms": 1, "do": "crash", "node": default.total_nodes() - 1 })];
+            for clients in [1, 2] {
+                let link = format!("?protocol={}&requests=1&clients={clients}", spec.name);
+                check(&link, &crash, "stuck", "is down", &[]);
+            }
             tried += 1;
         }
     }
     assert!(tried >= 4, "{tried}");
+}
+
+#[test]
+fn a_steady_load_goes_on_while_a_client_is_up() {
+    let (link, crashes) = (
+        "?clients=2&requests=300",
+        [at(15, "crash", 4), at(15, "crash", 5)],
+    );
+    check(link, &crashes[..1], "tolerated", "client 4", &[]);
+    check(link, &crashes, "stuck", "down", &[]);
 }
