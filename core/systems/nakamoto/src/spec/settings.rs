@@ -16,7 +16,7 @@ pub(crate) const MAX_MINERS: u16 = 64;
 #[derive(Clone, Debug)]
 pub struct Settings {
     /// The mining power of each miner, in any unit.
-    weights: Vec<u64>,
+    pub(crate) weights: Vec<u64>,
     total_weight: u64,
     /// T: the mean time between two blocks of the whole network; zero if only the script mines.
     pub(crate) interval: Span,

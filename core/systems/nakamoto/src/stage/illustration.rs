@@ -20,20 +20,8 @@ use std::cmp::Ordering;
 pub(crate) fn illustrate(world: &dyn World, _: Option<NodeId>) -> Illustration {
     let nodes = nodes(world);
     let mut picture = Illustration::new(Placement::CardRing(nodes.iter().map(Node::id).collect()));
-    picture.discs = nodes.iter().map(disc).collect();
-    // The power that all miners but one have would only crowd the ring.
-    let usual = nodes.last().map(power).unwrap_or_default();
-    let equal = Vec::from_iter(
-        picture
-            .discs
-            .iter_mut()
-            .filter(|disc| disc.caption.full == usual),
-    );
-    if equal.len() > 2 && equal.len() + 1 >= nodes.len() {
-        for disc in equal {
-            disc.caption = Text::default();
-        }
-    }
+    let usual = usual_weight(nodes);
+    picture.discs = nodes.iter().map(|node| disc(node, usual)).collect();
     let mut tree = Tree::default();
     if let Some(main) = main_miner(world).or(nodes.first().map(|it| &it.miner)) {
         let mut window = Window::of(nodes, &main.tip);
@@ -60,9 +48,27 @@ fn key(miner: &Miner) -> Text {
     Text::from(format!("{short} · {}", t!("filled: confirmed"))).or(short)
 }
 
-fn disc(node: &Node) -> Disc {
+fn weight(node: &Node) -> u64 {
+    node.miner.context.settings.weights[node.id().index()]
+}
+
+/// The weight that all miners but at most one have, if repeating it would crowd the ring.
+fn usual_weight(nodes: &[Node]) -> Option<u64> {
+    nodes.iter().take(2).map(weight).find(|candidate| {
+        let count = nodes
+            .iter()
+            .filter(|node| weight(node) == *candidate)
+            .count();
+        count > 2 && count + 1 >= nodes.len()
+    })
+}
+
+fn disc(node: &Node, usual: Option<u64>) -> Disc {
     let mut disc = Disc::new(node.id());
-    (disc.fill, disc.caption) = (Some(miner_hue(node.id())), power(node).into());
+    disc.fill = Some(miner_hue(node.id()));
+    if usual != Some(weight(node)) {
+        disc.caption = power(node).into();
+    }
     disc
 }
 

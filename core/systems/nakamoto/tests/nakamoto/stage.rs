@@ -114,3 +114,19 @@ fn the_key_explains_the_boxes_and_the_powers_add_up() {
     let captions = Vec::from_iter(discs.iter().map(|disc| &disc.caption.full));
     assert_eq!(captions, ["10 %", "", "", "", ""]);
 }
+
+#[test]
+fn only_the_miner_whose_power_differs_has_a_caption() {
+    for odd in 0..5 {
+        let power = Vec::from_iter((0..5).map(|miner| if miner == odd { 4 } else { 1 }));
+        let document =
+            json!({ "protocol": "nakamoto", "nodes": 5, "settings": { "power": power } });
+        for (miner, disc) in picture(&*super::run(&super::read(&document)))
+            .discs
+            .iter()
+            .enumerate()
+        {
+            assert_eq!(disc.caption.full, if miner == odd { "50 %" } else { "" });
+        }
+    }
+}
