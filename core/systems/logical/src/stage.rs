@@ -109,13 +109,19 @@ fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel {
     let lamport = msg.lamport.to_string();
     let scripted = state::scripted(run, transit.from, msg.count);
     let name = scripted.and_then(|event| event.message_name);
-    let stamps = match run.membership().total() <= SHORT_VECTOR {
-        true => format!("{lamport} {}", format_vector(&msg.vector)),
-        false => format!("Lamport {lamport}"),
+    let (stamps, short) = if run.membership().total() <= SHORT_VECTOR {
+        // The vector is the cards' largest row, so it stays when the label must shrink.
+        let vector = format_vector(&msg.vector);
+        (
+            format!("{lamport} {vector}"),
+            vector.trim_matches(['[', ']']).into(),
+        )
+    } else {
+        (format!("Lamport {lamport}"), lamport)
     };
     MessageLabel::new(match name {
         Some(name) => Text::from(format!("{name}: {stamps}")).or(name),
-        None => Text::from(stamps).or(lamport),
+        None => Text::from(stamps).or(short),
     })
 }
 

@@ -153,9 +153,10 @@ fn draw_keeping(
         Row::Value(text, _) if card.tag.is_empty() => Some(text),
         _ => None,
     });
+    let keeps_tag = card.central && !is_lost(&&card.tag);
     match principal
         .and_then(|it| value.filter(is_lost).or(Some(&it.text).filter(is_lost)))
-        .filter(|_| style.status.tags.is_empty() && !card.central)
+        .filter(|_| style.status.tags.is_empty() && !keeps_tag)
     {
         Some(text) => draw(
             scene,

@@ -114,3 +114,25 @@ fn redundant_tiers_have_wires_and_a_mesh_has_none() {
     assert_eq!(wires(tiers), 2 + 2 * 4);
     assert_eq!(wires(r#"{ "protocol": "raft" }"#), 0);
 }
+
+#[test]
+fn a_leader_whose_tag_has_no_room_shows_its_value_like_the_others() {
+    let scenario = Scenario::parse(r#"{ "protocol": "tendermint" }"#).unwrap();
+    let present = seek(&mut Session::open(&scenario), Time(100_000));
+    let (layout, scene) = legibility::render(&present, NARROW_FRAME);
+    let card = layout.nodes[0].card.unwrap().rect;
+    let mut all = texts(&scene).into_iter();
+    assert!(all.any(|(text, _, bounds)| text == "m1" && card.contains(bounds.center())));
+}
+
+#[test]
+fn a_message_between_near_cards_keeps_its_vector() {
+    let preset = quorumscope_core::systems::presets::find("vector-tells").unwrap();
+    let present = seek(&mut Session::open(&preset.scenario()), Time(26_000));
+    let (_, scene) = legibility::render(&present, NARROW_FRAME);
+    assert!(
+        texts(&scene)
+            .iter()
+            .any(|(text, ..)| text.ends_with("2,3,0"))
+    );
+}
