@@ -29,7 +29,7 @@ macro_rules! replicated_set {
             r"\n",
             r"function merge(elements) {\n",
             r"  for (const element of elements) set.add(element);\n",
-            r"  node.show({ elements: set.size });\n",
+            r"  node.show({ size: set.size });\n",
             r"}\n",
             r"\n",
             r"function tell(elements) {\n",
