@@ -394,6 +394,11 @@ impl<'a> Narrator<'a> {
         let fields = self.message(self.fields().node("who", event.node), kind);
         let (template, fields, ends) = match to {
             Recipients::One(to) => (SENDS, fields.node("to", *to), vec![event.node, *to]),
+            Recipients::Role { role, copies: 1 } => {
+                let all = self.scenario.cast.nodes_of((*role).into());
+                let only = NodeId(all.start + u16::from(all.start == event.node.0));
+                (SENDS, fields.node("to", only), vec![event.node])
+            }
             Recipients::Role { role, .. } => {
                 let role = self.scenario.cast.roles().get(usize::from(*role));
                 let all = role.map_or(text!("nodes"), |role| role.nouns());

@@ -140,3 +140,10 @@ fn corruption_is_narrated() {
     let corrupted = |line: &String| line.contains("is corrupted and discarded.");
     assert!(lines.iter().any(corrupted), "{lines:?}");
 }
+
+#[test]
+fn the_only_recipient_of_a_multicast_is_named() {
+    let lines = narrate_run(&preset("parallelism"), Level::Paper).join("\n");
+    assert!(lines.contains("DataNode 1 sends a heartbeat to NameNode 0"));
+    assert!(!lines.contains("all NameNodes"));
+}

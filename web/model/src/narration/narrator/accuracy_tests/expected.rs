@@ -24,6 +24,16 @@ pub(super) fn expected_values(narrator: &Narrator<'_>, events: &[&Event], name: 
             let all: BTreeSet<String> = events.iter().filter_map(|event| named(&event)).collect();
             vec![Arg::Number(all.len() as u64)]
         }
+        (
+            "to",
+            EventKind::Sent {
+                to: Recipients::Role { role, copies: 1 },
+                ..
+            },
+        ) => {
+            let all = narrator.scenario.cast.nodes_of((*role).into()).map(NodeId);
+            vec![set(all.filter(|node| *node != events[0].node).collect())]
+        }
         ("to", EventKind::Sent { .. } | EventKind::Dropped(..)) => {
             let to = events.iter().flat_map(|event| recipients(event));
             // A line that lists recipients must have a single sender.
