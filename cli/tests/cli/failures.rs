@@ -4,6 +4,8 @@
 mod file;
 
 use super::commands::{quorumscope, text};
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::export::link::{LinkExtras, fragment};
 use quorumscope_core::systems::LISTED;
 use serde_json::Value;
 
@@ -150,4 +152,16 @@ fn what_the_table_cannot_take_from_a_link_gets_a_warning() {
         assert!(output.status.success(), "{view}");
         assert!(text(&output.stderr).contains("has no effect"), "{view}");
     }
+}
+
+#[test]
+fn a_link_whose_failing_node_is_no_server_gets_a_warning() {
+    let extras = LinkExtras {
+        view: Some(serde_json::json!({ "deck": "failures", "failing": 4 })),
+        ..LinkExtras::default()
+    };
+    let link = fragment(&Scenario::default(), &extras).unwrap();
+    let output = quorumscope(&["failures", &link], "");
+    assert!(output.status.success());
+    assert!(text(&output.stderr).contains("failing node 4 has no effect"));
 }

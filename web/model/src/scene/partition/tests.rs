@@ -166,3 +166,21 @@ fn exercises_and_local_views_have_no_line() {
         &render(&session.present(Span::ZERO), STAGES[0]).1
     ));
 }
+
+#[test]
+fn labels_that_avoid_the_line_still_name_both_sides() {
+    let halves = [Vec::from_iter(0..12), Vec::from_iter(12..26)];
+    let script = json!([{ "do": "partition", "groups": halves }]);
+    let present = seek(&mut scripted(json!({ "nodes": 25 }), script), Time(1_000));
+    check(&present, "two halves");
+    let (layout, scene) = render(&present, STAGES[0]);
+    assert!(layout.cards.is_empty());
+    for side in ["side A", "side B"] {
+        assert!(
+            texts(&scene)
+                .iter()
+                .any(|(text, ..)| text.starts_with(side)),
+            "{side}"
+        );
+    }
+}

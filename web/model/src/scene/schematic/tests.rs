@@ -225,10 +225,43 @@ fn a_finished_map_has_a_source_which_may_be_remote() {
             .iter()
             .flat_map(|_| &data::<Job>(&present).tasks);
         for map in tasks.filter(|task| !task.is_reduce && task.state == TaskState::Done) {
-            remote += usize::from(map.source.expect(preset.name) != map.node);
+            let source = map.source.expect(preset.name);
+            if source != map.node && has_line(&present, source, map.node) {
+                remote += 1;
+            }
         }
     }
     assert!(remote > 0);
+}
+
+/// Whether the line of a read goes from the lane of one DataNode to that of another.
+fn has_line(present: &Present, from: NodeId, to: NodeId) -> bool {
+    let (layout, scene) = render(present, STAGES[0]);
+    let is_in = |node: NodeId, y: f32| {
+        let lane = layout.nodes[node.index()].card;
+        lane.is_some_and(|lane| (lane.rect.y..lane.rect.bottom()).contains(&y))
+    };
+    scene.marks.iter().any(|mark| match mark {
+        Mark::Path { segs, stroke: Some((Ink::Edge, 1.25)), .. } => {
+            matches!(segs[..], [Seg::Move(start), .., Seg::Quad(_, end)] if is_in(from, start.y) && is_in(to, end.y))
+        }
+        _ => false,
+    })
+}
+
+#[test]
+fn a_reduce_task_that_starts_too_early_shows_its_wrong_sum() {
+    let sums = |rule: Value| {
+        let settings = json!({ "broken": rule, "reduces": 1, "text": "owl\nowl\nowl" });
+        let present = run("parallelism", &json!({ "settings": settings }), 29_000);
+        let reduce = data::<Job>(&present)
+            .tasks
+            .iter()
+            .find(|task| task.is_reduce);
+        (reduce.unwrap().counts[0].1, count(&present, "owl 3") > 0)
+    };
+    assert_eq!(sums(Value::Null), (3, true));
+    assert_eq!(sums("reduces-early".into()), (2, false));
 }
 
 #[test]
