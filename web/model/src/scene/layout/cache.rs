@@ -1,4 +1,4 @@
-//! Keeps the last layout: fitting cards costs more than all else in an animation frame.
+//! Keeps the last layout: fitting cards would take almost half of an animation frame.
 
 use super::{Layout, Partner, SizeRequest};
 use crate::geometry::Rect;
