@@ -2,4 +2,6 @@
 
 pub mod display_names;
 pub mod language;
+#[doc(hidden)]
+pub mod lines;
 pub mod template;

@@ -12,6 +12,7 @@ use gloo_events::EventListener;
 use js_sys::{Array, Function, Promise, Reflect};
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::scenario::OwnedNote;
+use quorumscope_core::engine::text::lines::wrap;
 use quorumscope_core::t;
 use quorumscope_model::geometry;
 use quorumscope_model::scene::phase_bar::PhaseBar;
@@ -162,7 +163,7 @@ impl Compositor {
         context.set_font(&format!("{CAPTION_FONT} {}", theme.font));
         let mut texts = Vec::from_iter(clip.frames.iter().filter_map(|it| it.caption.as_deref()));
         texts.dedup();
-        let lines = texts.iter().map(|it| captions::wrap(it, &fits).len()).max();
+        let lines = texts.iter().map(|it| wrap(it, &fits).len()).max();
         let caption_height = CAPTION_HEIGHT + captions::LINE * (lines.unwrap_or(1) - 1) as f64;
         let each = (canvas.width() / count) as f32;
         let bar_height = f64::from(PhaseBar::height(painted_bars().first(), each));
@@ -216,7 +217,7 @@ impl Compositor {
         }
         context.set_font(&format!("{CAPTION_FONT} {}", self.theme.font));
         let lines = match &frame.caption {
-            Some(text) => captions::wrap(text, &|line| fits(context, line)),
+            Some(text) => wrap(text, &|line| fits(context, line)),
             None => vec![page_caption()?],
         };
         let top =

@@ -5,6 +5,7 @@
 
 use super::{Align, Mark};
 use crate::geometry::{Point, Rect};
+use quorumscope_core::engine::text::lines::words;
 
 /// The smallest size of any text on the stage.
 pub const SMALL: f32 = 11.0;
@@ -51,17 +52,7 @@ pub fn abridged(name: &str, (size, bold): (f32, bool), room: f32) -> Option<Stri
 #[must_use]
 pub fn wrap(text: &str, (size, bold): (f32, bool), room: f32) -> Vec<String> {
     let mut lines: Vec<String> = Vec::new();
-    let mut words = text.split(' ').filter(|word| !word.is_empty()).peekable();
-    while let Some(word) = words.next() {
-        let is_unit = |next: &&str| {
-            matches!(
-                next.trim_end_matches([',', '.', ')']),
-                "ms" | "s" | "min" | "%"
-            )
-        };
-        let word = words
-            .next_if(is_unit)
-            .map_or_else(|| word.into(), |unit| format!("{word} {unit}"));
+    for word in words(text) {
         match lines.last_mut() {
             Some(line) if width(&format!("{line} {word}"), size, bold) <= room => {
                 line.extend([" ", &word]);

@@ -1,6 +1,7 @@
 //! The notes of a scenario as the captions of a film: each stays until the next one appears.
 
 use quorumscope_core::engine::scenario::OwnedNote;
+use quorumscope_core::engine::text::lines::wrap;
 
 /// The style and size of the font, and the height of a line in pixels.
 pub(super) const FONT: &str = "bold 14px";
@@ -45,19 +46,4 @@ impl Captions {
         let shown = self.0.iter().rfind(|(at, _)| *at <= now);
         shown.map_or(&[], |(_, lines)| lines)
     }
-}
-
-/// Breaks a paragraph at the last space that fits, or else within a word.
-pub(super) fn wrap(text: &str, fits: &dyn Fn(&str) -> bool) -> Vec<String> {
-    let (mut lines, mut line) = (Vec::new(), String::new());
-    for letter in text.chars() {
-        let end = line.len();
-        line.push(letter);
-        if end > 0 && !fits(&line) {
-            let rest = line.split_off(line.rfind(' ').unwrap_or(end));
-            lines.push(std::mem::replace(&mut line, rest.trim_start().into()));
-        }
-    }
-    lines.push(line);
-    lines
 }
