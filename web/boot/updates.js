@@ -5,6 +5,8 @@ import { build } from './build.js';
 import { offerUpdate } from './notices.js';
 
 const PATIENCE_MS = 4000;
+/** After this long without a download, the page counts as quiet. */
+const QUIET_MS = 1000;
 
 /** Offers a reload if the site's service worker lists another build. Never rejects. */
 export async function checkVersion() {
@@ -40,13 +42,26 @@ export async function installServiceWorker() {
   }
 }
 
+/** @returns {string[]} the addresses that the page has downloaded */
+function downloads() {
+  return performance.getEntriesByType('resource').map(({ name }) => name);
+}
+
 /**
  * Asks the newest service worker to take over if it is of this page's build, with what the page has downloaded.
  * @param {ServiceWorkerRegistration} registration
  */
-function handOver({ installing, waiting, active }) {
-  const parts = performance.getEntriesByType('resource').map(({ name }) => name);
-  if (active) (installing ?? waiting ?? active).postMessage({ lesson: [], parts, folder: build.parts?.replace('./', '') });
+async function handOver({ installing, waiting, active }) {
+  if (!active) return;
+  const worker = installing ?? waiting ?? active;
+  worker.postMessage({ lesson: [], parts: downloads() });
+  // Chromium puts the change off for minutes if a request reaches the old worker while it stops.
+  let count = 0;
+  while (worker !== active && (count < downloads().length || worker.state === 'installing')) {
+    count = downloads().length;
+    await new Promise((resolve) => { setTimeout(resolve, QUIET_MS); });
+  }
+  worker.postMessage({ lesson: [], parts: downloads(), folder: build.parts?.replace('./', '') });
 }
 
 /**
