@@ -150,3 +150,12 @@ test('a sentence leads to the step that answers it, and an example keeps its def
   await page.keyboard.press('Enter');
   await page.waitForFunction(() => location.search.includes('chapter=questions&step=2'));
 });
+
+test('a command precedes a definition only if its whole title is typed', async () => {
+  const page = await openPage({ path: '?protocol=raft&autoplay=0' });
+  await search(page, 'counterex');
+  await becomes(() => best(page).innerText().then((title) => title.startsWith('Counterexample')), true);
+  await dialogOf(page).getByRole('searchbox').fill('find a counterexample');
+  await page.keyboard.press('Enter');
+  await page.locator('dialog.finder[open]').waitFor();
+});

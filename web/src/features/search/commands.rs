@@ -34,10 +34,19 @@ fn matches(command: &Command, query: &str) -> bool {
     words.peek().is_some() && words.all(known)
 }
 
-/// The available commands that a query finds.
+/// Whether the query is the command's whole title.
+pub(super) fn has_title(command: &Command, query: &str) -> bool {
+    let plain = |text: &str| text.trim_matches(['…', ' ']).to_lowercase();
+    plain(t(command.title)) == plain(query)
+}
+
+/// The available commands that a query finds, first the one with that title.
 pub(super) fn find(view: &View, query: &str) -> Vec<Command> {
     let mut found = commands::all(view);
     found.retain(|command| matches(command, query));
+    if let Some(exact) = found.iter().position(|command| has_title(command, query)) {
+        found[..=exact].rotate_right(1);
+    }
     found
 }
 

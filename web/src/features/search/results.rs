@@ -91,20 +91,13 @@ pub(super) fn Results(props: &Props) -> Html {
         ),
         Some(_) => (t!("{count:One result|# results}", count), true),
     };
-    // Enter opens the first row, so the best definition precedes the commands that share its word.
-    let leading = found.iter().enumerate().take_while(|it| {
-        matches!(
-            it,
-            (_, Hit::Entry(_, Match::Exact)) | (0, Hit::Entry(Entry::Term(_), Match::Partial))
-        )
-    });
     let mut results = found.iter().take(MAX_RESULTS).filter_map(|hit| match *hit {
         Hit::Entry(entry, _) | Hit::Related(entry) => Some(result(props, entry)),
         Hit::Question(question) => answers::question(props, question),
         Hit::Step(chapter, step) => answers::step(props, chapter, step),
         _ => None,
     });
-    let mut rows: Vec<Html> = results.by_ref().take(leading.count()).collect();
+    let mut rows: Vec<Html> = results.by_ref().take(leading(props, &found)).collect();
     rows.extend(commands.into_iter().chain(results));
     html! {
         <div class="found" tabindex="-1">
@@ -112,6 +105,21 @@ pub(super) fn Results(props: &Props) -> Html {
             <ul>{ for rows }</ul>
         </div>
     }
+}
+
+/// How many hits precede the commands. Enter opens the first row, so the best definition comes
+/// before the commands that share its word, unless the query is a command's whole title.
+fn leading(props: &Props, found: &[Hit]) -> usize {
+    let is_command = props
+        .commands
+        .iter()
+        .any(|command| commands::has_title(command, &props.query));
+    let leading = found.iter().enumerate().take_while(|row| match row {
+        (_, Hit::Entry(_, Match::Exact)) => true,
+        (0, Hit::Entry(Entry::Term(_), Match::Partial)) => !is_command,
+        _ => false,
+    });
+    leading.count()
 }
 
 /// All terms by topic.
