@@ -1,8 +1,7 @@
 //! Line breaking for pictures, which have no browser to do it.
 
 /// The pieces between which a line may break: words, and numbers with their units.
-#[must_use]
-pub fn words(text: &str) -> Vec<String> {
+fn words(text: &str) -> Vec<String> {
     let mut words: Vec<String> = Vec::new();
     for word in text.split_ascii_whitespace() {
         let bare = word.trim_end_matches([',', '.', ';', ':', '?', '!', ')']);
@@ -17,29 +16,42 @@ pub fn words(text: &str) -> Vec<String> {
     words
 }
 
-/// Breaks a paragraph between its [`words`], and within a word that is longer than a line.
+/// Breaks a paragraph between words. A unit stays with its number, and a word that is longer than
+/// a line stays whole.
 #[must_use]
-pub fn wrap(paragraph: &str, fits: &dyn Fn(&str) -> bool) -> Vec<String> {
-    let (mut lines, mut line) = (Vec::new(), String::new());
+pub fn wrap_words(paragraph: &str, fits: &dyn Fn(&str) -> bool) -> Vec<String> {
+    let mut lines: Vec<String> = Vec::new();
     for word in words(paragraph) {
-        if !line.is_empty() {
-            let longer = format!("{line} {word}");
-            if fits(&longer) {
-                line = longer;
-                continue;
-            }
-            lines.push(std::mem::take(&mut line));
-        }
-        for letter in word.chars() {
-            let end = line.len();
-            line.push(letter);
-            if end > 0 && !fits(&line) {
-                let rest = line.split_off(end);
-                lines.push(std::mem::replace(&mut line, rest));
-            }
+        match lines.last_mut() {
+            Some(line) if fits(&format!("{line} {word}")) => line.extend([" ", &word]),
+            _ => lines.push(word),
         }
     }
-    lines.push(line);
+    lines
+}
+
+/// Like [`wrap_words`], but a word that is longer than a line is broken, and an empty paragraph
+/// takes a line.
+#[must_use]
+pub fn wrap(paragraph: &str, fits: &dyn Fn(&str) -> bool) -> Vec<String> {
+    let mut lines = Vec::new();
+    for whole in wrap_words(paragraph, fits) {
+        if fits(&whole) {
+            lines.push(whole);
+            continue;
+        }
+        let mut start = 0;
+        for (index, letter) in whole.char_indices() {
+            if index > start && !fits(&whole[start..index + letter.len_utf8()]) {
+                lines.push(whole[start..index].into());
+                start = index;
+            }
+        }
+        lines.push(whole[start..].into());
+    }
+    if lines.is_empty() {
+        lines.push(String::new());
+    }
     lines
 }
 
@@ -58,6 +70,6 @@ mod tests {
     #[test]
     fn only_a_word_that_is_longer_than_a_line_is_broken() {
         let lines = wrap("a b größere c", &|line| line.chars().count() <= 5);
-        assert_eq!(lines, ["a b", "größe", "re c"]);
+        assert_eq!(lines, ["a b", "größe", "re", "c"]);
     }
 }

@@ -5,7 +5,7 @@
 
 use super::{Align, Mark};
 use crate::geometry::{Point, Rect};
-use quorumscope_core::engine::text::lines::words;
+use quorumscope_core::engine::text::lines::wrap_words;
 
 /// The smallest size of any text on the stage.
 pub const SMALL: f32 = 11.0;
@@ -48,19 +48,10 @@ pub fn abridged(name: &str, (size, bold): (f32, bool), room: f32) -> Option<Stri
     forms.find(|form| width(form, size, bold) <= room)
 }
 
-/// Breaks a text between words into lines that fit `room`. A unit stays with its number.
+/// Breaks a text into lines that fit `room`, but never within a word.
 #[must_use]
 pub fn wrap(text: &str, (size, bold): (f32, bool), room: f32) -> Vec<String> {
-    let mut lines: Vec<String> = Vec::new();
-    for word in words(text) {
-        match lines.last_mut() {
-            Some(line) if width(&format!("{line} {word}"), size, bold) <= room => {
-                line.extend([" ", &word]);
-            }
-            _ => lines.push(word),
-        }
-    }
-    lines
+    wrap_words(text, &|line| width(line, size, bold) <= room)
 }
 
 /// Abbreviates a node name for use as a label, so that it does not overlap its neighbours.
