@@ -37,12 +37,15 @@ pub(crate) fn illustrate(world: &dyn World, _: Option<NodeId>) -> Illustration {
     picture
 }
 
-/// Explains the name and the count in a box, by examples.
+/// Explains the name and the count in a box, with the tip of the main chain as the example.
 fn key(miner: &Miner) -> Text {
     let (cast, needed) = (&miner.context.cast, miner.context.settings.confirmations);
-    let last = NodeId(cast.total() - 1);
-    let (block, node) = (format!("{}.1", last.0), cast.short(last));
-    let mut clauses = vec![t!("{block}: first block of {node}", block, node)];
+    let block = miner.tip.id();
+    let (number, node) = (block.number, cast.short(block.miner));
+    let mut clauses = vec![match block.height {
+        0 => t!("{block}: genesis block", block),
+        _ => t!("{block}: block {number} of {node}", block, number, node),
+    }];
     clauses.extend((needed > 1).then(|| t!("1/{needed}: one of {needed} confirmations", needed)));
     let short = clauses.join(" · ");
     Text::from(format!("{short} · {}", t!("filled: confirmed"))).or(short)

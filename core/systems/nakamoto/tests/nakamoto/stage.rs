@@ -101,9 +101,10 @@ fn the_tree_stays_small_when_an_attacker_is_far_ahead() {
 fn the_key_explains_the_boxes_and_the_powers_add_up() {
     assert_eq!(
         tree(&*at("nakamoto-double-spend", 550)).key.full,
-        "3.1: first block of M3 · 1/3: one of 3 confirmations · filled: confirmed"
+        "2.1: block 1 of M2 · 1/3: one of 3 confirmations · filled: confirmed"
     );
     let world = at("nakamoto-attacker", 1);
+    assert!(tree(&*world).key.full.starts_with("G: genesis block"));
     let discs = picture(&*world).discs;
     for (disc, share) in discs
         .iter()
