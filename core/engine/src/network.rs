@@ -217,7 +217,17 @@ impl Network {
 
     /// Scales a machine's speed by `per_mille` thousandths.
     pub fn slow_cpu(&mut self, action: u32, node: NodeId, per_mille: u32) {
+        self.unused.add(action);
         self.cpu_slowdowns.push((action, node, per_mille));
+    }
+
+    /// Notes that a node computes, so that whatever slows its CPU has had an effect.
+    pub(crate) fn use_cpu(&mut self, node: NodeId) {
+        for &(action, slowed, per_mille) in &self.cpu_slowdowns {
+            if slowed == node && per_mille < 1000 {
+                self.unused.remove(action);
+            }
+        }
     }
 
     /// Scales the arrival rate of requests by `per_mille` thousandths.

@@ -45,7 +45,6 @@ fn a_slow_cpu_lengthens_the_processing_time_or_gets_a_warning() {
             ))
         };
         assert_eq!(warnings(&*slowed(0, 500)).len(), 2, "{}", spec.name);
-        assert_eq!(warnings(&*slowed(1, 500)), [], "{}", spec.name);
         assert_ne!(
             slowed(1, 500).trace_hash(),
             slowed(1, 1000).trace_hash(),

@@ -46,6 +46,9 @@ fn reason(world: &dyn World, index: u32, action: &FaultInjection) -> Option<Stri
         (ActionWarning::NoMessage, [group]) if group.len() == everybody => {
             t!("No effect: its one group contains every node.")
         }
+        (ActionWarning::NoMessage, _) if action.fault.name == "weaken" => {
+            t!("No effect: it slowed no work.")
+        }
         (warning @ (ActionWarning::NoDeviation | ActionWarning::NoConflict), _) => {
             if let Some(need) = need(scenario.spec.name, action) {
                 return Some(format!("{} {}", warning.why(), t(need)));

@@ -142,7 +142,7 @@ pub enum ActionWarning {
     NoneCrashed,
     /// A reference such as `leader` resolved to a node that the action does not apply to.
     WrongNode,
-    /// It affected no message while it lasted.
+    /// It affected no message while it lasted, and as a slow CPU no other work either.
     NoMessage,
     /// The node that it made Byzantine never deviated from the protocol.
     NoDeviation,

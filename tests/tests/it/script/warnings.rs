@@ -56,6 +56,28 @@ fn each_kind_of_idle_action_has_its_reason() {
 }
 
 #[test]
+fn a_slow_cpu_is_reported_exactly_if_it_delays_nothing() {
+    let mut counts = [0, 0];
+    for spec in quorumscope_core::systems::known() {
+        let slowed = |node: u16, until_ms: u32, per_mille: u32| {
+            let action = json!({ "do": "weaken", "node": node, "per_mille": per_mille, "until_ms": until_ms });
+            run(&read(&json!({
+                "protocol": spec.name, "processing_ms": 1, "until_ms": 1000, "script": [action]
+            })))
+        };
+        for (node, until_ms) in [(0, 900), (1, 900), (1, 1)] {
+            let [slow, slower] = [500, 250].map(|per_mille| slowed(node, until_ms, per_mille));
+            let is_idle = slow.trace_hash() == slower.trace_hash();
+            let expected = is_idle.then(|| (0, "No effect: it slowed no work.".into()));
+            assert_eq!(warnings(&*slow), expected.as_slice(), "{}", spec.name);
+            counts[usize::from(is_idle)] += 1;
+        }
+        assert_eq!(warnings(&*slowed(1, 900, 1000)).len(), 1, "{}", spec.name);
+    }
+    assert!(counts.iter().all(|count| *count >= 15), "{counts:?}");
+}
+
+#[test]
 fn a_fault_that_meets_a_message_is_not_reported() {
     for action in [
         json!({ "do": "cut", "from": 0, "hold": true, "until_ms": 900 }),

@@ -228,10 +228,11 @@ impl Run {
         if self.is_overloaded() && !was_overloaded {
             self.notify_checkers(nodes);
         }
-        match stay.service {
-            Span::ZERO => arrival,
-            _ => Arrival::Waits(now + stay.total()),
+        if stay.service == Span::ZERO {
+            return arrival;
         }
+        self.state.network.use_cpu(copy.1);
+        Arrival::Waits(now + stay.total())
     }
 
     /// Loses the messages that a crashing server has not handled, or not sent.

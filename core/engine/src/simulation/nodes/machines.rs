@@ -224,6 +224,7 @@ impl Run {
     }
 
     fn run_piece(&mut self, node: NodeId, on: Resource, piece: WorkItem, speed: u64, until: Time) {
+        self.state.network.use_cpu(node);
         let machines = &mut self.state.machines;
         machines.serial = (machines.serial + 1) % Item::NUMBERS;
         let serial = machines.serial;
