@@ -95,7 +95,7 @@ fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel {
     let kind = world.default_label(transit).text.full;
     let carried = msg.qc().filter(|qc| qc.view() > 0);
     let full = match (msg, carried.map(|qc| block_name(world, &qc.block))) {
-        (Msg::Advance(..) | Msg::Decide(_), Some(certified)) => format!("{kind} QC {certified}"),
+        (Msg::Advance(..) | Msg::Decide(_), Some(certified)) => format!("{kind} + QC {certified}"),
         (_, Some(certified)) => format!("{kind} {about} + QC {certified}"),
         (Msg::Vote(_, block, digest), None) if *digest == block.digest => {
             format!("{kind} {}", distinct_name(world, block))

@@ -57,7 +57,7 @@ fn labels_show_the_qc_that_a_message_carries() {
     for (preset, ms, label) in [
         ("hotstuff-pipeline", 15, "PROPOSAL m1"),
         ("hotstuff-pipeline", 35, "PROPOSAL m2 + QC m1"),
-        ("hotstuff-basic", 55, "COMMIT QC m1"),
+        ("hotstuff-basic", 55, "COMMIT + QC m1"),
         ("hotstuff-basic", 85, "NEW-VIEW v2 + QC m1"),
     ] {
         let all = labels(&*at(preset, ms));
