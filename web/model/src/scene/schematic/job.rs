@@ -171,6 +171,7 @@ fn draw_lane(
         share.max(replicas.len()),
         words::block_width(job),
     );
+    let mut reads = Vec::new();
     for (index, replica) in replicas.iter().enumerate() {
         let maps = job
             .tasks
@@ -194,17 +195,36 @@ fn draw_lane(
                 .rounded_rect(bounds, 3.5, None, Some((Ink::Bad, 2.0)));
             observer_icon(canvas.above, at(bounds.right(), bounds.y));
         }
-        for (_, map) in readers.filter(|(task, _)| task.node != id || grid.is_one_column()) {
-            let path = shuffle::Curve(
-                at(bounds.right(), bounds.center().y),
-                at(map.x, map.center().y),
-            );
-            // The line of a remote read crosses lanes that are drawn later.
-            canvas
-                .messages
-                .path(path.up_to(1.0), None, Some((Ink::Edge, 1.25)));
-        }
+        let drawn = readers.filter(|(task, _)| task.node != id || grid.is_one_column());
+        reads.extend(drawn.map(|(task, map)| (bounds, *map, task.node != id)));
     }
+    // Behind a block, a line would seem to begin at that block.
+    for (block, map, is_remote) in reads {
+        draw_read(canvas.above, block, map, is_remote);
+    }
+}
+
+/// Draws the line from a block to its map task. A remote read begins with a dot, at the corner that
+/// faces the task.
+fn draw_read(scene: &mut Scene, block: Rect, map: Rect, is_remote: bool) {
+    let (mut from, to) = (
+        at(block.right(), block.center().y),
+        at(map.x, map.center().y),
+    );
+    if is_remote {
+        let y = if to.y < from.y {
+            block.y
+        } else {
+            block.bottom()
+        };
+        from = at(from.x - (block.w / 2.0).min(6.0), y);
+        scene.disc(from, 2.5, Some(Ink::Edge), None);
+    }
+    scene.path(
+        shuffle::Curve(from, to).up_to(1.0),
+        None,
+        Some((Ink::Edge, 1.25)),
+    );
 }
 
 fn result_area(client: Rect) -> Rect {

@@ -226,7 +226,18 @@ fn a_finished_map_has_a_source_which_may_be_remote() {
             .flat_map(|_| &data::<Job>(&present).tasks);
         for map in tasks.filter(|task| !task.is_reduce && task.state == TaskState::Done) {
             let source = map.source.expect(preset.name);
-            if source != map.node && has_line(&present, source, map.node) {
+            // A wiped disk has no block for the line to begin at.
+            let job = data::<Job>(&present);
+            let mut stored = job.workers[source.index() - job.masters.len()]
+                .replicas
+                .iter();
+            if source != map.node && stored.any(|replica| replica.block == map.number) {
+                assert!(
+                    has_line(&present, source, map.node),
+                    "{}: {}",
+                    preset.name,
+                    map.number
+                );
                 remote += 1;
             }
         }
@@ -258,10 +269,13 @@ fn a_reduce_task_that_starts_too_early_shows_its_wrong_sum() {
             .tasks
             .iter()
             .find(|task| task.is_reduce);
-        (reduce.unwrap().counts[0].1, count(&present, "owl 3") > 0)
+        (
+            reduce.unwrap().counts[0].1,
+            ["owl 2", "owl 3"].map(|sum| count(&present, sum) > 0),
+        )
     };
-    assert_eq!(sums(Value::Null), (3, true));
-    assert_eq!(sums("reduces-early".into()), (2, false));
+    assert_eq!(sums(Value::Null), (3, [false, true]));
+    assert_eq!(sums("reduces-early".into()), (2, [true, false]));
 }
 
 #[test]
