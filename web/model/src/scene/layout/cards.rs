@@ -153,7 +153,8 @@ fn best(
             consider(&mut in_tiers, it);
         });
     }
-    // The messages of a single tier would pass behind its other line of cards. A ring has room.
+    // The messages of a single tier would pass behind its other line of cards. A ring has room,
+    // if need be as small nodes.
     let is_wrapped = all.len() == 1 && in_tiers.as_ref().is_some_and(|(_, row)| row.is_wrapped());
     let is_squeezed = all.len() == 1
         && in_tiers
@@ -165,7 +166,9 @@ fn best(
     let shown = |(_, candidate): &(f32, Candidate)| visibility(&all, &candidate.cards);
     let is_better =
         |ring: &_| is_wrapped || in_tiers.as_ref().is_none_or(|row| shown(ring) > shown(row));
-    on_ring.filter(is_better).or(in_tiers)
+    on_ring
+        .filter(is_better)
+        .or(in_tiers.filter(|_| !is_wrapped))
 }
 
 /// The layout of a board's cards in an area; `None` if there are none, or no room for them.

@@ -34,19 +34,26 @@ fn no_texts_collide_in_any_system() {
 #[test]
 fn no_message_of_a_single_tier_passes_behind_a_card() {
     let mut rings = 0;
-    for spec in systems::known() {
-        let (layout, _) = narrow(spec.name, 0);
+    let documents = systems::known().into_iter().flat_map(|spec| {
+        (3..=8).map(|nodes| format!(r#"{{ "protocol": "{}", "nodes": {nodes} }}"#, spec.name))
+    });
+    for scenario in documents.flat_map(|document| Scenario::parse(&document)) {
+        let present = Session::open(&scenario).present(Span::ZERO);
+        let (spec, layout) = (scenario.spec, legibility::render(&present, NARROW_FRAME).0);
         let mut cards = layout.nodes.iter().map(|it| it.card);
         if !cards.all(|card| card.is_some_and(|it| it.single_tier)) {
             continue;
         }
-        let present = Session::open(&Scenario::of(spec)).present(Span::ZERO);
         rings += usize::from(present.board.arrangement.flow != layout.flow);
         let nodes = layout.nodes.len() as u16;
         let pairs = (0..nodes * nodes).map(|it| (NodeId(it / nodes), NodeId(it % nodes)));
         for lane in pairs.filter_map(|(from, to)| Lane::between(&layout, from, to)) {
             let mut cards = layout.cards.iter();
-            assert!(!cards.any(|it| it.contains(lane.at(0.5))), "{}", spec.name);
+            assert!(
+                !cards.any(|it| it.contains(lane.at(0.5))),
+                "{} with {nodes}",
+                spec.name
+            );
         }
     }
     assert!(rings > 0, "no tier has become a ring");
@@ -57,6 +64,7 @@ fn a_cropped_card_keeps_a_decision_an_offset_and_the_kind_of_its_votes() {
     // The commander's card has the word too.
     assert_eq!(count("generals", 200, "ATTACK"), 4);
     assert_eq!(count("clocks", 10, " ms"), 4);
+    assert_eq!(count("pbft", 100, "primary"), 1);
     assert!(count("pbft", 100, "prepare") > 0);
     assert!(count("tendermint", 100, "prevote") > 0);
 }
@@ -135,4 +143,64 @@ fn a_message_between_near_cards_keeps_its_vector() {
             .iter()
             .any(|(text, ..)| text.ends_with("2,3,0"))
     );
+}
+
+#[test]
+fn a_message_shows_its_vector_up_to_six_nodes() {
+    for nodes in 4..=6 {
+        let document = format!(r#"{{ "protocol": "logical", "nodes": {nodes} }}"#);
+        let mut session = Session::open(&Scenario::parse(&document).unwrap());
+        let mut labelled = 0;
+        for ms in (5..150).step_by(5) {
+            let present = seek(&mut session, Time(ms * 1_000));
+            let (layout, scene) = legibility::render(&present, NARROW_FRAME);
+            assert_eq!(problems(&layout, &scene), [""; 0], "{nodes} at {ms}");
+            // A small node's caption has its vector too, after the letter L.
+            let stamps = texts(&scene)
+                .into_iter()
+                .filter(|(text, ..)| text.split(',').count() == nodes && !text.starts_with('L'));
+            labelled += stamps.count();
+        }
+        assert!(labelled >= 5, "{nodes}: {labelled}");
+    }
+}
+
+#[test]
+fn every_leader_shows_its_tag_or_its_value() {
+    let mut leaders = 0;
+    for (spec, ms) in systems::known()
+        .into_iter()
+        .flat_map(|spec| [(spec, 100), (spec, 400)])
+    {
+        let present = seek(&mut Session::open(&Scenario::of(spec)), Time(ms * 1_000));
+        let (layout, scene) = legibility::render(&present, NARROW_FRAME);
+        let board = &present.board;
+        let cards = board
+            .arrangement
+            .slots()
+            .zip(&board.cards)
+            .zip(&layout.cards);
+        for ((slot, card), place) in cards.filter(|((_, card), _)| card.central) {
+            let value = board.principals.get(slot.nodes[0].index());
+            let Some(value) = value.filter(|_| board.schematic.is_none() && !card.tag.is_empty())
+            else {
+                continue;
+            };
+            let forms = [
+                &card.tag.full,
+                &card.tag.short,
+                &value.text.full,
+                &value.text.short,
+            ];
+            let is_shown = texts(&scene).into_iter().any(|(text, _, bounds)| {
+                place.contains(bounds.center())
+                    && forms
+                        .iter()
+                        .any(|form| !form.is_empty() && text.contains(*form))
+            });
+            assert!(is_shown, "{}: {forms:?}", spec.name);
+            leaders += 1;
+        }
+    }
+    assert!(leaders >= 4, "{leaders}");
 }
