@@ -159,3 +159,12 @@ test('a command precedes a definition only if its whole title is typed', async (
   await page.keyboard.press('Enter');
   await page.locator('dialog.finder[open]').waitFor();
 });
+
+test('the English title of a command puts it first in another language too', async () => {
+  const page = await openPage({ path: '?protocol=raft&autoplay=0&lang=de' });
+  await page.locator('html[lang="de"] .head').getByRole('button', { name: 'Suchen' }).waitFor();
+  await search(page, 'find a counterexample');
+  await page.locator('.result').nth(1).waitFor();
+  await page.keyboard.press('Enter');
+  await page.locator('dialog.finder[open]').waitFor();
+});

@@ -34,10 +34,12 @@ fn matches(command: &Command, query: &str) -> bool {
     words.peek().is_some() && words.all(known)
 }
 
-/// Whether the query is the command's whole title.
+/// Whether the query is the command's whole title, in English or the current language.
 pub(super) fn has_title(command: &Command, query: &str) -> bool {
     let plain = |text: &str| text.trim_matches(['…', ' ']).to_lowercase();
-    plain(t(command.title)) == plain(query)
+    [command.title, t(command.title)]
+        .map(plain)
+        .contains(&plain(query))
 }
 
 /// The available commands that a query finds, first the one with that title.
