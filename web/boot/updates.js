@@ -7,6 +7,8 @@ import { offerUpdate } from './notices.js';
 const PATIENCE_MS = 4000;
 /** After this long without a download, the page counts as quiet. */
 const QUIET_MS = 1000;
+/** By default a browser lists only 250 downloads, and the page has more files than that. */
+const MAX_DOWNLOADS = 1000;
 
 /** Offers a reload if the site's service worker lists another build. Never rejects. */
 export async function checkVersion() {
@@ -24,6 +26,7 @@ export async function checkVersion() {
 /** Keeps the page for times without a network. A frame leaves that to the page itself. */
 export async function installServiceWorker() {
   if (isFramed) return;
+  performance.setResourceTimingBufferSize(MAX_DOWNLOADS);
   try {
     const registration = await navigator.serviceWorker.register('sw.js');
     const onUpdate = () => {
@@ -55,7 +58,7 @@ async function handOver({ installing, waiting, active }) {
   if (!active) return;
   const worker = installing ?? waiting ?? active;
   worker.postMessage({ lesson: [], parts: downloads() });
-  // Chromium puts the change off for minutes if a request reaches the old worker while it stops.
+  // Chromium puts the change off if a request reaches the old worker while it stops.
   let count = 0;
   while (worker !== active && (count < downloads().length || worker.state === 'installing')) {
     count = downloads().length;
