@@ -79,6 +79,9 @@ test('progress of an earlier version is kept whole, and the revision sheet has e
   await page.getByText('also keeps one step of an earlier version').waitFor();
   await page.getByText('Hand in, or continue on another device').click();
   await page.getByLabel('Your name').fill('B');
+  // The new layout renders the page while the name is still being typed.
+  await page.setViewportSize({ width: 1200, height: 700 });
+  await page.evaluate(() => new Promise((done) => { requestAnimationFrame(() => requestAnimationFrame(done)); }));
   await page.keyboard.press('Tab');
   assert.deepEqual(await page.evaluate(() => JSON.parse(localStorage.getItem('quorumscope.progress.v1'))), { ...old, who: 'B' });
   await page.evaluate(() => { globalThis.print = () => {}; });

@@ -39,3 +39,8 @@ test('a text that is typed during playback is counted, and stays text', async ()
   const stage = page.getByRole('img', { name: /owl 3/ });
   assert.ok((await stage.getAttribute('aria-label')).includes('<b>x</b> 1'));
 });
+
+test('an iframe that has not played names its preset', async () => {
+  const page = await openPage({ path: '?preset=crashed-primary&embed=1&autoplay=0' });
+  await page.locator('.caption').getByText('The primary crashes', { exact: true }).waitFor();
+});

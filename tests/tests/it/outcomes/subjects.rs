@@ -138,11 +138,11 @@ fn the_crash_of_any_client_during_its_last_request_is_not_tolerated() {
     let mut tried = 0;
     for spec in quorumscope_core::systems::known() {
         let default = quorumscope_core::engine::scenario::Scenario::of(spec);
-        if default.clients() == 1
+        if default.clients() > 0
             && default.workload.number("requests") > Some(0)
             && !spec.is_programmable()
         {
-            let crash = [json!({ "at_ms": 1, "do": "crash", "node": default.total_nodes() - 1 })];
+            let crash = [json!({ "at_ms": 1, "do": "crash", "node": default.servers() })];
             for clients in [1, 2] {
                 let link = format!("?protocol={}&requests=1&clients={clients}", spec.name);
                 check(&link, &crash, "stuck", "is down", &[]);

@@ -173,14 +173,15 @@ fn labels_that_avoid_the_line_still_name_both_sides() {
     let script = json!([{ "do": "partition", "groups": halves }]);
     let present = seek(&mut scripted(json!({ "nodes": 25 }), script), Time(1_000));
     check(&present, "two halves");
-    let (layout, scene) = render(&present, STAGES[0]);
-    assert!(layout.cards.is_empty());
-    for side in ["side A", "side B"] {
-        assert!(
-            texts(&scene)
-                .iter()
-                .any(|(text, ..)| text.starts_with(side)),
-            "{side}"
-        );
+    for size in STAGES {
+        let (layout, scene) = render(&present, size);
+        assert!(layout.cards.is_empty());
+        for side in ["side A", "side B"] {
+            let mut all = texts(&scene).into_iter();
+            assert!(
+                all.any(|(text, ..)| text.starts_with(side)),
+                "{side} in {size:?}"
+            );
+        }
     }
 }
