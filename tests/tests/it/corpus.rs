@@ -10,6 +10,7 @@ use quorumscope_core::export::link::{self, ENGINE};
 use quorumscope_core::systems;
 use quorumscope_core::systems::presets;
 use quorumscope_tests::corpus::{CorpusEntry, of_this_version, read};
+use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -77,8 +78,13 @@ fn every_stored_link_runs() {
 }
 
 fn assert_run(entries: impl IntoIterator<Item = CorpusEntry>) {
+    let mut tried = BTreeSet::new();
     for CorpusEntry { link, .. } in entries {
         let (scenario, _) = link::open(&link).expect("a stored link opens");
+        // Most scenarios have a link from each version, and equal scenarios give equal runs.
+        if !tried.insert(scenario.to_value().to_string()) {
+            continue;
+        }
         let mut world = open(&scenario);
         world.run_until(Time::NEVER, 20_000);
         assert!(world.events() > 0, "nothing happens in {link}");
