@@ -262,14 +262,15 @@ fn every_kind_rule_and_claim_that_is_named_occurs() {
             }
             missing.is_empty()
         };
-        for preset in presets_of(spec.name) {
-            look_through(&preset.scenario());
-        }
-        for mut document in expected(spec.name).rare_scenarios {
+        let rare = expected(spec.name).rare_scenarios.into_iter();
+        let rare = rare.map(|mut document| {
             document["protocol"] = spec.name.into();
-            look_through(&read(&document));
+            read(&document)
+        });
+        let presets = presets_of(spec.name).iter().map(|preset| preset.scenario());
+        if !rare.chain(presets).any(|scenario| look_through(&scenario)) {
+            any_scenario(&scenarios_of(spec), look_through);
         }
-        any_scenario(&scenarios_of(spec), look_through);
         assert!(missing.is_empty(), "{}: never {missing:?}", spec.name);
     }
 }
