@@ -1,16 +1,21 @@
-//! What the checks cost: the wall and CPU seconds of each step, test program and browser file.
+//! What the checks cost: the wall and CPU seconds of each step, and of its parts.
 //!
 //! Each step has a file in `target/costs/`, which holds its last run. A program adds its row there
 //! by running under `xtask measure`, so that programs which run together are measured apart.
+//! Cargo runs each compiler under xtask too, whichever tool of the step has started the build.
 
 mod cpu;
+mod long_tests;
+mod table;
 
-use crate::project;
+use crate::{project, tools};
 use anyhow::{Context, Result};
+use std::env;
+use std::ffi::OsString;
 use std::fs::{self, File};
 use std::io::Write;
 use std::path::{Path, PathBuf};
-use std::process::Command;
+use std::process::{Command, ExitStatus};
 use std::sync::{Mutex, PoisonError};
 use std::time::Instant;
 use xshell::{Cmd, Shell, cmd};
@@ -19,6 +24,12 @@ use xshell::{Cmd, Shell, cmd};
 static STEP: Mutex<String> = Mutex::new(String::new());
 /// The part that stands for a whole step, its builds included.
 const WHOLE: &str = "(whole step)";
+/// How the name of a part begins if it is a run of the compiler.
+const COMPILE: &str = "compile ";
+/// A test or a crate gets a row of its own if it takes more seconds than this.
+const LONG: f64 = 5.0;
+/// Tells the compiler's wrapper the name of the step.
+const STEP_VARIABLE: &str = "QUORUMSCOPE_STEP";
 
 fn folder() -> PathBuf {
     project::target().join("costs")
@@ -35,47 +46,111 @@ pub fn step(name: &str, run: impl FnOnce() -> Result<()>) -> Result<()> {
     record(name, WHOLE, run)
 }
 
+fn running_step() -> String {
+    STEP.lock().unwrap_or_else(PoisonError::into_inner).clone()
+}
+
 fn record<T>(step: &str, part: &str, run: impl FnOnce() -> Result<T>) -> Result<T> {
-    let (start, before) = (Instant::now(), cpu::seconds());
+    let start = Instant::now();
+    let before = cpu::seconds();
     let result = run();
-    let wall = start.elapsed().as_secs_f64();
-    let cpu = cpu::seconds().zip(before);
-    let cpu = cpu.map_or("-".into(), |(now, before)| format!("{:.1}", now - before));
-    // A single write, because two programs may end together.
-    let row = format!("{wall:.1}\t{cpu}\t{step}\t{part}\n");
-    File::options()
-        .append(true)
-        .open(file(step))?
-        .write_all(row.as_bytes())?;
+    let cpu = cpu::seconds().zip(before).map(|(now, before)| now - before);
+    append(step, part, start.elapsed().as_secs_f64(), cpu)?;
     result
 }
 
+fn append(step: &str, part: &str, wall: f64, cpu: Option<f64>) -> Result<()> {
+    let cpu = cpu.map_or("-".into(), |seconds| format!("{seconds:.2}"));
+    // A single write, because two programs may end together.
+    let row = format!("{wall:.2}\t{cpu}\t{step}\t{part}\n");
+    let mut file = File::options().append(true).open(file(step))?;
+    Ok(file.write_all(row.as_bytes())?)
+}
+
+/// Records the long tests in a report of Rust's or Node's test runner.
+fn record_tests(step: &str, program: &str, report: &str) -> Result<()> {
+    for (test, seconds) in long_tests::of(report) {
+        append(step, &format!("test {program}: {test}"), seconds, None)?;
+    }
+    Ok(())
+}
+
+/// Records the long tests in the report of a browser file.
+pub(crate) fn record_browser_tests(file: &str, report: &str) -> Result<()> {
+    record_tests(&running_step(), file, report)
+}
+
 /// `xtask measure`: runs a command as a part of a step. Without a name, it is Cargo's test program.
-pub fn measure(step: &str, name: Option<String>, command: &[String]) -> Result<()> {
-    let (program, arguments) = command.split_first().context("no command")?;
+pub fn measure(step: &str, name: Option<String>, words: &[String]) -> Result<()> {
+    let (program, arguments) = words.split_first().context("no command")?;
+    let target = target_name(program).filter(|_| name.is_none());
     let name = name.unwrap_or_else(|| {
-        let package = std::env::var("CARGO_PKG_NAME").unwrap_or_default();
-        format!("{package}: {}", target_name(program))
+        let package = env::var("CARGO_PKG_NAME").unwrap_or_default();
+        format!("{package}: {}", target.unwrap_or("doctests"))
     });
-    let run = || Ok(Command::new(program).args(arguments).status()?);
-    let status = record(step, &name, || cpu::with_descendants(run))?;
-    // Cargo tells a failed test from a crash by the exit code.
+    let mut command = Command::new(program);
+    command.args(arguments);
+    let run = || {
+        let Some(target) = target else {
+            return Ok(command.status()?);
+        };
+        let (status, report) = long_tests::run_timed(&mut command)?;
+        record_tests(step, target, &report)?;
+        Ok(status)
+    };
+    exit_with(record(step, &name, || cpu::with_descendants(run))?, &name)
+}
+
+/// Cargo tells a failure from a crash by the exit code.
+fn exit_with(status: ExitStatus, name: &str) -> Result<()> {
     std::process::exit(status.code().with_context(|| format!("{name}: {status}"))?)
 }
 
+/// Lets the builds of a shell count for the running step, unless the user has chosen a compiler or
+/// a wrapper. Cargo rebuilds nothing because of a wrapper.
+pub(crate) fn configure(shell: &Shell) {
+    let step = running_step();
+    let choices = ["RUSTC", "RUSTC_WRAPPER", "RUSTC_WORKSPACE_WRAPPER"];
+    if !step.is_empty() && choices.iter().all(|name| env::var_os(name).is_none()) {
+        shell.set_var("RUSTC_WRAPPER", xtask());
+        shell.set_var(STEP_VARIABLE, step);
+    }
+}
+
+/// If Cargo has started this process as the compiler's wrapper, runs the compiler and exits.
+pub fn wrap_compiler() -> Result<()> {
+    let words: Vec<OsString> = env::args_os().skip(1).collect();
+    let (Ok(step), [compiler, arguments @ ..]) = (env::var(STEP_VARIABLE), &words[..]) else {
+        return Ok(());
+    };
+    let stem = Path::new(compiler).file_stem().unwrap_or_default();
+    if stem != "rustc" && stem != "clippy-driver" {
+        return Ok(());
+    }
+    let mut name = COMPILE.to_owned() + &env::var("CARGO_CRATE_NAME").unwrap_or_default();
+    for (argument, suffix) in [("--test", " with tests"), (tools::WASM, " for wasm")] {
+        if arguments.contains(&argument.into()) {
+            name += suffix;
+        }
+    }
+    let run = || Ok(Command::new(compiler).args(arguments).status()?);
+    exit_with(record(&step, &name, run)?, &name)
+}
+
 /// The name of a test program, without Cargo's hash. The programs of rustdoc have none.
-fn target_name(program: &str) -> &str {
-    let stem = Path::new(program).file_stem().and_then(|it| it.to_str());
-    stem.and_then(|it| it.rsplit_once('-'))
-        .map_or("doctests", |(name, _)| name)
+fn target_name(program: &str) -> Option<&str> {
+    let stem = Path::new(program).file_stem()?.to_str()?;
+    stem.rsplit_once('-').map(|(name, _)| name)
+}
+
+/// Not `current_exe`, whose file is replaced if a source of xtask is edited meanwhile.
+fn xtask() -> String {
+    project::target().join("debug/xtask").display().to_string()
 }
 
 /// The words before a command that measure it as a part of the running step.
 pub(crate) fn runner(name: Option<&str>) -> Vec<String> {
-    // Not `current_exe`, whose file is replaced if a source of xtask is edited meanwhile.
-    let xtask = project::target().join("debug/xtask").display().to_string();
-    let step = STEP.lock().unwrap_or_else(PoisonError::into_inner).clone();
-    let mut words = vec![xtask, "measure".into(), step];
+    let mut words = vec![xtask(), "measure".into(), running_step()];
     words.extend(name.into_iter().chain(["--"]).map(String::from));
     words
 }
@@ -101,21 +176,8 @@ pub fn print(steps: &[&str]) -> Result<()> {
         _ => steps.iter().map(|step| file(step)).collect(),
     };
     let rows: Result<String, _> = files.iter().map(fs::read_to_string).collect();
-    print!("\n{}", table(&rows?));
+    print!("\n{}", table::of(&rows?));
     Ok(())
-}
-
-/// Lays out recorded rows, the longest first.
-fn table(rows: &str) -> String {
-    let cells = |row| <[&str; 4]>::try_from(Vec::from_iter(str::split(row, '\t'))).ok();
-    let mut rows: Vec<_> = rows.lines().filter_map(cells).collect();
-    let wall = |row: &[&str; 4]| row[0].parse::<f64>().unwrap_or_default();
-    rows.sort_by(|one, other| wall(other).total_cmp(&wall(one)));
-    let all = [["wall s", "CPU s", "step", "part"]]
-        .into_iter()
-        .chain(rows);
-    all.map(|[wall, cpu, step, part]| format!("{wall:>7} {cpu:>7}  {step:<14} {part}\n"))
-        .collect()
 }
 
 #[cfg(test)]
@@ -123,15 +185,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_table_is_sorted_by_wall_time_across_steps() {
-        let table = table("9.0\t18.0\trust\ta\n0.5\t-\trust\tb\n10.0\t1.0\tbrowser\tc\n");
-        let parts = table.lines().filter_map(|row| row.rsplit(' ').next());
-        assert_eq!(Vec::from_iter(parts), ["part", "c", "a", "b"]);
-    }
-
-    #[test]
     fn a_test_program_is_named_without_its_hash() {
-        assert_eq!(target_name("my-clone/deps/raft-0a1b.exe"), "raft");
-        assert_eq!(target_name("my-clone/rust_out"), "doctests");
+        assert_eq!(target_name("my-clone/deps/raft-0a1b.exe"), Some("raft"));
+        assert_eq!(target_name("my-clone/rust_out"), None);
     }
 }

@@ -83,7 +83,7 @@ enum Task {
         #[arg(long)]
         keep_going: bool,
     },
-    /// Print the wall and CPU seconds of each check's last run, the longest first
+    /// Print what each check's last run took to compile and to run, and its long parts
     Costs,
     /// Run a command and record its cost; the steps of `test` run this
     #[command(hide = true)]
@@ -143,7 +143,7 @@ impl Rest {
 }
 
 fn main() -> ExitCode {
-    match run_task(Cli::parse().task) {
+    match costs::wrap_compiler().and_then(|()| run_task(Cli::parse().task)) {
         Ok(()) => ExitCode::SUCCESS,
         Err(error) => {
             eprintln!("xtask: {error:#}");

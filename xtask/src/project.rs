@@ -15,6 +15,7 @@ pub fn shell() -> Result<Shell> {
     let shell = Shell::new()?;
     shell.change_dir(root());
     crate::incremental::configure(&shell);
+    crate::costs::configure(&shell);
     Ok(shell)
 }
 

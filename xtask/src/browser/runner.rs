@@ -50,6 +50,7 @@ impl Selection {
         let report = String::from_utf8_lossy(&bytes);
         let lines = report.lines().filter(|line| !line.ends_with(UNSELECTED));
         println!("\n-- {}\n{}", self.file, Vec::from_iter(lines).join("\n"));
+        costs::record_browser_tests(&self.file, &report)?;
         ensure!(output.status.success(), "a test failed");
         // Node succeeds even if a pattern matches no test.
         let missing = Vec::from_iter(self.titles.iter().filter(|it| !has_passed(&report, it)));
