@@ -10,6 +10,7 @@ const RELEASED: &str = concat!(
     include_str!("../../../tests/compat/134da9d0-cli.txt"),
     include_str!("../../../tests/compat/a55166d2-cli.txt"),
     include_str!("../../../tests/compat/9aa1dd59-cli.txt"),
+    include_str!("../../../tests/compat/c1307391-cli.txt"),
 );
 
 /// Every spelling of an argument: its position or its flags, with `=` if it takes a value.

@@ -1,10 +1,11 @@
-//! Links, result codes and history entries of versions 0.14.0 to 0.16.0 keep their meaning.
+//! Links, result codes and history entries of versions 0.14.0 to 0.19.0 keep their meaning.
 //!
 //! The samples are in `tests/compat/`. Never regenerate them.
 
 use super::course::enrol;
 use super::*;
 use crate::address::link_view::{LinkView, Tabs};
+use crate::edit::setup::Field;
 use crate::study::{CourseAction, Section};
 use crate::ui::{BottomPanel, Level, Panel, RestPoint, Target};
 use crate::view::ReasonMode;
@@ -52,6 +53,27 @@ fn assert_same_runs(file: &str) {
 fn typed_links_give_the_same_runs() {
     assert_same_runs("typed-links-0.14.0.txt");
     assert_same_runs("typed-links-0.15.1.txt");
+    assert_same_runs("typed-links-0.19.0.txt");
+}
+
+#[test]
+fn the_setting_demo_keeps_its_names_and_their_first_sliders() {
+    for (system, demo, slider) in [
+        ("service", "scaling", "servers"),
+        ("service", "availability", "servers"),
+        ("service", "delegation", "providers"),
+        ("cache", "caching", "edges"),
+        ("hadoop", "parallelism", "workers"),
+    ] {
+        for query in [
+            format!("?preset={demo}"),
+            format!("?protocol={system}&demo={demo}"),
+        ] {
+            let (run, _) = link::open(&query).unwrap();
+            assert_eq!(run.canonical()["settings"]["demo"], demo, "{query}");
+            assert_eq!(Field::primary(&run)[0].name(run.spec), slider, "{query}");
+        }
+    }
 }
 
 /// The stored link with this name.
