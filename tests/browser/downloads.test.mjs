@@ -7,6 +7,7 @@ import { readFileSync, readdirSync } from 'node:fs';
 import { basename, extname } from 'node:path';
 import { beforeEach, test } from 'node:test';
 import { gzipSync } from 'node:zlib';
+import { TARGET } from './built.mjs';
 import { theSite, written } from './chromium.mjs';
 import { command, openPanel, pickFile } from './controls.mjs';
 import { becomes, hasSavedDownloads, hasStarted, openHost, openPage } from './harness.mjs';
@@ -14,8 +15,6 @@ import { button } from './scenarios.mjs';
 import { DIST, TYPES } from './site.mjs';
 import { SPLIT_ONLY } from './split.mjs';
 
-/** The limit of a first visit that is left open, in gzipped bytes. */
-const FIRST_VISIT = 1_458_000;
 const FOLDER = readdirSync(DIST).find((name) => /^[0-9a-f]{16}$/.test(name)) ?? '';
 const FILES = ['', ...readdirSync(DIST).filter(extname), ...readdirSync(`${DIST}/${FOLDER}`).map((name) => `${FOLDER}/${name}`)];
 const NEW_FOLDER = 'f'.repeat(16);
@@ -86,7 +85,8 @@ test('a first visit that is left open keeps to its limit, and downloads no part 
   await hasSavedDownloads(page);
   const total = sent.reduce((sum, { bytes }) => sum + bytes, 0);
   t.diagnostic(`${total} bytes in ${sent.length} requests: ${parts()}`);
-  assert.ok(total <= FIRST_VISIT, `${total} bytes`);
+  const { openVisitLimit } = JSON.parse(readFileSync(new URL('visits.json', TARGET), 'utf8'));
+  assert.ok(total <= openVisitLimit, `${total} bytes`);
   assert.deepEqual(files().filter((file, index, all) => all.indexOf(file) < index && /wasm|css|bin/.test(file)), []);
   assert.deepEqual(files().filter((file) => /^worker|licences|schema|split_(share|settings|lesson)/.test(file)), []);
   assert.ok(files().indexOf('sw.js') > files().indexOf('split_diagram.wasm'), 'the service worker comes before the first screen');

@@ -11,7 +11,7 @@ import { DIST } from './site.mjs';
 
 const FILES = await readdir(DIST, { recursive: true });
 const SHIPPED = { skip: !FILES.some((name) => name.endsWith('parts.js')) && 'needs the split build' };
-const VISITS = SHIPPED.skip || JSON.parse(await readFile(new URL('visits.json', TARGET)));
+const VISITS = SHIPPED.skip || JSON.parse(await readFile(new URL('visits.json', TARGET))).files;
 const CHAPTER = '?chapter=raft&step=1';
 const { origin, below } = await theSite();
 

@@ -1,5 +1,8 @@
 //! What visitors download: the visits that are measured.
 //!
+//! All size limits are stated here. Each is about 5 % above its size: it catches code that is linked
+//! by mistake, and leaves room for ordinary changes.
+//!
 //! The measured chapter is that of the system `raft`.
 //! `tests/browser/visits.test.mjs` checks that the real page needs no more than is listed here.
 
@@ -52,13 +55,13 @@ const TOUR_TEXT: &[&str] = &[HTML, "en-tour.steps.json", "screen.css"];
 const TOUR: &[&str] = &["player", "links", "screen", "en-tour.lesson.bin"];
 
 pub(crate) const MEASURED: &[Visit] = &[
-    Visit::new("before the bare address plays", &[&[MAIN]]).limit(300_000),
-    Visit::new("before a link or a frame plays", &[&[MAIN, READING]]).limit(442_000),
-    Visit::new("a chapter's question is readable", &[CHAPTER]).limit(39_500),
-    Visit::new("its run is on the stage", &[CHAPTER, START, &["raft"]]).limit(568_000),
-    Visit::new("it can be graded", &[CHAPTER, START, PLAYER, LESSON]).limit(1_368_000),
+    Visit::new("before the bare address plays", &[&[MAIN]]).limit(315_000),
+    Visit::new("before a link or a frame plays", &[&[MAIN, READING]]).limit(463_000),
+    Visit::new("a chapter's question is readable", &[CHAPTER]).limit(41_400),
+    Visit::new("its run is on the stage", &[CHAPTER, START, &["raft"]]).limit(591_000),
+    Visit::new("it can be graded", &[CHAPTER, START, PLAYER, LESSON]).limit(1_432_000),
     Visit::new("the tour is readable", &[TOUR_TEXT]),
-    Visit::new("the tour can be played", &[TOUR_TEXT, START, TOUR]).limit(877_000),
+    Visit::new("the tour can be played", &[TOUR_TEXT, START, TOUR]).limit(919_000),
     Visit::new(
         "a frame with a preset, in all",
         &[
@@ -67,19 +70,23 @@ pub(crate) const MEASURED: &[Visit] = &[
             &[PRESETS, "host", "stories", "en.titles.json"],
         ],
     )
-    .limit(947_000),
-    Visit::new("the first screen", &[START, PLAYER, FIRST_SCREEN]).limit(947_000),
+    .limit(990_000),
+    Visit::new("the first screen", &[START, PLAYER, FIRST_SCREEN]).limit(990_000),
     Visit::new("a QR code", &[&["share"]])
         .after(&[START, PLAYER, FIRST_SCREEN, &["guide"]])
-        .limit(38_200),
+        .limit(32_700),
     Visit::new("the world map", &[&["atlas", lab::LAND]])
         .after(&[START, PLAYER, FIRST_SCREEN])
         .limit(17_000),
     Visit::new("the worker", &[&["worker.js", WORKER]]),
-    Visit::new("the JavaScript engine of labs", &[&[lab::ENGINE]]).limit(302_000),
-    Visit::new("the modules of Node.js", &[&[lab::POLYFILLS]]).limit(33_500),
-    Visit::new("the code editor", &[&[lab::EDITOR]]).limit(156_000),
+    Visit::new("the JavaScript engine of labs", &[&[lab::ENGINE]]).limit(308_000),
+    Visit::new("the modules of Node.js", &[&[lab::POLYFILLS]]).limit(33_600),
+    Visit::new("the code editor", &[&[lab::EDITOR]]).limit(159_000),
 ];
+
+/// The limit of a first visit that is left open, in gzipped bytes. The page decides what that loads,
+/// so `tests/browser/downloads.test.mjs` counts it at the server.
+const OPEN_VISIT_LIMIT: usize = 1_526_000;
 
 impl Visit {
     const fn new(name: &'static str, loads: Downloads) -> Self {
@@ -133,12 +140,13 @@ pub(crate) fn loads(needs: &Needs) -> Vec<Load<'_>> {
     loads
 }
 
-/// Writes the files of each measured visit, with those loaded before it, for the browser test.
+/// Writes the files of each measured visit, with those loaded before it, for the browser tests.
 pub(crate) fn record(needs: &Needs) -> Result<()> {
     let all = |visit: &Visit| files(&[visit.after, visit.loads].concat().concat(), needs);
     let visits: BTreeMap<_, _> = MEASURED.iter().map(|it| (it.name, all(it))).collect();
     let path = project::target().join("visits.json");
-    Ok(fs::write(path, serde_json::to_string(&visits)?)?)
+    let record = serde_json::json!({ "files": visits, "openVisitLimit": OPEN_VISIT_LIMIT });
+    Ok(fs::write(path, record.to_string())?)
 }
 
 /// The names of the systems other than the default one, which are those of their first parts.
