@@ -36,7 +36,7 @@ pub(crate) fn on_draft(files: &[impl Display]) -> Result<()> {
 pub(crate) fn slow_tests() -> Result<()> {
     CHROMIUM.ensure_installed()?;
     browser::install_for_slow_tier()?;
-    project::release_tools_in_tests("for-tests")?;
+    project::release_tools(["for-tests"])?;
     module::core_for_node(Profile::Draft)?;
     let files = project::shell()?.read_dir("tests/browser")?;
     let names = files.iter().filter_map(|file| file.file_name()?.to_str());

@@ -28,7 +28,7 @@ pub(crate) fn rust() -> Result<()> {
 pub(crate) fn browser() -> Result<()> {
     let files = selections(&section("browser")?);
     CHROMIUM.ensure_installed()?;
-    project::release_tools_in_tests("fresh")?;
+    project::release_tools(["for-gate"])?;
     run_selected(&files, &project::dist(), None)
 }
 

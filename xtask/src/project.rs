@@ -30,26 +30,14 @@ pub fn release_tools<'a>(arguments: impl IntoIterator<Item = &'a str>) -> Result
     Ok(())
 }
 
-/// The variable that `cargo xtask test` sets for the release tools, which then use the tests' build
-/// of the core instead of making another.
-const TESTING: &str = "QUORUMSCOPE_TESTING";
-
-/// Like [`release_tools`], as a part of the tests.
-pub fn release_tools_in_tests(task: &str) -> Result<()> {
-    let shell = shell()?;
-    let tools = cmd!(
-        shell,
-        "cargo run --locked --package xtask-release -- {task}"
-    );
-    Ok(tools.env(TESTING, "1").run()?)
-}
-
 /// Writes the chapter files into a folder that has the catalogues; see `xtask/course/`.
 pub fn write_chapters(folder: &Path) -> Result<()> {
     let shell = shell()?;
-    let program = match shell.var_os(TESTING) {
-        Some(_) => shell.cmd(test_build("xtask-course")?),
-        None => cmd!(shell, "cargo run --locked --package xtask-course --"),
+    // The tests' build of the core and the model spares another. Without it, `dev` is the quickest.
+    let program = if target().join("debug/examples/report.d").is_file() {
+        shell.cmd(test_build("xtask-course")?)
+    } else {
+        cmd!(shell, "cargo run --locked --package xtask-course --")
     };
     Ok(program.arg(folder).run()?)
 }
@@ -63,7 +51,7 @@ pub fn quorumscope(words: &[&str]) -> Result<String> {
 }
 
 /// Builds a program as `cargo test` does, and returns its path.
-pub(crate) fn test_build(program: &str) -> Result<PathBuf> {
+pub fn test_build(program: &str) -> Result<PathBuf> {
     let shell = shell()?;
     // An example among the targets enables the features of dev-dependencies, as a test does.
     cmd!(

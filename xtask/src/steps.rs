@@ -110,7 +110,7 @@ const STEPS: &[Step] = &[
     Step {
         name: "weight",
         description: "the download size limits",
-        run: || project::release_tools_in_tests("weight"),
+        run: || project::release_tools(["weight"]),
         help: "see which crate is new in Cargo.lock, or move code into a part that loads later",
     },
     Step {

@@ -49,7 +49,9 @@ pub(crate) fn test() -> Result<()> {
 
 /// Builds the page with the manual and a preview page for each preset; `url` is where it is hosted.
 pub(crate) fn published_site(url: Option<&str>) -> Result<()> {
-    page::fresh()?;
+    // The previews need this build of the core. Made first, it writes the chapters too.
+    project::test_build("quorumscope")?;
+    page::fresh(page::Purpose::Publishing)?;
     if let Some(url) = url {
         let index = project::dist().join("index.html");
         let html = policy::with_origin(&fs::read_to_string(&index)?, url);

@@ -23,6 +23,7 @@ mod weight;
 
 use anyhow::Result;
 use clap::Parser;
+use page::Purpose;
 
 #[derive(Parser)]
 #[command(bin_name = "cargo xtask")]
@@ -31,6 +32,8 @@ enum Task {
     Build,
     /// Build it unless it is up to date
     Fresh,
+    /// Likewise, without optimizing the worker
+    ForGate,
     /// Check its download size limits, and that systems stay in their own parts
     Weight,
     /// Add the manual and a preview page for each preset to it
@@ -57,10 +60,11 @@ enum Task {
 
 fn main() -> Result<()> {
     match Task::parse() {
-        Task::Build => page::build(),
-        Task::Fresh => page::fresh(),
+        Task::Build => page::build(Purpose::Publishing),
+        Task::Fresh => page::fresh(Purpose::Publishing),
+        Task::ForGate => page::fresh(Purpose::Gate),
         Task::Weight => {
-            page::fresh()?;
+            page::fresh(Purpose::Gate)?;
             let rows = weight::weigh(&split::needs()?)?;
             weight::print(&rows);
             isolation::check()?;

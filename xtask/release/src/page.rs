@@ -6,12 +6,20 @@ use std::fs;
 use std::path::PathBuf;
 use std::time::SystemTime;
 use xshell::cmd;
-use xtask::module::{self, Glue, Modules, Profile, Variant};
+use xtask::module::{self, Glue, Profile, Variant};
 use xtask::stamp::Stamp;
 use xtask::{binaryen, lab, project, site, tools, words};
 
+/// What a build is for. Both have the same page.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Purpose {
+    Publishing,
+    /// The worker, which has no size limit, is left as the compiler made it.
+    Gate,
+}
+
 /// Builds the page, and prints its download sizes.
-pub(crate) fn build() -> Result<()> {
+pub(crate) fn build(purpose: Purpose) -> Result<()> {
     let started = SystemTime::now();
     licences::of_page()?;
     tools::npm_packages()?;
@@ -21,8 +29,13 @@ pub(crate) fn build() -> Result<()> {
     fs::create_dir_all(&parts)?;
     let built = module::page(Variant::Split, Profile::Release)?;
     let (packed, others) = rayon::join(
-        || pack(&built),
+        || pack(&built.page),
         || {
+            let profile = match purpose {
+                Purpose::Publishing => Profile::Release,
+                Purpose::Gate => Profile::Draft,
+            };
+            module::bind(&built.worker, Glue::Module, "worker", &parts, profile)?;
             lab::build(&parts)?;
             site::save(&words::catalogues()?, &parts)?;
             project::write_chapters(&parts)
@@ -37,50 +50,45 @@ pub(crate) fn build() -> Result<()> {
     let needs = split::needs()?;
     site::write(&parts, &needs, &project::dist())?;
     visits::record(&needs)?;
-    stamp().record(started)?;
-    println!("dist/ is ready for any static host");
+    stamp(purpose).record(started)?;
+    match purpose {
+        Purpose::Publishing => println!("dist/ is ready for any static host"),
+        Purpose::Gate => println!("dist/ has a large worker; to publish, run `cargo xtask build`"),
+    }
     weight::print(&weight::weigh(&needs)?);
     Ok(())
 }
 
-/// Splits, binds and optimizes the modules, unless they and the tools are unchanged. Returns the
+/// Splits, binds and optimizes the page's module, unless it and the tools are unchanged. Returns the
 /// folder of the result.
-fn pack(built: &Modules) -> Result<PathBuf> {
+fn pack(page: &PathBuf) -> Result<PathBuf> {
     let (shell, folder) = (project::shell()?, split::scratch().join("packed"));
     let configuration = binaryen::CONFIGURATION.map(|name| project::root().join(name));
-    let inputs = [&built.page, &built.worker, &std::env::current_exe()?];
+    let inputs = [page, &std::env::current_exe()?];
     let done = split::scratch().join(site::digest_of(configuration.iter().chain(inputs))?);
     if !done.exists() {
         println!("splitting the page into parts, and packing them");
         shell.remove_path(split::scratch())?;
         shell.create_dir(&folder)?;
-        let (page, worker) = rayon::join(
-            || split::split(&built.page, &folder),
-            || {
-                module::bind(
-                    &built.worker,
-                    Glue::Module,
-                    "worker",
-                    &folder,
-                    Profile::Release,
-                )
-            },
-        );
-        page.and(worker)?;
+        split::split(page, &folder)?;
         fs::write(done, "")?;
     }
     Ok(folder)
 }
 
-/// Builds the page unless `dist/` holds a release build of the present sources.
-pub(crate) fn fresh() -> Result<()> {
-    if stamp().is_current() {
+/// Builds the page unless `dist/` holds a build of the present sources that serves this purpose.
+pub(crate) fn fresh(purpose: Purpose) -> Result<()> {
+    if stamp(purpose).is_current() || stamp(Purpose::Publishing).is_current() {
         Ok(())
     } else {
-        build()
+        build(purpose)
     }
 }
 
-fn stamp() -> Stamp {
-    Stamp::new("dist", &project::dist())
+fn stamp(purpose: Purpose) -> Stamp {
+    let name = match purpose {
+        Purpose::Publishing => "dist",
+        Purpose::Gate => "dist-of-gate",
+    };
+    Stamp::new(name, &project::dist())
 }
