@@ -16,6 +16,28 @@ const QUICK: [&str; 4] = [
     "schema.test.mjs",
     "smoke.test.mjs",
 ];
+/// The files that need another build than the development page, or another browser, or many minutes.
+pub(crate) const SLOW_ONLY: [&str; 19] = [
+    "deaths",
+    "determinism",
+    "downloads",
+    "echo",
+    "features",
+    "firefox",
+    "host-table-engines",
+    "loading",
+    "manual",
+    "monkey",
+    "offline",
+    "offline-copy",
+    "release",
+    "sandbox",
+    "scorm",
+    "solutions",
+    "trunk",
+    "visits",
+    "webkit",
+];
 /// The test file that `trunk::test` runs.
 pub(crate) const TRUNK: &str = "trunk.test.mjs";
 

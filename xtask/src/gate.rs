@@ -20,8 +20,13 @@ fn section(name: &str) -> Result<Section> {
 
 /// Runs the exhaustive Rust tests that are not left to the slow tier. So a new one is in the gate.
 pub(crate) fn rust() -> Result<()> {
-    let skipped = section("rust_skipped")?.into_values().flatten();
-    steps::exhaustive_tests(&Vec::from_iter(skipped))
+    steps::exhaustive_tests(&project::shell()?, &skips()?)
+}
+
+/// The arguments of a test program that leave out the tests of the slow tier alone.
+pub(crate) fn skips() -> Result<Vec<String>> {
+    let names = section("rust_skipped")?.into_values().flatten();
+    Ok(names.map(|name| format!("--skip={name}")).collect())
 }
 
 /// Runs the listed browser tests on the shipped page.

@@ -1,7 +1,7 @@
 //! Spares someone who only runs the project the incremental cache, which costs a first build about
 //! a fifth of its time.
 //!
-//! Cargo's own commands, `serve --watch` and the tests of one system or feature always use the
+//! Cargo's own commands, `serve --watch` and the tests of a change or a system always use the
 //! cache. Once it exists, the code is being edited, and every task shares that build.
 
 use crate::{project, tools};

@@ -1,6 +1,7 @@
 //! The project's task runner: `cargo xtask serve | build | test | setup | …`.
 
 mod browser_tests;
+mod changed;
 mod compatibility;
 mod draft;
 mod gate;
@@ -70,9 +71,12 @@ enum Task {
     },
     /// Run the quick tier of checks, another tier, or the named ones
     Test {
-        /// Steps, systems, or features of the page
+        /// `changed`, for what differs from a commit; or steps, systems, or features of the page
         #[arg(value_parser = PossibleValuesParser::new(steps::names()))]
         names: Vec<String>,
+        /// The commit with which `changed` compares; by default HEAD
+        #[arg(long, value_name = "COMMIT")]
+        since: Option<String>,
         /// Run what `.ci/run` adds to the quick tier: a part of the slow one
         #[arg(long, conflicts_with_all = ["names", "slow"])]
         gate: bool,
@@ -184,8 +188,16 @@ fn run_task(task: Task) -> Result<()> {
             names,
             gate,
             slow,
+            since,
             keep_going,
-        } => steps::test(&chosen_steps(&names, gate, slow), keep_going),
+        } => {
+            let chosen = chosen_steps(&names, gate, slow);
+            ensure!(
+                since.is_none() || chosen.contains(&changed::NAME),
+                "--since applies only to `cargo xtask test changed`"
+            );
+            steps::test(&chosen, since.as_deref().unwrap_or("HEAD"), keep_going)
+        }
         Task::Costs => costs::print(&[]),
         Task::Measure {
             step,

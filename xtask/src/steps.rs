@@ -1,9 +1,10 @@
 //! `cargo xtask test`: the steps of all tiers, their order, and the table at the end.
 
-use crate::{browser_tests, compatibility, draft, gate, subjects, trunk, unit_tests};
-use anyhow::{Result, ensure};
+use crate::{browser_tests, changed, compatibility, draft, gate, subjects, trunk, unit_tests};
+use anyhow::{Context, Result, ensure};
+use std::collections::BTreeSet;
 use std::time::{Duration, Instant};
-use xshell::cmd;
+use xshell::{Shell, cmd};
 use xtask::costs::{self, cargo_test};
 use xtask::{project, tools};
 
@@ -103,7 +104,7 @@ const STEPS: &[Step] = &[
     },
     Step {
         name: "rust-slow",
-        description: "the exhaustive Rust tests, and those of the release tools",
+        description: "the Rust tests with every preset and seed, and those of the release tools",
         run: rust_slow,
         help: EXHAUSTIVE_HELP,
     },
@@ -151,13 +152,21 @@ pub(crate) const SKIP_WEEKLY: &str = "--skip=weekly::";
 const RUST_HELP: &str = "the failing test is named above; rerun it with `cargo test NAME`";
 const EXHAUSTIVE_HELP: &str =
     "the failing test is named above; rerun it with `cargo test NAME -- --ignored`";
+const CHANGED_HELP: &str = "rerun the failing test with `cargo test NAME -- --include-ignored`, or \
+    with `QUORUMSCOPE_PAGE=target/draft-page node --test tests/browser/NAME.test.mjs`";
 const BROWSER_HELP: &str =
     "run one file: `node --test tests/browser/NAME.test.mjs`; pictures are in tests/browser/shots";
 
-/// The names that `cargo xtask test NAME` knows: the steps, the systems and the features.
+/// The names that `cargo xtask test NAME` knows: the steps, `changed`, the systems and the features.
 pub(crate) fn names() -> Vec<String> {
     let steps = STEPS.iter().map(|step| step.name.into()).collect();
-    [steps, subjects::systems(), subjects::features()].concat()
+    [
+        steps,
+        vec![changed::NAME.into()],
+        subjects::systems(),
+        subjects::features(),
+    ]
+    .concat()
 }
 
 /// Whether a name is that of a step, and not of a system or a feature.
@@ -165,12 +174,34 @@ pub(crate) fn is_step(name: &str) -> bool {
     STEPS.iter().any(|step| step.name == name)
 }
 
+/// These steps in the order of `.ci/run`, which has the lints first.
+pub(crate) fn in_order(names: &BTreeSet<String>) -> impl Iterator<Item = &'static str> {
+    let lints = ["fmt", "tidy", "js", "clippy"];
+    let others = STEPS
+        .iter()
+        .map(|step| step.name)
+        .filter(move |name| !lints.contains(name));
+    lints
+        .into_iter()
+        .chain(others)
+        .filter(|name| names.contains(*name))
+}
+
+/// Runs a step as a part of the one that is running.
+pub(crate) fn run_within(name: &str) -> Result<()> {
+    let step = STEPS
+        .iter()
+        .find(|step| step.name == name)
+        .context("no such step")?;
+    (step.run)().with_context(|| format!("{name} ({})", step.help))
+}
+
 /// Runs these steps, systems or features, and prints their costs and a summary. Without
-/// `keep_going`, the first failure skips the rest.
-pub(crate) fn test(chosen: &[&str], keep_going: bool) -> Result<()> {
+/// `keep_going`, the first failure skips the rest. `changed` compares with the commit `since`.
+pub(crate) fn test(chosen: &[&str], since: &str, keep_going: bool) -> Result<()> {
     let mut results = Vec::new();
     for name in chosen {
-        let (result, elapsed) = run(name);
+        let (result, elapsed) = run(name, since, keep_going);
         let stops = result.is_err() && !keep_going;
         results.push((name, (result, elapsed)));
         if stops {
@@ -196,14 +227,22 @@ pub(crate) fn test(chosen: &[&str], keep_going: bool) -> Result<()> {
     Ok(())
 }
 
-fn run(name: &str) -> (Result<()>, Duration) {
+fn run(name: &str, since: &str, keep_going: bool) -> (Result<()>, Duration) {
     if let Some(step) = STEPS.iter().find(|step| step.name == name) {
         timed(name, step.description, step.help, step.run)
+    } else if name == changed::NAME {
+        let description = format!("what differs from {since}");
+        timed(name, &description, CHANGED_HELP, || {
+            changed::test(since, keep_going)
+        })
     } else if subjects::systems().iter().any(|it| it == name) {
         timed(name, "a system", RUST_HELP, || subjects::test_system(name))
     } else {
-        timed(name, "a feature", BROWSER_HELP, || {
-            subjects::test_feature(name)
+        timed(name, "a feature", CHANGED_HELP, || {
+            changed::test_paths(
+                &[&format!("web/src/features/{name}/"), "web/model/"],
+                keep_going,
+            )
         })
     }
 }
@@ -271,20 +310,23 @@ fn rust() -> Result<()> {
     Ok(())
 }
 
-/// Runs the tests that the quick tier ignores, except those with one of these texts in their path,
-/// and the tests of the release tools.
-pub(crate) fn exhaustive_tests(skipped: &[String]) -> Result<()> {
-    let shell = project::shell()?;
-    cargo_test(&shell, &format!("--tests -- --ignored {SKIP_WEEKLY}"))
-        .args(skipped.iter().map(|name| format!("--skip={name}")))
+/// Runs the tests that the quick tier ignores, with further arguments for their programs, and the
+/// tests of the release tools.
+pub(crate) fn exhaustive_tests(shell: &Shell, arguments: &[String]) -> Result<()> {
+    cargo_test(shell, &format!("--tests -- --ignored {SKIP_WEEKLY}"))
+        .args(arguments)
         .run()?;
-    cargo_test(&shell, "--package xtask-release --profile dev").run()?;
+    cargo_test(shell, "--package xtask-release --profile dev").run()?;
     Ok(())
 }
 
 fn rust_slow() -> Result<()> {
-    exhaustive_tests(&[])?;
-    cargo_test(&project::shell()?, "--package xtask-manual --profile dev").run()?;
+    let shell = project::shell()?;
+    shell.set_var(subjects::UNSAMPLED, "all");
+    // The quick tests sample their loops too.
+    cargo_test(&shell, "--tests").run()?;
+    exhaustive_tests(&shell, &[])?;
+    cargo_test(&shell, "--package xtask-manual --profile dev").run()?;
     Ok(())
 }
 

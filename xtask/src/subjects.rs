@@ -1,4 +1,4 @@
-//! `cargo xtask test NAME`: the tests of one system, or of one feature of the page.
+//! The systems and the page's features, and the tests that bear their names.
 
 use crate::steps::SKIP_WEEKLY;
 use crate::{browser_tests, unit_tests};
@@ -11,6 +11,9 @@ use xtask::project;
 const FEATURE_TESTS: &str = "tests/browser/features.json";
 /// The modules of `tests/tests/it/` that hold every system to its contract.
 const CONTRACT: [&str; 3] = ["goldens", "removable", "systems"];
+
+/// The variable that lists the systems whose long loops run whole; see `core/testkit/src/sample.rs`.
+pub(crate) const UNSAMPLED: &str = "UNSAMPLED";
 
 /// The names of the systems.
 pub(crate) fn systems() -> Vec<String> {
@@ -41,6 +44,7 @@ fn folders_with(parent: &str, file: &str) -> Vec<String> {
 /// Runs a system's own tests of all tiers, the contract tests, and its browser test if it has one.
 pub(crate) fn test_system(name: &str) -> Result<()> {
     let shell = project::shell()?;
+    shell.set_var(UNSAMPLED, name);
     cargo_test(
         &shell,
         &format!("--test {name} -- --include-ignored {SKIP_WEEKLY}"),
@@ -56,17 +60,6 @@ pub(crate) fn test_system(name: &str) -> Result<()> {
         browser_tests::on_draft(&[file])?;
     }
     Ok(())
-}
-
-/// Runs a feature's unit tests, those of the page's state, and the feature's browser tests.
-pub(crate) fn test_feature(name: &str) -> Result<()> {
-    let shell = project::shell()?;
-    cargo_test(
-        &shell,
-        &format!("--lib -- features::{name}:: state::tests::"),
-    )
-    .run()?;
-    browser_tests::on_draft(&browser_files(name)?)
 }
 
 /// The files in `tests/browser/` that test a feature.

@@ -17,9 +17,14 @@ const FOR_FEATURES: &str = "-p quorumscope-core -p quorumscope-tests -p quorumsc
 
 /// Runs all of them.
 pub(crate) fn run() -> Result<()> {
-    let selection = packages()?.join(" --package ");
-    let arguments = format!("--lib {FOR_FEATURES} --package {selection} -- --include-ignored");
+    let arguments = format!("{} -- --include-ignored", selection(&packages()?));
     Ok(cargo_test(&project::shell()?, &arguments).run()?)
+}
+
+/// Cargo's arguments for the unit tests of these packages. `--lib` alone would compile those of all.
+pub(crate) fn selection<'a>(packages: impl IntoIterator<Item = &'a String>) -> String {
+    let packages = packages.into_iter().flat_map(|name| [" --package ", name]);
+    format!("--lib {FOR_FEATURES}{}", String::from_iter(packages))
 }
 
 /// The packages whose library has tests and sets `test = false`. They are found in the source, so

@@ -1,0 +1,98 @@
+//! `cargo xtask test changed`: the checks of the paths that differ from a commit.
+
+mod plan;
+
+use crate::{browser_tests, gate, steps, subjects, unit_tests};
+use anyhow::{Context, Result, ensure};
+use plan::Plan;
+use xshell::cmd;
+use xtask::costs::cargo_test;
+use xtask::project;
+
+/// What `cargo xtask test` calls these checks.
+pub(crate) const NAME: &str = "changed";
+
+/// Checks what differs from a commit, files that git does not know yet included.
+pub(crate) fn test(commit: &str, keep_going: bool) -> Result<()> {
+    let shell = project::shell()?;
+    // A moved file is a change of both its places.
+    let known = cmd!(shell, "git diff --name-only --no-renames -z {commit} --").read();
+    let known = known.with_context(|| format!("cannot compare with {commit}"))?;
+    let new = cmd!(shell, "git ls-files --others --exclude-standard -z").read()?;
+    let paths = Vec::from_iter(
+        known
+            .split_terminator('\0')
+            .chain(new.split_terminator('\0')),
+    );
+    ensure!(
+        !paths.is_empty(),
+        "nothing differs from {commit}; name an earlier commit with --since"
+    );
+    test_paths(&paths, keep_going)
+}
+
+/// Checks these paths as if they had changed, the cheap checks first.
+pub(crate) fn test_paths(paths: &[&str], keep_going: bool) -> Result<()> {
+    let plan = Plan::of(paths)?;
+    println!("{plan}");
+    let mut failures = Vec::new();
+    let mut note = |result: Result<()>| match result {
+        Err(error) if keep_going => {
+            failures.push(format!("{error:#}"));
+            Ok(())
+        }
+        other => other,
+    };
+    for name in steps::in_order(&plan.steps) {
+        note(steps::run_within(name))?;
+    }
+    for (targets, filters) in rust_selections(&plan) {
+        note(rust_tests(&plan, &targets, &filters))?;
+    }
+    if !plan.browser.is_empty() {
+        let files = Vec::from_iter(plan.browser.iter().map(|stem| format!("{stem}.test.mjs")));
+        note(browser_tests::on_draft(&files))?;
+    }
+    ensure!(failures.is_empty(), failures.join("; "));
+    Ok(())
+}
+
+/// For each call of `cargo test`, its targets and its filters.
+fn rust_selections(plan: &Plan) -> Vec<(String, String)> {
+    let mut all = Vec::new();
+    for program in plan
+        .systems
+        .iter()
+        .chain(plan.programs.difference(&plan.systems))
+    {
+        all.push((format!("--test {program}"), String::new()));
+    }
+    if !plan.modules.is_empty() && !plan.programs.contains("it") {
+        let filters = plan.modules.iter().map(|module| format!("{module}:: "));
+        all.push(("--test it".into(), filters.collect()));
+    }
+    if !plan.libraries.is_empty() {
+        // They are nearer to the change than the programs across systems, so they fail sooner.
+        let selection = unit_tests::selection(&plan.libraries);
+        all.insert(plan.systems.len(), (selection, String::new()));
+    }
+    for tool in &plan.tools {
+        all.push((format!("--package {tool} --profile dev"), String::new()));
+    }
+    all
+}
+
+/// Runs the quick tests and the gate's, with every preset and seed of the changed systems.
+fn rust_tests(plan: &Plan, targets: &str, filters: &str) -> Result<()> {
+    let shell = project::shell()?;
+    let arguments = format!(
+        "{targets} -- --include-ignored {} {filters}",
+        steps::SKIP_WEEKLY
+    );
+    let systems = Vec::from_iter(plan.systems.iter().map(String::as_str)).join(",");
+    cargo_test(&shell, &arguments)
+        .args(gate::skips()?)
+        .env(subjects::UNSAMPLED, systems)
+        .run()
+        .map_err(|_| anyhow::anyhow!("`cargo test {targets}` failed"))
+}
