@@ -206,6 +206,7 @@ fn check_round_trip(scenario: &Scenario, extras: &LinkExtras) -> Result<(), Stri
 #[cfg(test)]
 mod tests {
     use super::*;
+    use quorumscope_testkit::sample;
 
     #[test]
     fn a_seed_determines_the_input() {
@@ -216,8 +217,11 @@ mod tests {
 
     #[test]
     fn inputs_are_both_accepted_and_rejected_without_failures() {
-        let tally = fuzz(&Seeds::new(""), 0, 4_000, 1).unwrap();
-        assert!(tally.accepted > 200 && tally.refused > 1_000, "{tally:?}");
+        let tally = fuzz(&Seeds::new(""), 0, sample::count(sample::MIXED, 4_000), 1).unwrap();
+        assert!(
+            tally.accepted > sample::least(200) && tally.refused > sample::least(1_000),
+            "{tally:?}"
+        );
     }
 
     #[test]

@@ -8,6 +8,7 @@ use quorumscope_core::analysis::budget::Budget;
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::engine::world::open;
+use quorumscope_tests::sample;
 use std::alloc::System;
 use std::sync::Mutex;
 
@@ -23,7 +24,7 @@ const BYTES: usize = 64 << 20;
 fn heavy_scenarios_stay_within_their_budget() {
     let _guard = SERIAL.lock();
     let budget = Budget::new(|| MEMORY.allocated()).of(BYTES);
-    let outcomes: Vec<Outcome> = (0..60)
+    let outcomes: Vec<Outcome> = sample::seeds(sample::MIXED, 0..60)
         .map(|number| {
             let (outcome, _) = play(&heavy(number), budget, 50_000)
                 .unwrap_or_else(|error| panic!("scenario {number}: {error}"));

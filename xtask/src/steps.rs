@@ -150,9 +150,8 @@ const STEPS: &[Step] = &[
 pub(crate) const SKIP_WEEKLY: &str = "--skip=weekly::";
 
 const RUST_HELP: &str = "the failing test is named above; rerun it with `cargo test NAME`";
-const EXHAUSTIVE_HELP: &str =
-    "the failing test is named above; rerun it with `cargo test NAME -- --ignored`";
-const CHANGED_HELP: &str = "rerun the failing test with `cargo test NAME -- --include-ignored`, or \
+const EXHAUSTIVE_HELP: &str = "the failing test is named above; rerun it with `UNSAMPLED=all cargo test NAME -- --include-ignored`";
+const CHANGED_HELP: &str = "rerun the failing test with `UNSAMPLED=all cargo test NAME -- --include-ignored`, or \
     with `QUORUMSCOPE_PAGE=target/draft-page node --test tests/browser/NAME.test.mjs`";
 const BROWSER_HELP: &str =
     "run one file: `node --test tests/browser/NAME.test.mjs`; pictures are in tests/browser/shots";

@@ -144,6 +144,7 @@ fn open_request(world: &dyn World) -> Option<String> {
 mod tests {
     use super::*;
     use quorumscope_core::systems;
+    use quorumscope_testkit::sample;
 
     fn assert_live(each: u64) {
         let all = systems::known();
@@ -159,7 +160,7 @@ mod tests {
     #[test]
     #[ignore = "slow tier"]
     fn every_system_is_live_in_many_combinations_of_settings() {
-        assert_live(500);
+        assert_live(sample::count(sample::MIXED, 500));
     }
 
     #[test]

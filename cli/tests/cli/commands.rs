@@ -4,6 +4,7 @@ use quorumscope_core::course::code;
 use quorumscope_core::course::progress::Progress;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::export::link::{self, LinkExtras};
+use quorumscope_testkit::sample;
 use std::io::Write;
 use std::process::{Command, Output, Stdio};
 
@@ -279,7 +280,7 @@ fn a_printed_link_is_the_scenario() {
 #[ignore = "slow tier"]
 fn every_listed_preset_has_a_link() {
     let list = text(&quorumscope(&["presets"], "").stdout);
-    for line in list.lines() {
+    for line in sample::part(sample::MIXED, list.lines()) {
         let name = line.split(' ').next().unwrap_or_default();
         let output = quorumscope(&["link", &format!("?preset={name}")], "");
         assert_eq!(output.status.code(), Some(0), "{line}");

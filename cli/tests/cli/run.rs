@@ -8,6 +8,7 @@ use quorumscope_core::engine::world::{World, open};
 use quorumscope_core::export::report::report;
 use quorumscope_core::export::{self, Stretch, link};
 use quorumscope_core::systems::{self, presets};
+use quorumscope_testkit::sample;
 use serde_json::{Value, json};
 use std::io::Write;
 use std::process::{Command, Stdio};
@@ -101,7 +102,7 @@ fn the_summary_names_a_removed_rule() {
 #[test]
 #[ignore = "slow tier"]
 fn every_preset_has_a_short_summary_without_templates() {
-    let (all, mut lines) = (presets::known(), 0);
+    let (all, mut lines) = (sample::presets(), 0);
     for preset in &all {
         let said = quorumscope(&["run", "--summary", "--preset", preset.name], &Value::Null);
         let (text, broken) = (&said.out, preset.expects.breaks.len());

@@ -4,6 +4,7 @@ use super::*;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::{World, open};
 use quorumscope_systems::presets;
+use quorumscope_testkit::sample;
 
 fn recorded(scenario: &Scenario) -> Box<dyn World> {
     let mut world = open(scenario);
@@ -86,7 +87,7 @@ fn tikz_of_the_normal_case() {
 #[test]
 #[ignore = "slow tier"]
 fn the_picture_is_xml_that_needs_nothing_else() {
-    for preset in presets::known() {
+    for preset in sample::presets() {
         let world = recorded(&preset.scenario());
         let stretch = ms(0, 1500);
         let Ok(svg) = export(find("svg").unwrap(), world.as_ref(), stretch) else {
@@ -136,7 +137,7 @@ fn what_is_lost_is_marked_in_every_picture() {
 #[test]
 #[ignore = "slow tier"]
 fn events_have_a_row_each_and_no_field_is_forgotten() {
-    for preset in presets::known() {
+    for preset in sample::presets() {
         let mut world = open(&preset.scenario());
         world.record(true);
         world.run_until(Time(3_000_000), 200_000);

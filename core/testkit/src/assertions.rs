@@ -1,5 +1,6 @@
 //! Assertions shared by all systems, on their presets, properties, lessons and planted bugs.
 
+use crate::sample;
 use crate::{broken, read, run};
 use proptest::prelude::*;
 use proptest::test_runner::{Config, RngAlgorithm, TestRng, TestRunner};
@@ -88,40 +89,53 @@ pub fn assert_guarantees_in(
 
 /// Not generic, so that proptest's runner is compiled once for all test programs.
 fn check_guarantees(spec: &Spec, scenarios: &BoxedStrategy<Scenario>, cases: u32, exempt: &[&str]) {
-    let config = Config {
-        cases,
-        failure_persistence: None,
-        ..Config::default()
-    };
-    let rng = TestRng::deterministic_rng(RngAlgorithm::ChaCha);
     let applied = vec![Cell::new(0); spec.promises.len()];
-    let outcome = TestRunner::new_with_rng(config, rng).run(scenarios, |scenario| {
-        let world = run(&scenario);
-        let all = scenario.properties().zip(verdicts(&*world)).enumerate();
-        for (index, (property, verdict)) in all.filter(|(_, (_, one))| one.given.is_guaranteed()) {
-            let violated = verdict.status == Status::Violated;
-            prop_assert!(
-                !violated,
-                "{} broke: {}",
-                property.name,
-                scenario.canonical()
-            );
-            if let Some(count) = applied.get(index) {
-                count.set(count.get() + u32::from(verdict.status == Status::Holds));
-            }
+    let mut rng = TestRng::deterministic_rng(RngAlgorithm::ChaCha);
+    let mut left = cases;
+    // A sample grows until it has checked each property often enough.
+    loop {
+        let config = Config {
+            cases: left.min(sample::count(spec.name, cases)),
+            failure_persistence: None,
+            ..Config::default()
+        };
+        left -= config.cases;
+        let mut runner = TestRunner::new_with_rng(config, rng);
+        let outcome = runner.run(scenarios, |scenario| check_run(&*run(&scenario), &applied));
+        outcome.unwrap_or_else(|failure| panic!("{failure}"));
+        rng = runner.rng().clone();
+        let counts = spec.promises.iter().zip(&applied);
+        let rare: Vec<_> = counts
+            .map(|(property, count)| (property.name, count.get()))
+            .filter(|(name, count)| *count < MIN_CASES && !exempt.contains(name))
+            .collect();
+        if rare.is_empty() {
+            return;
         }
-        Ok(())
-    });
-    outcome.unwrap_or_else(|failure| panic!("{failure}"));
-    let counts = spec.promises.iter().zip(applied);
-    let rare: Vec<_> = counts
-        .map(|(property, count)| (property.name, count.get()))
-        .filter(|(name, count)| *count < MIN_CASES && !exempt.contains(name))
-        .collect();
-    assert!(
-        rare.is_empty(),
-        "guaranteed and checked in too few of {cases} cases: {rare:?}"
-    );
+        assert!(
+            left > 0,
+            "guaranteed and checked in too few of {cases} cases: {rare:?}"
+        );
+    }
+}
+
+/// Fails if a guaranteed property is violated, and counts in `applied` each one that holds.
+fn check_run(world: &dyn World, applied: &[Cell<u32>]) -> Result<(), TestCaseError> {
+    let scenario = world.scenario();
+    let all = scenario.properties().zip(verdicts(world)).enumerate();
+    for (index, (property, verdict)) in all.filter(|(_, (_, one))| one.given.is_guaranteed()) {
+        let violated = verdict.status == Status::Violated;
+        prop_assert!(
+            !violated,
+            "{} broke: {}",
+            property.name,
+            scenario.canonical()
+        );
+        if let Some(count) = applied.get(index) {
+            count.set(count.get() + u32::from(verdict.status == Status::Holds));
+        }
+    }
+    Ok(())
 }
 
 /// A planted bug's name, and a test that takes this name and demonstrates the bug.
@@ -172,7 +186,7 @@ pub fn assert_flaw_detected(
     }
 }
 
-/// Runs each preset with its own seed and twenty others, and checks its expected violations,
+/// Runs each preset with its own seed and up to twenty others, and checks its expected violations,
 /// response count and drop reasons, and the predicate `shows`.
 ///
 /// # Panics
@@ -180,7 +194,11 @@ pub fn assert_flaw_detected(
 pub fn assert_presets(presets: &[&Preset], shows: impl Fn(&str, &dyn World) -> bool) {
     let mut failures = Vec::new();
     for preset in presets {
-        for seed in [preset.scenario().seed].into_iter().chain(100..120) {
+        let own = preset.scenario();
+        for seed in [own.seed]
+            .into_iter()
+            .chain(sample::seeds(own.spec.name, 100..120))
+        {
             let why = unmet_expectation(preset, seed, &shows);
             failures.extend(why.map(|why| format!("{} with {seed}: {why}", preset.name)));
         }

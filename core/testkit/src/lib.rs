@@ -7,6 +7,7 @@ pub mod driver;
 pub mod expected;
 pub mod inspect;
 pub mod plain;
+pub mod sample;
 pub mod scripted_events;
 pub mod short_runs;
 pub mod stage;

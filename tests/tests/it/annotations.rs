@@ -8,7 +8,7 @@ use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::engine::world::{World, open};
 use quorumscope_core::export::link::{self, LinkExtras};
-use quorumscope_core::systems::presets;
+use quorumscope_tests::sample;
 use quorumscope_tests::{read, systems};
 use serde_json::{Value, json};
 
@@ -50,7 +50,7 @@ fn beginning(scenario: &Scenario, until: Time) -> Box<dyn World> {
 #[test]
 fn annotations_round_trip_and_change_no_trace() {
     let _ = systems();
-    for preset in presets::known() {
+    for preset in sample::presets() {
         let (plain, name) = (preset.scenario(), preset.name);
         let scenario = annotated(&plain);
         let notes = scenario.notes();

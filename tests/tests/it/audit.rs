@@ -13,6 +13,7 @@ use quorumscope_core::export::link;
 use quorumscope_core::export::report::{report, without_outcome};
 use quorumscope_core::systems;
 use quorumscope_testkit::{finish, read, run};
+use quorumscope_tests::sample;
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -84,7 +85,7 @@ fn nobody_is_accused_falsely_every_fork_has_culprits_and_each_proof_stands_alone
 #[test]
 #[ignore = "slow tier"]
 fn the_guarantees_hold_in_many_more_runs() {
-    assert!(soak(1500)["fork"] > 200);
+    assert!(soak(sample::count(sample::MIXED, 1500))["fork"] > sample::least(200));
 }
 
 #[test]

@@ -16,8 +16,9 @@ use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::engine::trace::{DropReason, EventKind};
 use quorumscope_core::engine::world::{Device, World, open};
 use quorumscope_core::export::{link, source, yaml};
-use quorumscope_core::systems::{known, presets};
+use quorumscope_core::systems::known;
 use quorumscope_tests::channels::{recorded, with};
+use quorumscope_tests::sample;
 use quorumscope_tests::{read, report_on, run};
 use serde_json::json;
 
@@ -236,7 +237,7 @@ fn queues_violate_no_guaranteed_property_of_any_preset() {
     // A user's program has every guarantee, and some presets show a faulty one.
     let is_faulty =
         |it: &&Preset| it.scenario().spec.is_programmable() && !it.expects.breaks.is_empty();
-    for preset in presets::known().into_iter().filter(|it| !is_faulty(it)) {
+    for preset in sample::presets().into_iter().filter(|it| !is_faulty(it)) {
         for time in [0.5, 8.0, 150.0] {
             let document = with(
                 preset.scenario().canonical(),

@@ -9,6 +9,7 @@ use quorumscope_core::engine::scenario::{Scenario, action_from_value};
 use quorumscope_core::engine::world::{World, open};
 use quorumscope_core::export::link::{self, LinkExtras};
 use quorumscope_core::export::report::report;
+use quorumscope_tests::sample;
 use quorumscope_tests::{finish, replicas, run};
 use serde_json::json;
 
@@ -117,7 +118,11 @@ fn batched_delivery_equals_single_stepping() {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { failure_persistence: None, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig {
+        cases: sample::count(sample::MIXED, ProptestConfig::default().cases),
+        failure_persistence: None,
+        ..ProptestConfig::default()
+    })]
 
     #[test]
     #[ignore = "slow tier"]

@@ -5,6 +5,7 @@ use quorumscope_core::engine::check::assumptions::FaultAssumptions;
 use quorumscope_core::engine::model::spec::Spec;
 use quorumscope_core::engine::model::workload::has_sizes;
 use quorumscope_core::systems::known;
+use quorumscope_tests::sample;
 use quorumscope_tests::{broken, read, run};
 use serde_json::json;
 use std::ops::Range;
@@ -28,7 +29,7 @@ fn a_light_load_is_served_despite_a_tolerated_fault() {
 #[test]
 #[ignore = "slow tier"]
 fn many_light_loads_are_served_despite_a_tolerated_fault() {
-    assert_served(24..200);
+    assert_served(sample::seeds(sample::MIXED, 24..200));
 }
 
 #[test]

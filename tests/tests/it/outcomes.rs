@@ -21,6 +21,7 @@ use quorumscope_core::engine::world::{World, issued_requests, open};
 use quorumscope_core::export::report::report;
 use quorumscope_core::systems::{self, attack, declared};
 use quorumscope_testkit::{read, report_on, run};
+use quorumscope_tests::sample;
 use serde_json::{Value, json};
 
 /// The default scenario of each system that has reasons of its own.
@@ -72,7 +73,7 @@ fn first_screen() -> impl Strategy<Value = Scenario> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(400))]
+    #![proptest_config(ProptestConfig::with_cases(sample::count(sample::MIXED, 400)))]
 
     #[test]
     #[ignore = "slow tier"]

@@ -1,11 +1,14 @@
 //! Each preset meets its expectations: violated properties, responses, views and drop reasons.
 
+use quorumscope_core::analysis::demo;
+use quorumscope_core::analysis::opening::Opening;
 use quorumscope_core::analysis::preset::Preset;
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::engine::trace::DropReason;
 use quorumscope_core::engine::world::World;
 use quorumscope_core::systems::presets;
+use quorumscope_tests::sample;
 use quorumscope_tests::{broken, run};
 
 fn answered(world: &dyn World) -> usize {
@@ -67,7 +70,7 @@ fn agreement_violations_do_not_depend_on_the_seed() {
         properties.any(|property| property.name == "agreement")
     };
     for preset in presets::known().into_iter().filter(has_agreement) {
-        for seed in 100..120 {
+        for seed in sample::seeds(preset.scenario().spec.name, 100..120) {
             let scenario = Scenario {
                 seed,
                 ..preset.scenario()
@@ -93,5 +96,30 @@ fn exactly_one_of_two_counterparts_has_a_violation() {
         let other = presets::find(name).unwrap();
         let breaks = |preset: &Preset| !preset.expects.breaks.is_empty();
         assert_ne!(breaks(preset), breaks(other), "{} and {name}", preset.name);
+    }
+}
+
+#[test]
+fn the_sample_has_every_opening_run_and_all_presets_of_an_unsampled_system() {
+    let sampled = Vec::from_iter(sample::presets().iter().map(|preset| preset.name));
+    let unsampled = std::env::var("UNSAMPLED").unwrap_or_default();
+    for system in quorumscope_core::systems::LISTED {
+        let demos = demo::all(system.name).iter().map(|demo| demo.name);
+        let mut opening = demos.chain(Opening::of(system.name).preset);
+        assert!(
+            opening.all(|name| sampled.contains(&name)),
+            "{}",
+            system.name
+        );
+        let count = system
+            .presets
+            .iter()
+            .filter(|name| sampled.contains(name))
+            .count();
+        let is_whole = unsampled
+            .split(',')
+            .any(|name| ["all", system.name].contains(&name));
+        assert!(count * 4 >= system.presets.len(), "{}", system.name);
+        assert_eq!(count == system.presets.len(), is_whole, "{}", system.name);
     }
 }

@@ -12,6 +12,7 @@ use quorumscope_core::engine::network::latency;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::systems;
 use quorumscope_testkit::expected::expected;
+use quorumscope_tests::sample;
 use quorumscope_tests::{broken, read, run};
 use serde_json::json;
 use std::collections::BTreeSet;
@@ -20,7 +21,7 @@ const THREADS: u64 = 2;
 
 /// Fails with the first failing scenario, shrunk.
 fn assert_no_failure(plan: Plan, count: u64) {
-    if let Some(failure) = search(plan, &[], 0, count, THREADS) {
+    if let Some(failure) = search(plan, &[], 0, sample::count(sample::MIXED, count), THREADS) {
         panic!(
             "{plan:?} {}: {}\n{}",
             failure.seed, failure.says, failure.document
@@ -124,7 +125,13 @@ fn a_failing_scenario_is_shrunk() {
 fn guaranteed_properties_hold_in_every_system() {
     let all = quorumscope_tests::systems();
     let count = 600 * all.len() as u64;
-    if let Some(failure) = search(Plan::Given, &all, 0, count, THREADS) {
+    if let Some(failure) = search(
+        Plan::Given,
+        &all,
+        0,
+        sample::count(sample::MIXED, count),
+        THREADS,
+    ) {
         panic!("{}: {}\n{}", failure.seed, failure.says, failure.document);
     }
     // The search proves nothing of a system in whose scenarios nothing is guaranteed.

@@ -5,6 +5,7 @@ use quorumscope_core::engine::scenario::action_from_value;
 use quorumscope_testkit::short_runs::verdict;
 use quorumscope_testkit::{read, report_on};
 use quorumscope_tests::expected::configurations;
+use quorumscope_tests::sample;
 use quorumscope_tests::systems;
 use serde_json::json;
 
@@ -45,7 +46,7 @@ fn every_system_keeps_its_guarantees_with_old_duplicates() {
 #[ignore = "slow tier"]
 fn random_scenarios_keep_their_guarantees_with_old_duplicates() {
     let (all, mut failures) = (systems(), Vec::new());
-    for seed in 0..6000 {
+    for seed in sample::seeds(sample::MIXED, 0..6000) {
         let mut scenario = soak::scenario(Plan::Given, &all, seed);
         let turn = seed / all.len() as u64;
         let node = turn % u64::from(scenario.total_nodes());

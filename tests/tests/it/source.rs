@@ -12,7 +12,8 @@ use quorumscope_core::engine::model::knob::defaults;
 use quorumscope_core::engine::scenario::{Scenario, parse_seed, seed_of_text, write_value};
 use quorumscope_core::engine::world::open;
 use quorumscope_core::export::{link, recorded, report, source};
-use quorumscope_core::systems::{self, presets};
+use quorumscope_core::systems;
+use quorumscope_tests::sample;
 use serde_json::{Value, json};
 
 const STRICT: &str = r#"{
@@ -341,7 +342,7 @@ fn uppercased(value: &Value, key: &str) -> Value {
 
 #[test]
 fn every_preset_is_read_as_json_as_yaml_and_in_capitals() {
-    for preset in presets::known() {
+    for preset in sample::presets() {
         let (scenario, document) = (preset.scenario(), preset.scenario().to_value());
         assert_eq!(read(preset.document), scenario);
         assert_eq!(read(&format!("---\n{document:#}")), scenario);

@@ -25,6 +25,7 @@ use quorumscope_core::systems::{charts_of, presets, presets_of};
 use quorumscope_tests::arbitrary::{applicable, scenarios_of, scenarios_with};
 use quorumscope_tests::assertions::assert_lessons;
 use quorumscope_tests::expected::expected;
+use quorumscope_tests::sample;
 use quorumscope_tests::{broken, read, run, systems};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
@@ -47,7 +48,8 @@ fn runner(cases: u32) -> TestRunner {
 /// Runs a check on random scenarios of every system.
 fn in_any_scenario(test: impl Fn(&Scenario) -> Result<(), TestCaseError>) {
     for spec in systems() {
-        let outcome = runner(CASES).run(&scenarios_of(spec), |scenario| test(&scenario));
+        let outcome = runner(sample::count(spec.name, CASES))
+            .run(&scenarios_of(spec), |scenario| test(&scenario));
         outcome.unwrap_or_else(|failure| panic!("{}: {failure}", spec.name));
     }
 }
@@ -199,7 +201,8 @@ fn prerequisites(fault: &Fault) -> Value {
 #[ignore = "slow tier"]
 fn every_supported_fault_changes_some_run() {
     for spec in systems() {
-        for fault in applicable(spec).filter(|fault| fault.name != "corrupt") {
+        let faults = applicable(spec).filter(|fault| fault.name != "corrupt");
+        for fault in sample::part(spec.name, faults) {
             if expected(spec.name)
                 .ineffective_faults
                 .contains_key(fault.name)

@@ -91,6 +91,7 @@ pub(crate) fn run(step: Step) -> Result<()> {
             shell,
             "cargo test --locked --features jit --test it -- --ignored labs::mutation"
         )
+        .env("UNSAMPLED", "all")
         .env("ALL_TIMEOUTS", "1")
         .run()?),
         Step::Dependencies { checks } => {
@@ -197,6 +198,7 @@ fn test(module: &str, sample: &Sample) -> Result<()> {
     let list = command().arg("--list").read()?;
     ensure!(list.contains(": test"), "`{}` selects no test", command());
     command()
+        .env("UNSAMPLED", "all")
         .env("PROPTEST_RNG_SEED", seed.to_string())
         .env("PROPTEST_CASES", sample.scale(CASES).to_string())
         .env("WEEKLY_PERCENT", percent.to_string())

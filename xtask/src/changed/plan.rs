@@ -80,6 +80,7 @@ impl Plan {
     fn names(&mut self, kind: &str) -> Result<&mut Names> {
         Ok(match kind {
             "steps" => &mut self.steps,
+            "systems" => &mut self.systems,
             "programs" => &mut self.programs,
             "modules" => &mut self.modules,
             "libraries" => &mut self.libraries,

@@ -7,6 +7,7 @@ use quorumscope_engine::analysis::space_time::{Arrow, stage_label};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::open;
 use quorumscope_systems::presets;
+use quorumscope_testkit::sample;
 
 /// A run until a few dozen messages have ended, or for some thousand steps.
 fn beginning(scenario: &Scenario) -> (Box<dyn World>, Stretch) {
@@ -54,7 +55,7 @@ fn visible(svg: &str) -> String {
 #[test]
 #[ignore = "slow tier"]
 fn every_label_mark_and_bar_of_every_preset_reaches_every_format() {
-    for preset in presets::known() {
+    for preset in sample::presets() {
         let (world, stretch) = beginning(&preset.scenario());
         let diagram = Diagram::of(&*world, stretch).unwrap();
         for event in arrows::events(&*world, stretch) {
@@ -144,7 +145,7 @@ fn assert_readable(svg: &str, size: Size, place: &str) {
 #[ignore = "slow tier"]
 fn every_figure_is_readable_at_each_size_or_names_a_time_range_that_is() {
     let (mut fitted, mut advised, mut refused) = (0, 0, 0);
-    for preset in presets::known() {
+    for preset in sample::presets() {
         let (world, stretch) = beginning(&preset.scenario());
         for name in ["svg", "solution-svg"] {
             let format = find(name).unwrap();

@@ -9,8 +9,9 @@ use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::engine::text::language::{catalogue, load_catalogue};
 use quorumscope_core::engine::text::template::{Fields, say};
 use quorumscope_core::engine::world::World;
-use quorumscope_core::systems::{charts_of, presets};
+use quorumscope_core::systems::charts_of;
 use quorumscope_core::t;
+use quorumscope_tests::sample;
 use quorumscope_tests::{read, systems};
 use serde_json::json;
 use std::collections::BTreeSet;
@@ -76,7 +77,7 @@ fn texts(world: &dyn World) -> String {
 fn no_text_calls_a_named_node_by_its_number() {
     let _ = systems();
     let mut found = BTreeSet::new();
-    for preset in presets::known() {
+    for preset in sample::presets() {
         let mut scenario = preset.scenario();
         let plain = scenario.cast;
         let names = Vec::from_iter((0..plain.total()).map(|node| format!("host_{node}")));

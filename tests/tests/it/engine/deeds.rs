@@ -1,8 +1,9 @@
 //! Traitors are judged by what they do, and headlines follow the correct nodes.
 
 use quorumscope_core::engine::scenario::{Scenario, action_from_value};
+use quorumscope_core::systems;
 use quorumscope_core::systems::attack::with_traitors;
-use quorumscope_core::systems::{self, presets};
+use quorumscope_tests::sample;
 use quorumscope_tests::{broken, read, run};
 use serde_json::{Value, json};
 
@@ -49,7 +50,7 @@ fn traitors_that_do_not_deviate_break_nothing() {
     let defaults = systems::ALL
         .iter()
         .map(|it| (it.spec.name, Scenario::of(it.spec)));
-    let presets = presets::known()
+    let presets = sample::presets()
         .into_iter()
         .map(|it| (it.name, it.scenario()));
     let all = defaults

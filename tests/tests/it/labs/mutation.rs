@@ -10,6 +10,7 @@
 use super::{attempt, lab};
 use quorumscope_core::course::labs;
 use quorumscope_core::course::lesson::{Evaluation, Verdict};
+use quorumscope_tests::sample;
 use rayon::prelude::*;
 use serde::Deserialize;
 use std::collections::BTreeSet;
@@ -125,7 +126,7 @@ fn each_lab_has_two_solutions_and_its_notes_name_the_bugs_that_pass() {
     }
 }
 
-/// The first solution of each lab, which the gate tries, and the others. The first mutant is an edit
+/// The first solution of each lab, which the gate samples, and the others. The first mutant is an edit
 /// of that solution, so the gate shows that the bug alone makes it fail.
 fn first_and_other_solutions() -> (Vec<Program>, Vec<Program>) {
     let (all, mut labs) = (solutions(), BTreeSet::new());
@@ -133,7 +134,7 @@ fn first_and_other_solutions() -> (Vec<Program>, Vec<Program>) {
     programs.partition(|it| labs.insert(it.lab.clone()))
 }
 
-/// The first mutant of each lab, which the gate tries, and the others.
+/// The first mutant of each lab, which the gate samples, and the others.
 fn first_and_other_mutants() -> (Vec<Program>, Vec<Program>) {
     let (all, mut labs) = (solutions(), BTreeSet::new());
     let mutants = all.iter().flat_map(|it| it.mutants(&it.bugs));
@@ -149,6 +150,7 @@ fn is_caught(why: Option<&str>) -> bool {
 #[ignore = "slow tier"]
 fn each_lab_accepts_its_first_solution() {
     let (programs, _) = first_and_other_solutions();
+    let programs = sample::part("own", programs).collect();
     assert_eq!(surprises(programs, |why| why.is_none()), [""; 0]);
 }
 
@@ -163,6 +165,7 @@ fn each_lab_accepts_its_other_solutions() {
 #[ignore = "slow tier"]
 fn each_lab_rejects_its_first_bug() {
     let (programs, _) = first_and_other_mutants();
+    let programs = sample::part("own", programs).collect();
     assert_eq!(surprises(programs, is_caught), [""; 0]);
 }
 

@@ -57,11 +57,17 @@ fn the_sources_select_every_browser_file_of_the_development_page_and_nothing_tha
         .flat_map(|list| list.split(' '))
         .map(String::from);
     let paths = Vec::from_iter(prefixes.chain(features));
+    let has_file = |prefix: &str| {
+        let (folder, start) = prefix.rsplit_once('/').unwrap_or((".", prefix));
+        let mut entries = project::root()
+            .join(folder)
+            .read_dir()
+            .expect(prefix)
+            .flatten();
+        entries.any(|entry| entry.file_name().to_string_lossy().starts_with(start))
+    };
     for path in &paths {
-        assert!(
-            shell.path_exists(path) || exists(&format!("{path}.rs")),
-            "{path}"
-        );
+        assert!(has_file(path), "{path}");
     }
     let all = Plan::of(&Vec::from_iter(paths.iter().map(String::as_str))).unwrap();
     let files = shell.read_dir("tests/browser").unwrap();

@@ -4,6 +4,7 @@ use super::*;
 use quorumscope_chord::SPEC;
 use quorumscope_testkit::assertions::assert_guarantees;
 use quorumscope_testkit::channels::SimpleRng;
+use quorumscope_testkit::sample;
 
 /// Joins, crashes, restarts and lookups in quick succession, and then time to stabilize.
 fn churn(seed: u64) -> Value {
@@ -60,7 +61,7 @@ fn guarantees_hold_under_churn() {
 #[test]
 #[ignore = "slow tier"]
 fn guarantees_hold_in_a_soak() {
-    soak(150..3000);
+    soak(sample::seeds(SPEC.name, 150..3000));
     assert_guarantees(SPEC, 200);
 }
 

@@ -8,6 +8,7 @@ use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::{World, open};
 use quorumscope_hadoop as hadoop;
 use quorumscope_testkit::broken;
+use quorumscope_testkit::sample;
 
 const ALL: &[&Preset] = hadoop::SYSTEM.presets;
 
@@ -85,7 +86,11 @@ fn mismatch(preset: &Preset, seed: Option<u64>) -> Option<String> {
 
 #[test]
 fn every_preset_has_its_expected_outcome() {
-    let seeds = || [None].into_iter().chain((100..120).map(Some));
+    let seeds = || {
+        [None]
+            .into_iter()
+            .chain(sample::seeds("hadoop", 100..120).map(Some))
+    };
     let mut mismatches = Vec::new();
     for preset in ALL {
         let why = seeds().filter_map(|seed| Some((seed, mismatch(preset, seed)?)));

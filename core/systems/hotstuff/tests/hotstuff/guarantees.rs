@@ -10,6 +10,7 @@ use quorumscope_testkit::arbitrary::scenarios_of;
 use quorumscope_testkit::assertions::{assert_guarantees_in, guarantee};
 use quorumscope_testkit::inspect::latencies;
 use quorumscope_testkit::plain::assert_agree;
+use quorumscope_testkit::sample;
 use quorumscope_testkit::{broken, read, run};
 use serde_json::{Value, json};
 
@@ -146,8 +147,8 @@ fn a_fork_by_up_to_2f_exposes_the_overlap_and_no_correct_replica() {
 #[test]
 #[ignore = "slow tier"]
 fn the_guarantees_hold_in_many_more_attacks() {
-    assert_safe_and_live(3000);
-    assert_accountable(1500);
+    assert_safe_and_live(sample::count(SPEC.name, 3000));
+    assert_accountable(sample::count(SPEC.name, 1500));
 }
 
 #[test]

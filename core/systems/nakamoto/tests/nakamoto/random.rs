@@ -5,6 +5,7 @@ use super::{chain, corrupt};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_testkit::assertions::metric;
 use quorumscope_testkit::channels::{ANY, SimpleRng, with};
+use quorumscope_testkit::sample;
 use quorumscope_testkit::short_runs::act;
 use quorumscope_testkit::{read, replicas, run};
 use serde_json::{Value, json};
@@ -82,7 +83,7 @@ fn checkers_and_metrics_agree_with_the_chains() {
 #[test]
 #[ignore = "slow"]
 fn checkers_and_metrics_agree_with_the_chains_in_many_runs() {
-    soak(5000);
+    soak(sample::count("nakamoto", 5000));
 }
 
 #[test]

@@ -10,6 +10,7 @@ use quorumscope_engine::trace::DropReason;
 use quorumscope_engine::world::World;
 use quorumscope_service as service;
 use quorumscope_testkit::assertions::{failed, sent};
+use quorumscope_testkit::sample;
 use quorumscope_testkit::{broken, read, run};
 use serde_json::Value;
 
@@ -167,7 +168,7 @@ fn every_preset_has_its_expected_outcome() {
 #[ignore = "slow tier"]
 fn preset_outcomes_hold_for_other_seeds() {
     for preset in ALL {
-        for seed in 100..120 {
+        for seed in sample::seeds("service", 100..120) {
             let world = run(&Scenario {
                 seed,
                 ..preset.scenario()

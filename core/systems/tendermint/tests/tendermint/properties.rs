@@ -9,6 +9,7 @@ use quorumscope_engine::analysis::verdict::{Status, verdicts};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_tendermint::SPEC;
 use quorumscope_testkit::assertions::{assert_guarantees, metric};
+use quorumscope_testkit::sample;
 use quorumscope_testkit::short_runs::{act, jittered, stale, verdict, with};
 use quorumscope_testkit::{broken, report_on, run};
 use serde_json::{Value, json};
@@ -145,8 +146,18 @@ fn with_any_number_of_traitors_nobody_is_framed_and_each_fork_has_culprits() {
 #[test]
 #[ignore = "slow tier"]
 fn the_same_holds_in_many_more_runs() {
-    count_in(&troubled(|n| (n - 1) / 3), 5000, is_safe_and_live);
-    assert!(count_in(&troubled(|n| n - 2), 3000, is_accountable) > 10);
+    count_in(
+        &troubled(|n| (n - 1) / 3),
+        sample::count(SPEC.name, 5000),
+        is_safe_and_live,
+    );
+    assert!(
+        count_in(
+            &troubled(|n| n - 2),
+            sample::count(SPEC.name, 3000),
+            is_accountable
+        ) > sample::least(10)
+    );
 }
 
 #[test]

@@ -155,6 +155,7 @@ mod tests {
     use super::*;
     use quorumscope_core::engine::base::time::Span;
     use quorumscope_core::systems::presets;
+    use quorumscope_testkit::sample;
 
     fn precomputed(preset: &str) -> (Session, Window) {
         let scenario = presets::find(preset).expect("a preset").scenario();
@@ -184,7 +185,7 @@ mod tests {
     #[test]
     #[ignore = "slow tier"]
     fn paused_diagram_is_never_blank() {
-        for preset in presets::known() {
+        for preset in sample::presets() {
             let (mut session, window) = precomputed(preset.name);
             let end = session.horizon().0;
             for now in [0, 35, 70, 100].map(|percent| Time(end.0 * percent / 100)) {

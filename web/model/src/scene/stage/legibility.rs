@@ -23,6 +23,7 @@ use quorumscope_core::engine::model::stage::{Card, Row, Text};
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::systems::LISTED;
 use quorumscope_core::systems::presets;
+use quorumscope_testkit::sample;
 
 /// Stage sizes on a desktop (before zoom), in an iframe and on a phone.
 pub(in crate::scene) const STAGES: [(f32, f32); 3] =
@@ -221,7 +222,7 @@ pub(in crate::scene) fn problems(layout: &Layout, scene: &Scene) -> Vec<String> 
 #[ignore = "slow tier"]
 fn no_text_overlaps_is_clipped_or_is_small_and_no_card_moves() {
     let mut found = Vec::new();
-    for preset in presets::known() {
+    for preset in sample::presets() {
         let (all, in_diagram) = sample_states(&preset.scenario());
         found.extend(in_diagram.iter().map(|it| format!("{}, {it}", preset.name)));
         for (present, size) in all.iter().flat_map(|now| STAGES.map(|size| (now, size))) {

@@ -10,6 +10,7 @@ use quorumscope_core::course::lesson::Task;
 use quorumscope_core::course::library;
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::systems::{LISTED, charts_of};
+use quorumscope_testkit::sample;
 
 fn with_charts(mut page: Page) -> Page {
     page.state.install(CONTROLLERS.len(), &Charts);
@@ -95,7 +96,7 @@ fn a_step_is_the_same_after_the_earlier_ones() {
 #[test]
 #[ignore = "slow tier"]
 fn every_step_of_the_course_is_the_same_after_the_earlier_ones() {
-    for entry in &library::course_with("").lessons {
+    for entry in sample::part(sample::MIXED, &library::course_with("").lessons) {
         take_chapter(&entry.lesson.id);
     }
 }

@@ -11,6 +11,7 @@ use quorumscope_core::engine::world::{World, open};
 use quorumscope_core::systems::declared::{Meaning, named};
 use quorumscope_core::systems::{self, presets};
 use quorumscope_testkit::expected::expected;
+use quorumscope_testkit::sample;
 use std::collections::BTreeSet;
 
 /// When a button is pressed, in percent of the run's length.
@@ -111,7 +112,7 @@ fn play_openings(depth: u32) -> Vec<(&'static str, Findings)> {
         {
             let mut page = paused(&run);
             assert_eq!(fitting(&run).len(), 3, "{name}");
-            for percent in MOMENTS {
+            for percent in sample::part(name, MOMENTS) {
                 let path = format!("{name} at {percent} %");
                 play_all(&mut page, (percent, depth), &path, &mut findings);
             }

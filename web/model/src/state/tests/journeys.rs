@@ -9,6 +9,7 @@ use crate::action::{History, UiAction};
 use crate::edit::variation::Variation;
 use crate::study::{CourseAction, Phase, Section, Study};
 use moves::{Dice, Move};
+use quorumscope_testkit::sample;
 
 /// What the visitor sees of a place.
 #[derive(Clone, Debug, PartialEq)]
@@ -240,7 +241,7 @@ fn travel_all(seeds: std::ops::Range<u64>) {
 #[test]
 #[ignore = "slow tier"]
 fn journeys_lose_and_reveal_nothing() {
-    travel_all(0..24);
+    travel_all(sample::seeds(sample::MIXED, 0..24));
 }
 
 #[test]

@@ -18,6 +18,7 @@ use quorumscope_core::engine::scenario::{Scenario, action_from_value};
 use quorumscope_core::engine::trace::EventKind;
 use quorumscope_core::engine::world::{World, open};
 use quorumscope_core::systems;
+use quorumscope_testkit::sample;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -179,7 +180,7 @@ fn check_page(breaches: &mut Breaches, scenario: &Scenario, outcome: &Outcome) {
 #[ignore = "slow tier"]
 fn all_views_of_a_run_agree() {
     let (mut breaches, mut kinds) = (Breaches::default(), BTreeSet::new());
-    for case in cases(3) {
+    for case in cases(sample::count(sample::MIXED, 3)) {
         let Some(mut scenario) = case.with(&case.start, case.random_fault()) else {
             continue;
         };

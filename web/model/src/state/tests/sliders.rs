@@ -13,6 +13,7 @@ use quorumscope_core::engine::base::time::Span;
 use quorumscope_core::engine::model::knob::{self, ParameterType};
 use quorumscope_core::export::{link, source};
 use quorumscope_core::systems;
+use quorumscope_testkit::sample;
 
 fn slide(page: &mut Page, change: Move) {
     drag(page, change);
@@ -365,7 +366,7 @@ fn every_position_has_a_link_and_a_result_of_the_protocol() {
     for opening in systems::known().into_iter().map(opening_run) {
         for field in Field::primary(&opening) {
             let mut kept = None;
-            for change in positions(&opening, field) {
+            for change in sample::part(opening.spec.name, positions(&opening, field)) {
                 let (setup, dragged) = moved(kept.as_ref(), &opening, &change);
                 let (_, at_once) = moved(None, &opening, &change);
                 assert_eq!(dragged.canonical(), at_once.canonical());

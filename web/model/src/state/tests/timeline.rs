@@ -8,7 +8,7 @@ use crate::scene::{Ink, Mark};
 use crate::state::features::diagram;
 use crate::ui::BottomPanel;
 use quorumscope_core::engine::trace::EventKind;
-use quorumscope_core::systems::presets;
+use quorumscope_testkit::sample;
 
 /// A paused page on a slow device, once it has simulated ahead.
 fn opened(query: &str) -> Page {
@@ -20,7 +20,7 @@ fn opened(query: &str) -> Page {
 
 /// The pages of the presets whose end is known by then.
 fn complete_presets() -> impl Iterator<Item = (&'static str, Page)> {
-    let pages = presets::known()
+    let pages = sample::presets()
         .into_iter()
         .map(|it| (it.name, opened(&format!("preset={}", it.name))));
     pages.filter(|(_, page)| page.state.view.clock.complete)
@@ -86,8 +86,8 @@ fn a_run_has_one_length_and_marks_every_violation() {
         });
         runs += 1;
     }
-    assert!(runs * 10 > presets::known().len() * 8, "{runs}");
-    assert!(without_event > 5, "{without_event}");
+    assert!(runs * 10 > sample::presets().len() * 8, "{runs}");
+    assert!(without_event > sample::least(5), "{without_event}");
 }
 
 #[test]

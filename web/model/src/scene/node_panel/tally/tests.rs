@@ -14,6 +14,7 @@ use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::model::spec::Spec;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::systems::{self, presets};
+use quorumscope_testkit::sample;
 use serde_json::json;
 
 const FRAMES: [(f32, f32); 2] = [(640.0, 250.0), (358.0, 200.0)];
@@ -104,7 +105,7 @@ fn it_follows_the_phase_bar_in_both_directions_and_reaches_the_quorum() {
 #[ignore = "slow tier"]
 fn a_selected_node_has_the_count_of_its_card() {
     let (mut wrong, mut compared) = (Vec::new(), 0);
-    for preset in presets::known() {
+    for preset in sample::presets() {
         let scenario = preset.scenario();
         let votings = systems::overview(scenario.spec.name).votings;
         if votings.is_empty() || scenario.servers() > 10 {
@@ -143,7 +144,10 @@ fn a_selected_node_has_the_count_of_its_card() {
             }
         }
     }
-    assert!(wrong.is_empty() && compared > 500, "{compared}: {wrong:#?}");
+    assert!(
+        wrong.is_empty() && compared > sample::least(500),
+        "{compared}: {wrong:#?}"
+    );
 }
 
 #[test]
