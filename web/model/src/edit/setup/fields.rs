@@ -94,6 +94,7 @@ impl Field {
             return Self::listed(scenario.spec, &demo.sliders.map(|slider| slider.name));
         }
         let mut fields = Self::listed(scenario.spec, opening(scenario).settings);
+        fields.retain(|field| !field.is_replaced_by_text(scenario));
         for field in [Self::Latency, Self::Loss] {
             if !fields.contains(&field) {
                 fields.push(field);
@@ -101,6 +102,16 @@ impl Field {
         }
         fields.truncate(3);
         fields
+    }
+
+    fn is_replaced_by_text(self, scenario: &Scenario) -> bool {
+        let spec = scenario.spec;
+        let is_given_text = |parameter: &Parameter| {
+            parameter.takes == ParameterType::TEXT
+                && scenario.settings.name(parameter.name).is_some()
+        };
+        let mut generated = declared::named(spec.name, Meaning::GeneratedInput);
+        generated.any(|name| name == self.name(spec)) && spec.knobs.iter().any(is_given_text)
     }
 
     /// The primary fields, and the latency where there is room for a fourth. On a map, the distances

@@ -407,3 +407,21 @@ fn the_generals_m_follows_the_algorithm() {
         assert_eq!(query(&page), [link, words].concat());
     }
 }
+
+#[test]
+fn no_main_setting_of_a_preset_shows_another_value_than_the_only_one_that_it_takes() {
+    let mut fixed = Vec::new();
+    for preset in systems::presets::known() {
+        let run = preset.scenario();
+        for field in Field::primary(&run) {
+            if matches!(field, Field::System(_))
+                && let [Move::Other(only)] = &positions(&run, field)[..]
+                && let Some(shown) = run.settings.0.get(field.name(run.spec))
+                && only.settings.0.get(field.name(run.spec)) != Some(shown)
+            {
+                fixed.push((preset.name, field.name(run.spec)));
+            }
+        }
+    }
+    assert_eq!(fixed, []);
+}
