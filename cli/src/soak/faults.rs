@@ -76,6 +76,18 @@ pub(super) fn any(rng: &mut SeededRng, cluster: &Cluster) -> Value {
     script.into()
 }
 
+/// Loses a different share of each kind of message, so that few replicas complete some phases.
+pub(super) fn losses_by_kind(rng: &mut SeededRng, cluster: &Cluster) -> Vec<Value> {
+    let until = rng.random_range(1..=cluster.end);
+    let losses = cluster.spec.kinds.iter().filter_map(|kind| {
+        let per_mille = pick(rng, &[0, 0, 0, 300, 700, 1000]);
+        let loss = json!({ "do": "omit", "kinds": [kind.name], "per_mille": per_mille,
+            "until_ms": until });
+        (per_mille > 0).then_some(loss)
+    });
+    losses.collect()
+}
+
 /// Faults that end by `cluster.end`; at most f replicas are Byzantine, lose state or stay down.
 pub(super) fn transient(rng: &mut SeededRng, cluster: &Cluster) -> Value {
     let faulty_count = rng.random_range(0..=cluster.f);

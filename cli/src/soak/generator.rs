@@ -31,7 +31,23 @@ pub(super) fn scenario(plan: Plan, spec: &'static Spec, seed: u64) -> Scenario {
         }
         Plan::Beyond | Plan::Given => faults::equivocators(&mut rng, &cluster),
     };
+    // Drawn last, so that the other seeds keep their scenarios.
+    if plan == Plan::Safety && spec.name == systems::first().name && rng.random_ratio(1, 6) {
+        interrupt_optimizations(&mut document, &cluster, &mut rng);
+    }
     parsed(&document)
+}
+
+/// Lets pBFT reply before a request commits, and loses messages so that views end in between.
+fn interrupt_optimizations(document: &mut Value, cluster: &Cluster, rng: &mut SeededRng) {
+    document["settings"]["tentative"] = true.into();
+    if rng.random_ratio(1, 2) {
+        document["settings"]["read_only"] = true.into();
+        document["workload"]["reads_per_mille"] = 500.into();
+    }
+    if let Some(script) = document["script"].as_array_mut() {
+        script.extend(faults::losses_by_kind(rng, cluster));
+    }
 }
 
 /// Generates a scenario whose traitors are often enough to cause a fork, in one view or across views.

@@ -20,6 +20,8 @@ pub use answer::ANSWER;
 #[doc(hidden)]
 #[allow(deprecated)]
 pub use answer::correct_replies;
+#[doc(hidden)]
+pub use answer::reply_checker;
 pub use exactly_once::EXACTLY_ONCE;
 pub use fresh::FRESH;
 #[doc(hidden)]

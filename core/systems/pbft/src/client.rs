@@ -7,10 +7,10 @@ use quorumscope_bft::request::request_label;
 use quorumscope_bft::session::Session;
 use quorumscope_engine::base::sorted::few_ascending;
 use quorumscope_engine::model::protocol::{
-    AuthenticatedSender, Claim, DiskState, Input, NodeDetails, NodeId, NodeSummary, Op, Out,
+    AuthenticatedSender, Claim, DiskState, Input, NodeDetails, NodeId, NodeSummary, Op, Out, Voters,
 };
 use quorumscope_engine::shared::identities::{Identity, Sequential};
-use quorumscope_engine::skipped;
+use quorumscope_engine::{skipped, skips};
 
 /// A client of the service: one request at a time.
 #[derive(Clone, Debug)]
@@ -23,6 +23,16 @@ pub struct Client {
     /// Whether the current request goes by the read-only path.
     reading: bool,
     session: Session,
+    /// The tentative replies to the current request, if that is ordered.
+    tentative: Vec<TentativeReplies>,
+}
+
+/// The replicas that have prepared a request in one view, and computed the same result for it.
+#[derive(Clone, Debug)]
+struct TentativeReplies {
+    view: u32,
+    result: u64,
+    from: Voters,
 }
 
 impl Client {
@@ -33,6 +43,7 @@ impl Client {
             views: Vec::new(),
             reading: false,
             session: Session::default(),
+            tentative: Vec::new(),
         }
     }
 
@@ -83,9 +94,20 @@ impl Client {
         }
         self.views.retain(|(who, _)| *who != from.sender());
         self.views.push((from.sender(), view));
+        let committed_quorum = self.committed_quorum();
         let matching = self.session.count(from, result, tentative);
-        let (committed, count) = (matching.committed.count(), matching.all.count());
-        let committed = committed >= self.committed_quorum();
+        let count = matching.all.count();
+        let committed = matching.committed.count() >= committed_quorum;
+        if !committed && self.context.settings.tentative && !self.reading {
+            let of_any_view = matching.committed.clone();
+            self.note_tentative(from, view, result);
+            let needed = self.tentative_quorum();
+            if self.most_of_one_view(result, &of_any_view) < needed
+                && !skips!(self.context, flaw::MIXES_VIEWS, count >= needed, [count])
+            {
+                return;
+            }
+        }
         if committed || count >= self.tentative_quorum() {
             let quorums = self.context.quorums;
             let (rule, needed) = match committed {
@@ -100,6 +122,32 @@ impl Client {
             );
             self.accept(count, result, out);
         }
+    }
+
+    fn note_tentative(&mut self, sender: AuthenticatedSender, view: u32, result: u64) {
+        let mut known = self.tentative.iter_mut();
+        if let Some(replies) = known.find(|known| known.view == view && known.result == result) {
+            replies.from.insert(sender);
+            return;
+        }
+        let mut from = Voters::default();
+        from.insert(sender);
+        self.tentative.push(TentativeReplies { view, result, from });
+    }
+
+    /// The most replies with this result that count together: the committed ones, and the tentative
+    /// ones of a single view [16].
+    ///
+    /// A view change keeps what a quorum has prepared in one view. Between two views, a third may
+    /// have prepared another request, whose certificate then outranks the older one.
+    fn most_of_one_view(&self, result: u64, committed: &Voters) -> u32 {
+        let matching = self.tentative.iter().filter(|known| known.result == result);
+        let counts = matching.map(|replies| {
+            let mut all = committed.clone();
+            all.merge(&replies.from);
+            all.count()
+        });
+        counts.max().unwrap_or(0)
     }
 
     /// The number of matching committed replies needed.
@@ -135,6 +183,7 @@ impl Client {
             early: self.context.settings.tentative || self.context.settings.read_only,
         });
         self.views.clear();
+        self.tentative.clear();
         self.send_next(out);
     }
 

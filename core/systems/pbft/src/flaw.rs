@@ -38,6 +38,8 @@ pub const READS_WEAK: &str = "reads-weak";
 pub const READS_EARLY: &str = "reads-early";
 /// A primary numbers each request after the last executed one, not after the last proposed one.
 pub const REUSES_NUMBER: &str = "reuses-number";
+/// A client counts tentative replies from different views together.
+pub(crate) const MIXES_VIEWS: &str = "mixes-views";
 
 /// The names of all these bugs.
 pub const ALL: &[&str] = &[
@@ -57,6 +59,7 @@ pub const ALL: &[&str] = &[
     READS_WEAK,
     READS_EARLY,
     REUSES_NUMBER,
+    MIXES_VIEWS,
 ];
 
 /// The bugs that users can choose, with their descriptions.

@@ -7,4 +7,5 @@ pub(crate) const ALL: &[Need] = &[
     need(&["request_bytes"], LIMITED_BANDWIDTH),
     need(&["macs"], &[On("audit")]),
     need(&["broken=reads-weak"], &[On("read_only")]),
+    need(&["broken=mixes-views"], &[On("tentative")]),
 ];

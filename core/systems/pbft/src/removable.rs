@@ -167,4 +167,15 @@ pub(super) const RULES: &[RemovableRule] = &[
         .source("Castro & Liskov, OSDI 1999, section 4.3")
         .hint("Keep one replica cut off until the others have a stable checkpoint. Then reconnect \
             it, crash another replica, and let the run continue."),
+    RemovableRule::new(flaw::MIXES_VIEWS, "answer")
+        .term("Tentative replies of one view")
+        .counterexample(include_str!("../counterexamples/mixes-views.json"))
+        .title("Count tentative replies across views")
+        .rule("A client accepts a tentative result only when 2f + 1 replicas have sent it in the \
+            same view.")
+        .omission("{Who} accepts a tentative result, although its {count} replies are from different views.")
+        .source("Castro & Liskov, OSDI 1999, section 5.1")
+        .hint("Let a Byzantine replica hide its certificates. In each of three views, let only it and the \
+            primary prepare a request, and cut the link from that primary to the next.")
+        .setup(r#"{ "clients": 2, "settings": { "tentative": true, "client_timeout_ms": 100 } }"#),
 ];

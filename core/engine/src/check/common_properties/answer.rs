@@ -1,7 +1,8 @@
 //! Correct replies: clients accept only results that a correct node computed.
 //!
-//! A traitor can be the first to execute a request. A reply with the result that it computed is
-//! compared when a correct node executes that request too. Any other reply is false at once.
+//! A client may accept a result before any correct node has executed the request: a tentative one,
+//! or one that a traitor was the first to compute. It is compared when a correct node executes that
+//! request, or passes over it. Any other reply that precedes the execution is false at once.
 
 use crate::check::assumptions::FaultAssumptions;
 use crate::check::property::{CheckContext, Checker, ClaimFilter, Deed, Property, Witness};
@@ -13,8 +14,8 @@ use litemap::LiteMap;
 /// Correct replies, for systems that compute a result before a client accepts it.
 pub const ANSWER: Property = Property {
     name: text!("answer"),
-    says: "A client accepts only a result that a correct node computed. Tentative replies and \
-        reads that bypass the log are exempt.",
+    says: "A client accepts only a result that a correct node computed. Reads that bypass the log are \
+        exempt.",
     source: "Schneider, Implementing fault-tolerant services using the state machine approach, Computing Surveys 1990",
     gravity: 8,
     given: FaultAssumptions::reply_guarantee,
@@ -30,6 +31,17 @@ const MAX_UNCONFIRMED: usize = 256;
 #[must_use]
 pub fn correct_replies(_truthful: &'static [&str]) -> Box<dyn Checker> {
     Box::new(CorrectReplies::default())
+}
+
+/// The checker of [`ANSWER`] for a system whose early replies to reads may be tentative. If it
+/// `orders_reads`, none of them bypasses the log, and none is exempt.
+#[doc(hidden)]
+#[must_use]
+pub fn reply_checker(orders_reads: bool) -> Box<dyn Checker> {
+    Box::new(CorrectReplies {
+        orders_reads,
+        ..CorrectReplies::default()
+    })
 }
 
 /// Per session, the number and the results of its last request that was executed.
@@ -61,12 +73,21 @@ impl Results {
     }
 }
 
+/// An accepted result whose request no correct node has executed yet.
+#[derive(Clone, Copy, Debug)]
+struct Unconfirmed {
+    op: Op,
+    result: u64,
+    /// If so, correct nodes may get its effect by a state transfer, and never execute it.
+    is_computed_by_traitor: bool,
+}
+
 #[derive(Clone, Debug, Default)]
 struct CorrectReplies {
+    orders_reads: bool,
     by_correct: Results,
     by_traitors: Results,
-    /// The accepted results that only traitors have computed so far.
-    unconfirmed: Vec<(Op, u64)>,
+    unconfirmed: Vec<Unconfirmed>,
 }
 
 impl Checker for CorrectReplies {
@@ -78,6 +99,9 @@ impl Checker for CorrectReplies {
         if let Deed::Claim(Claim::Applied { ops, results, .. }, _) = deed {
             for (op, result) in ops.iter().zip(results.iter()) {
                 self.by_traitors.record(*op, *result);
+                for reply in &mut self.unconfirmed {
+                    reply.is_computed_by_traitor |= reply.op == *op && reply.result == *result;
+                }
             }
         }
     }
@@ -100,51 +124,69 @@ impl CorrectReplies {
     fn record_results(&mut self, ops: &[Op], results: &[u64], context: &mut CheckContext<'_>) {
         for (op, result) in ops.iter().zip(results) {
             self.by_correct.record(*op, *result);
-            if let Some(index) = self.unconfirmed.iter().position(|it| it.0 == *op) {
-                let (_, accepted) = self.unconfirmed.remove(index);
-                self.check_reply(*op, accepted, false, context);
-            }
+            self.unconfirmed.retain(|reply| {
+                if reply.op.session() != op.session() || reply.op.number > op.number {
+                    return true;
+                }
+                // A session's requests execute in order, so an earlier one has been dropped.
+                let correct = (reply.op.number == op.number).then_some(*result);
+                let is_confirmed = correct.map_or(reply.is_computed_by_traitor, |correct| {
+                    correct == reply.result
+                });
+                if !is_confirmed {
+                    report(reply.op, reply.result, correct, context);
+                }
+                false
+            });
         }
     }
 
-    /// Checks that a correct node computed the accepted result. Tentative replies and reads that
-    /// bypass the log are exempt.
+    /// Checks that a correct node computed the accepted result, or keeps it until one may have.
     fn check_reply(&mut self, op: Op, result: u64, early: bool, context: &mut CheckContext<'_>) {
-        let computed = self.by_correct.of(op);
-        let early = early && (computed.is_none() || op.read);
-        if early || computed.is_some_and(|results| results.contains(&result)) {
+        if early && op.read && !self.orders_reads {
             return;
         }
-        if computed.is_none()
-            && self
-                .by_traitors
-                .of(op)
-                .is_some_and(|it| it.contains(&result))
-        {
-            if self.unconfirmed.len() == MAX_UNCONFIRMED {
-                self.unconfirmed.remove(0);
+        if let Some(correct) = self.by_correct.of(op) {
+            if !correct.contains(&result) {
+                report(op, result, correct.first().copied(), context);
             }
-            self.unconfirmed.push((op, result));
             return;
         }
-        let hex = |result: u64| format!("{result:016x}");
-        let honest = computed.map(|results| hex(results[0]));
-        let fields = Fields::new(&context.cast)
-            .node("who", op.client)
-            .text("op", op.to_string())
-            .text("result", hex(result))
-            .maybe("honest", honest.clone());
-        let template = match honest {
-            Some(_) => "{who} accepted {result} for {op}; the correct result is {honest}",
-            None => "{who} accepted {result} for {op}, which no correct node had executed",
-        };
-        let values = vec![honest.unwrap_or_else(|| "none".into()), hex(result)];
-        context.breaks.push(Witness {
-            at: context.now,
-            nodes: vec![op.client],
-            sequence: 0,
-            values,
-            says: say(template, &fields).text,
+        let by_traitors = self.by_traitors.of(op).unwrap_or_default();
+        let is_computed_by_traitor = by_traitors.contains(&result);
+        if !early && !is_computed_by_traitor {
+            return report(op, result, None, context);
+        }
+        if self.unconfirmed.len() == MAX_UNCONFIRMED {
+            self.unconfirmed.remove(0);
+        }
+        self.unconfirmed.push(Unconfirmed {
+            op,
+            result,
+            is_computed_by_traitor,
         });
     }
+}
+
+#[cold]
+fn report(op: Op, result: u64, correct: Option<u64>, context: &mut CheckContext<'_>) {
+    let hex = |result: u64| format!("{result:016x}");
+    let honest = correct.map(hex);
+    let fields = Fields::new(&context.cast)
+        .node("who", op.client)
+        .text("op", op.to_string())
+        .text("result", hex(result))
+        .maybe("honest", honest.clone());
+    let template = match honest {
+        Some(_) => "{who} accepted {result} for {op}; the correct result is {honest}",
+        None => "{who} accepted {result} for {op}, which no correct node had executed",
+    };
+    let values = vec![honest.unwrap_or_else(|| "none".into()), hex(result)];
+    context.breaks.push(Witness {
+        at: context.now,
+        nodes: vec![op.client],
+        sequence: 0,
+        values,
+        says: say(template, &fields).text,
+    });
 }

@@ -11,7 +11,7 @@ use quorumscope_engine::base::persistent_map::PersistentMap;
 use quorumscope_engine::base::quorum::Quorums;
 use quorumscope_engine::check::assumptions::FaultAssumptions;
 use quorumscope_engine::check::common_properties::{
-    AGREEMENT, ANSWER, EXACTLY_ONCE, ORDER, PROGRESS, VALIDITY, from,
+    AGREEMENT, ANSWER, EXACTLY_ONCE, ORDER, PROGRESS, VALIDITY, from, reply_checker,
 };
 use quorumscope_engine::check::property::{
     CheckContext, Checker, ClaimFilter, Deed, Guarantee, Property, Witness,
@@ -36,7 +36,11 @@ pub(super) const ALL: &[&Property] = &[
     &COMMITTED_LOCAL,
     &UNMOVED,
     &READS,
-    &from(ANSWER, "Castro & Liskov, OSDI 1999, section 4.1"),
+    &Property {
+        given: correct_replies,
+        judge: |scenario| reply_checker(!scenario.settings.flag("read_only")),
+        ..from(ANSWER, "Castro & Liskov, OSDI 1999, section 4.1")
+    },
     &Property {
         given: progress,
         ..from(
@@ -45,6 +49,14 @@ pub(super) const ALL: &[&Property] = &[
         )
     },
 ];
+
+/// A tentative result survives a view change only if two quorums share a reliable replica.
+fn correct_replies(assumptions: &FaultAssumptions) -> Guarantee {
+    match assumptions.reply_guarantee() {
+        Guarantee::Promised if assumptions.settings.flag("tentative") => assumptions.agreement(),
+        other => other,
+    }
+}
 
 /// Liveness is not guaranteed if a Byzantine client sends unverifiable requests.
 fn progress(assumptions: &FaultAssumptions) -> Guarantee {

@@ -6,6 +6,7 @@ use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::trace::EventKind;
 use quorumscope_testkit::channels::recorded;
+use quorumscope_testkit::short_runs::verdict;
 use quorumscope_testkit::{broken, read, report_on, run};
 use serde_json::{Value, json};
 use std::fs;
@@ -432,4 +433,32 @@ fn the_new_primary_ignores_a_view_change_whose_certificate_lacks_its_votes() {
         "it voted twice"
     );
     assert!(report["outcome"].to_string().contains("without proof"));
+}
+
+/// A quorum prepares client 4's request at number 1, but in different views, and client 5's request
+/// takes that number in the end. A run in which client 5 simply asks first gives the right result.
+#[test]
+fn a_client_accepts_no_tentative_result_that_a_view_change_undoes() {
+    let accepted = |document: &Value| {
+        let world = run(&read(document));
+        world.event_log().asked[4][0].answered.expect("a result").1
+    };
+    let in_order = json!({ "clients": 2, "workload": { "requests": 0 }, "script": [
+        { "do": "request", "client": 5 }, { "at_ms": 500, "do": "request", "client": 4 }] });
+    for name in ["tentative-views", "tentative-no-traitor"] {
+        assert_eq!(accepted(&case(name)), accepted(&in_order), "{name}");
+    }
+}
+
+/// All replicas forget the prepared request, and execute the client's next one in its place.
+#[test]
+fn a_tentative_result_whose_request_is_dropped_is_a_wrong_reply() {
+    let mut script = vec![json!({ "do": "cut", "kinds": ["commit"], "until_ms": 100 })];
+    let amnesia = |node| json!({ "at_ms": 50, "do": "restart", "node": node, "keeps": "nothing" });
+    script.extend((0..4).map(amnesia));
+    let report = report_on(
+        &json!({ "latency": { "model": "constant", "ms": 1 }, "script": script,
+        "settings": { "tentative": true }, "workload": { "requests": 2, "gap_ms": 200 } }),
+    );
+    assert_eq!(verdict(&report, "answer"), ("violated", false));
 }

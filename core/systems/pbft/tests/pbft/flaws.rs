@@ -145,6 +145,16 @@ const FIXTURES: &[Fixture] = &[
         breaks: "no-false-accusation",
         document: r#"{ "nodes": 4, "clients": 2, "settings": { "audit": true } }"#,
     },
+    Fixture {
+        flaw: "mixes-views",
+        breaks: "answer",
+        document: include_str!("../cases/tentative-views.json"),
+    },
+    Fixture {
+        flaw: "mixes-views",
+        breaks: "answer",
+        document: include_str!("../cases/tentative-no-traitor.json"),
+    },
 ];
 
 #[test]

@@ -26,7 +26,7 @@ fn given(assumptions: &FaultAssumptions) -> Guarantee {
         return Guarantee::Promised;
     }
     Guarantee::NotNow(t!(
-        "It takes {enough} replicas to force a view change, and at least that many are Byzantine.",
+        "It takes {enough:# replica|# replicas} to force a view change, and at least that many are Byzantine.",
         enough
     ))
 }
