@@ -13,6 +13,7 @@ mod decisive;
 mod elections;
 mod explanation;
 mod fault_model;
+mod lone_leaders;
 mod moves;
 mod programs;
 mod rng;

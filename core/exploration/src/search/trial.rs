@@ -2,6 +2,7 @@
 //! run, each placed at an event of the previous run.
 
 use super::aimed::Aimed;
+use super::lone_leaders::LoneLeaders;
 use super::moves::{self, Move, Placement};
 use super::rng::TrialRng;
 use super::sliced_run::SlicedRun;
@@ -48,6 +49,8 @@ pub struct Trial {
     elections: Option<FaultModel>,
     /// The schedules by view, if the trial draws those.
     views: Option<Views>,
+    /// The schedules of lone leaders, if the trial draws those.
+    lone_leaders: Option<LoneLeaders>,
     /// The aimed runs of a program, which precede those with random moves.
     aimed: Option<Aimed>,
     /// Whether each run draws its moves afresh, all within the first message delays.
@@ -80,6 +83,12 @@ struct AppliedMove {
     trigger: Trigger,
     span: Span,
     actions: Vec<FaultInjection>,
+}
+
+/// These schedules reach few bugs, so they get every eighth trial after the simple ones.
+fn lone_leaders(search: &Search, number: u64, faults: FaultModel) -> Option<LoneLeaders> {
+    let is_due = number > SIMPLE_TRIALS && number % 8 == 1 && search.scenario.script.is_empty();
+    is_due.then(|| LoneLeaders::of(&search.scenario, faults))?
 }
 
 impl Trial {
@@ -142,6 +151,7 @@ impl Trial {
         Self {
             views: views
                 .filter(|_| number > 0 && number.is_multiple_of(2) && base.script.is_empty()),
+            lone_leaders: lone_leaders(search, number, faults),
             elections: elects.then_some(faults),
             aimed,
             races,
@@ -202,9 +212,10 @@ impl Trial {
         }
         let faults = self.elections.filter(|_| is_first || self.rng.one_in(2));
         let (given, rng) = (&self.search.scenario, &mut self.rng);
-        let schedule = match &mut self.views {
-            Some(views) => views.draw(given, rng),
-            None => faults.and_then(|it| elections::draw(given, &it, rng)),
+        let schedule = match (&mut self.views, &mut self.lone_leaders) {
+            (Some(views), _) => views.draw(given, rng),
+            (_, Some(lone_leaders)) => lone_leaders.draw(given, rng),
+            _ => faults.and_then(|it| elections::draw(given, &it, rng)),
         };
         if let Some(schedule) = schedule {
             self.base = Scenario {
@@ -261,6 +272,9 @@ impl Trial {
         coverage.record(world, &reached);
         if let Some(views) = &mut self.views {
             views.observe(world);
+        }
+        if let Some(lone_leaders) = &mut self.lone_leaders {
+            lone_leaders.observe(world);
         }
         if self.is_new(&reached) || self.rng.one_in(2) {
             (self.moves, self.reached) = (moves, reached);

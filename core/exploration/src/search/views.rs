@@ -22,25 +22,69 @@ const CLIENTS: u16 = 2;
 
 /// The start of a view.
 #[derive(Clone, Debug, Default)]
-struct View {
+pub(super) struct View {
     number: u32,
-    at_ms: u64,
-    leader: u16,
+    pub(super) at_ms: u64,
+    pub(super) leader: u16,
     /// The faults of the views before it.
     script: Vec<Value>,
 }
 
+impl View {
+    /// The first later view of a run, without its script.
+    pub(super) fn next_in(&self, world: &dyn World) -> Option<Self> {
+        let mut events = world.event_log().events.iter();
+        events.find_map(|event| match event.what {
+            EventKind::Claimed(Claim::Entered { round, leader }) if round > self.number => {
+                Some(Self {
+                    number: round,
+                    at_ms: event.at.0 / 1000,
+                    leader: leader?.0,
+                    script: Vec::new(),
+                })
+            }
+            _ => None,
+        })
+    }
+}
+
+/// The scenario with two competing requests at a constant latency, if its links may fail.
+pub(super) fn contest(given: &Scenario, faults: &FaultModel) -> Option<Value> {
+    let is_applicable = given.servers() > 1
+        && faults.limit(FaultClass::Partitions) > 0
+        && !matches!(given.latency, Latency::Regions(_));
+    is_applicable.then(|| {
+        let hop = given.latency.p999().0.div_ceil(3000).max(1);
+        let mut document = given.canonical();
+        document["latency"] = json!({ "model": "constant", "ms": hop });
+        document["workload"] = json!({ "requests": 1 });
+        document["clients"] = CLIENTS.into();
+        document["script"] = json!([]);
+        document
+    })
+}
+
+/// A Byzantine behaviour of servers that needs no argument.
+pub(super) fn any_behaviour(given: &Scenario, rng: &mut TrialRng) -> Option<&'static str> {
+    let all = given.spec.behaviours.iter().filter(|behaviour| {
+        behaviour.by != NodeFilter::Asking
+            && behaviour.name != "puppet"
+            && !behaviour.knobs.iter().any(Parameter::is_required)
+    });
+    rng.pick(&Vec::from_iter(all.map(|behaviour| behaviour.name)))
+}
+
 /// How the first request is ordered without faults.
 #[derive(Debug)]
-struct NormalCase {
+pub(super) struct NormalCase {
     /// The kinds of message between servers.
-    kinds: Vec<&'static str>,
+    pub(super) kinds: Vec<&'static str>,
     /// How long it takes, in milliseconds.
     span: u64,
 }
 
 impl NormalCase {
-    fn of(world: &dyn World) -> Option<Self> {
+    pub(super) fn of(world: &dyn World) -> Option<Self> {
         let (scenario, mut kinds) = (world.scenario(), Vec::new());
         let is_server = |node| !scenario.cast.is_client(node);
         for event in &world.event_log().events {
@@ -77,24 +121,15 @@ pub(super) struct Views {
 impl Views {
     /// The schedules for a scenario, if its system takes them and links may fail.
     pub(super) fn of(given: &Scenario, faults: FaultModel) -> Option<Self> {
-        let is_applicable = given.spec.extensions().view_schedules
-            && given.servers() > 1
-            && faults.limit(FaultClass::Partitions) > 0
-            && !matches!(given.latency, Latency::Regions(_));
-        is_applicable.then(|| {
-            let hop = given.latency.p999().0.div_ceil(3000).max(1);
-            let mut document = given.canonical();
-            document["latency"] = json!({ "model": "constant", "ms": hop });
-            document["workload"] = json!({ "requests": 1 });
-            document["clients"] = CLIENTS.into();
-            document["script"] = json!([]);
-            Self {
-                document,
-                faults,
-                normal: None,
-                reached: vec![View::default()],
-                last: None,
-            }
+        if !given.spec.extensions().view_schedules {
+            return None;
+        }
+        Some(Self {
+            document: contest(given, &faults)?,
+            faults,
+            normal: None,
+            reached: vec![View::default()],
+            last: None,
         })
     }
 
@@ -137,20 +172,11 @@ impl Views {
         let (Some(script), Some(failed)) = (self.last.take(), self.reached.last()) else {
             return;
         };
-        let mut events = world.event_log().events.iter();
-        let next = events.find_map(|event| match event.what {
-            EventKind::Claimed(Claim::Entered { round, leader }) if round > failed.number => {
-                Some((round, event.at.0 / 1000, leader?.0))
-            }
-            _ => None,
-        });
-        if let Some((number, at_ms, leader)) = next.filter(|_| self.reached.len() < MAX_VIEWS) {
-            self.reached.push(View {
-                number,
-                at_ms,
-                leader,
-                script,
-            });
+        if let Some(next) = failed
+            .next_in(world)
+            .filter(|_| self.reached.len() < MAX_VIEWS)
+        {
+            self.reached.push(View { script, ..next });
         }
     }
 }
@@ -235,15 +261,10 @@ impl Draft<'_> {
         true
     }
 
-    /// Makes the leader's successor Byzantine, with a behaviour that needs no argument.
+    /// Makes the leader's successor Byzantine.
     fn corrupt_next_leader(&mut self) {
-        let all = self.given.spec.behaviours.iter().filter(|it| {
-            it.by != NodeFilter::Asking
-                && it.name != "puppet"
-                && !it.knobs.iter().any(Parameter::is_required)
-        });
         let node = (self.view.leader + 1) % self.given.servers();
-        if let Some(name) = self.rng.pick(&Vec::from_iter(all.map(|it| it.name))) {
+        if let Some(name) = any_behaviour(self.given, self.rng) {
             self.script.push(
                 json!({ "at_ms": self.end, "do": "corrupt", "node": node, "behaviour": name }),
             );
