@@ -19,6 +19,7 @@ mod course;
 mod damaged_links;
 mod deadlines;
 mod decisions;
+mod deferred_checks;
 mod determinism;
 mod docs;
 mod echo;

@@ -2,10 +2,10 @@
 
 use crate::check::assumptions::FaultAssumptions;
 use crate::check::property::{CheckContext, Checker, ClaimFilter, Property, Witness};
-use crate::model::protocol::{Claim, Label, Op, value_name};
+use crate::model::protocol::{Claim, Label, NodeId, Op, value_name};
 use crate::text;
 use crate::text::template::{Fields, say};
-use crate::trace::event_log::Decided;
+use crate::trace::event_log::{Decided, Executed};
 use std::rc::Rc;
 
 /// Agreement, the central safety property.
@@ -64,8 +64,14 @@ fn check_execution(label: Label, ops: &Rc<[Op]>, context: &mut CheckContext<'_>)
         return;
     }
     if !context.honest[first.node.index()] {
-        *first = mine;
-        return;
+        // That node has since turned Byzantine, but others may have executed the same value.
+        let Some(rival) =
+            correct_rival(&context.chronicle.executed, context.honest, sequence, &mine)
+        else {
+            *first = mine;
+            return;
+        };
+        *first = rival;
     }
     let values = vec![value_name(&first.ops), value_name(ops)];
     let fields = Fields::new(&context.cast)
@@ -89,6 +95,30 @@ fn check_execution(label: Label, ops: &Rc<[Op]>, context: &mut CheckContext<'_>)
         values,
         says: description.text,
     });
+}
+
+/// An earlier execution of another value at this position, by another node that is still correct.
+#[cold]
+fn correct_rival(
+    logs: &[Vec<Executed>],
+    honest: &[bool],
+    sequence: u64,
+    mine: &Decided,
+) -> Option<Decided> {
+    let conflicts = |entry: &&Executed| {
+        entry.sequence == sequence && entry.at < mine.at && entry.digest != mine.digest
+    };
+    let nodes = (0..).map(NodeId).zip(logs);
+    let mut others = nodes.filter(|(node, _)| *node != mine.node && honest[node.index()]);
+    others.find_map(|(node, log)| {
+        let entry = log.iter().find(conflicts)?;
+        Some(Decided {
+            digest: entry.digest,
+            node,
+            at: entry.at,
+            ops: entry.ops.clone(),
+        })
+    })
 }
 
 /// A value as it appears in a sentence.

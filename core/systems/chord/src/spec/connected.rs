@@ -163,9 +163,15 @@ impl Checker for Connected {
 
     fn settle(&mut self, context: &EvaluationContext<'_>) -> Option<Evaluation> {
         self.catch_up(context.now);
+        let is_checked = self.postponed_until.is_none() && !self.ring.live.members().is_empty();
         Some(Evaluation {
-            judged: self.violation.is_some() || !self.ring.live.members().is_empty(),
+            judged: self.violation.is_some() || is_checked,
             breaks: Vec::from_iter(self.violation.clone()),
         })
+    }
+
+    fn why_unchecked(&self) -> Option<String> {
+        let why = t!("A node has just left, and its notices may still be in transit.");
+        self.postponed_until.map(|_| why.into())
     }
 }

@@ -174,3 +174,20 @@ fn on_reliable_links_no_delay_outlasts_the_settling_time() {
         assert_eq!(finding.is_some(), has_alarm, "{tolerates}");
     }
 }
+
+#[test]
+fn a_delivery_still_counts_if_the_first_server_with_it_turns_byzantine() {
+    // With a fourth server, the clients begin one number later.
+    let at_server = |at_ms, server: u16, messages| delivered(at_ms, server + 1, messages);
+    let script = [
+        traitor(0, 0),
+        at_server(50, 1, &[11]),
+        at_server(80, 2, &[11]),
+        traitor(120, 1),
+        at_server(150, 3, &[22]),
+    ];
+    let mut document = scripted(&script);
+    document["nodes"] = 4.into();
+    document["clients"] = 4.into();
+    assert_eq!(broken(&*run(&read(&document))), ["consistency"]);
+}

@@ -72,13 +72,14 @@ impl Checker for BoundedStaleness {
 
     fn settle(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
         Some(Evaluation {
-            judged: self.served && self.max_staleness.is_some(),
+            judged: self.served && self.max_staleness.is_some() && !self.changes.has_gaps,
             breaks: Vec::new(),
         })
     }
 
     fn why_unchecked(&self) -> Option<String> {
         let why = match self.max_staleness {
+            Some(_) if self.changes.has_gaps => t!("The origin has lost writes."),
             Some(_) => t!("No edge cache has served a cached value."),
             None => t!("Entries have no TTL or lease, so there is no bound to check."),
         };

@@ -78,13 +78,14 @@ impl Checker for Converges {
 
     fn settle(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
         Some(Evaluation {
-            judged: self.caught_up,
+            judged: self.caught_up && !self.changes.has_gaps,
             breaks: Vec::new(),
         })
     }
 
     fn why_unchecked(&self) -> Option<String> {
         let why = match self.fault_free_since {
+            _ if self.changes.has_gaps => t!("The origin has lost writes."),
             Some(_) => t!(
                 "No edge cache has served the latest version of a written key from its cache while no fault was active."
             ),

@@ -16,12 +16,18 @@ pub(super) struct VersionHistory {
     versions: LiteMap<u32, VecDeque<(u64, Time)>>,
     /// A version is forgotten only when it has been stale for longer than this.
     horizon: Span,
+    /// Whether a rollback has erased versions, so that a stale one may go unnoticed.
+    pub(super) has_gaps: bool,
 }
 
 impl VersionHistory {
     pub(super) const fn new(horizon: Span) -> Self {
         let versions = LiteMap::new();
-        Self { versions, horizon }
+        Self {
+            versions,
+            horizon,
+            has_gaps: false,
+        }
     }
 
     /// Records the origin's writes and rollbacks.
@@ -29,7 +35,10 @@ impl VersionHistory {
         match claim {
             Claim::Worked { op } if !op.read => self.record_write(*op, now),
             // After a rollback, the latest versions are unknown.
-            Claim::RolledBack { .. } => self.versions = LiteMap::new(),
+            Claim::RolledBack { .. } => {
+                self.has_gaps |= !self.versions.is_empty();
+                self.versions = LiteMap::new();
+            }
             _ => {}
         }
     }

@@ -20,12 +20,20 @@ struct Ledger {
     traitors: Vec<NodeId>,
     /// The first that was noted, and the message in it.
     first: BTreeMap<Instance, (Operation, Value)>,
+    /// The first of each further server, in order, in case the one in `first` turns Byzantine.
+    further: BTreeMap<Instance, Vec<(Operation, Value)>>,
 }
 
 impl Ledger {
     fn forget(&mut self, traitor: NodeId) {
         self.traitors.push(traitor);
         self.first.retain(|_, (it, _)| it.server != traitor);
+        for (instance, further) in &mut self.further {
+            further.retain(|(operation, _)| operation.server != traitor);
+            if !further.is_empty() && !self.first.contains_key(instance) {
+                self.first.insert(instance.clone(), further.remove(0));
+            }
+        }
     }
 
     fn is_correct(&self, operation: &Operation) -> bool {
@@ -33,9 +41,15 @@ impl Ledger {
     }
 
     fn note(&mut self, instance: Instance, operation: &Operation, message: &Value) {
-        if self.is_correct(operation) {
-            let entry = || (operation.clone(), message.clone());
-            self.first.entry(instance).or_insert_with(entry);
+        if !self.is_correct(operation) {
+            return;
+        }
+        let entry = || (operation.clone(), message.clone());
+        let first = self.first.entry(instance.clone()).or_insert_with(entry);
+        let is_elsewhere = |(noted, _): &(Operation, Value)| noted.server != operation.server;
+        let further = self.further.entry(instance).or_default();
+        if is_elsewhere(first) && further.iter().all(is_elsewhere) {
+            further.push(entry());
         }
     }
 
@@ -186,9 +200,9 @@ impl HistoryCheck for Consistency {
     fn ended(&mut self, read: &Operation, _: Workload, _: &Settling) -> Finding {
         let mut finding = Finding::Nothing;
         for (instance, message) in self.reads.read(read).into_iter().flatten() {
+            self.reads.note(instance.clone(), read, message);
             let first = self.reads.first.get(&instance);
             let Some((earlier, known)) = first.filter(|it| it.0.server != read.server) else {
-                self.reads.note(instance, read, message);
                 continue;
             };
             (self.has_compared, finding) = (true, Finding::Holds);

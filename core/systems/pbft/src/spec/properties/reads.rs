@@ -3,7 +3,7 @@
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::check::assumptions::FaultAssumptions;
 use quorumscope_engine::check::property::{
-    CheckContext, Checker, ClaimFilter, Guarantee, Property, Witness,
+    CheckContext, Checker, ClaimFilter, Evaluation, EvaluationContext, Guarantee, Property, Witness,
 };
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::protocol::{Claim, Op};
@@ -100,6 +100,17 @@ impl Checker for Reads {
         }
     }
 
+    fn settle(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
+        // The claim that places such a read marks the property as checked again.
+        self.has_unplaced_read().then(Evaluation::default)
+    }
+
+    fn why_unchecked(&self) -> Option<String> {
+        let why =
+            t!("A read has returned a state whose place in the order of execution is unknown.");
+        self.has_unplaced_read().then(|| why.into())
+    }
+
     fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
         match claim {
             Claim::Applied { label, results, .. } => {
@@ -121,6 +132,10 @@ impl Checker for Reads {
 }
 
 impl Reads {
+    fn has_unplaced_read(&self) -> bool {
+        self.unordered.iter().any(|response| response.op.read)
+    }
+
     /// Records the position of a new state, and runs the checks that waited for it.
     fn place(&mut self, place: Position, result: u64, context: &mut CheckContext<'_>) {
         let last = self.states.back().copied().unwrap_or_default();

@@ -2,6 +2,7 @@
 
 use super::histories::{EntryId, Histories};
 use super::safety_guarantee;
+use litemap::LiteMap;
 use quorumscope_engine::check::property::{CheckContext, Checker, ClaimFilter, Property, Witness};
 use quorumscope_engine::model::protocol::{Claim, NodeId};
 use quorumscope_engine::text;
@@ -24,7 +25,7 @@ pub(super) const COMPLETENESS: Property = Property {
         Box::new(Completeness {
             logs: Histories::new(scenario.servers()),
             terms: vec![0; scenario.servers().into()],
-            committed: (0, 0),
+            committed: LiteMap::new(),
             leaders: Vec::new(),
         })
     },
@@ -36,9 +37,10 @@ struct Completeness {
     logs: Histories,
     /// The term of each server.
     terms: Vec<u32>,
-    /// The last entry that was committed, and in which term.
-    committed: (EntryId, u32),
-    /// Each leader so far: its term, its ID and its last entry when it was elected.
+    /// For each term, the last entry that was committed in it. With delayed messages, a leader can
+    /// be elected or commit after the leader of a later term.
+    committed: LiteMap<u32, EntryId>,
+    /// Each leader so far, by term: its term, its ID and its last entry when it was elected.
     leaders: Vec<(u32, NodeId, EntryId)>,
 }
 
@@ -60,9 +62,7 @@ impl Checker for Completeness {
                     *term = *round;
                 }
                 if *leader == Some(node) {
-                    let log = self.logs.end(node);
-                    self.leaders.push((*round, node, log));
-                    self.check_leader((*round, node, log), context);
+                    self.on_elected(*round, context);
                 }
             }
             Claim::Applied { label, .. } => self.on_applied(label.sequence, context),
@@ -74,32 +74,47 @@ impl Checker for Completeness {
 impl Completeness {
     /// An entry counts as committed when the first server applies it.
     fn on_applied(&mut self, index: u64, context: &mut CheckContext<'_>) {
-        if index <= self.logs.label(self.committed.0).sequence {
+        let term = self.terms.get(context.node.index()).copied().unwrap_or(0);
+        let known = self.committed_by(term).map_or(0, |(_, entry)| entry);
+        if index <= self.logs.label(known).sequence {
             return;
         }
         let entry = self.logs.upto(self.logs.end(context.node), index);
-        let term = self.terms.get(context.node.index()).copied().unwrap_or(0);
-        self.committed = (entry, term);
+        self.committed.insert(term, entry);
         // Leaders of later terms may have been elected before this commit.
         let later = self.leaders.iter().rev();
-        let later: Vec<_> = later
-            .take_while(|leader| leader.0 > term)
-            .copied()
-            .collect();
-        for leader in later {
-            self.check_leader(leader, context);
+        for leader in later.take_while(|leader| leader.0 > term) {
+            self.check_leader(*leader, (term, entry), context);
         }
+    }
+
+    fn on_elected(&mut self, term: u32, context: &mut CheckContext<'_>) {
+        let leader = (term, context.node, self.logs.end(context.node));
+        let place = self.leaders.partition_point(|other| other.0 <= term);
+        self.leaders.insert(place, leader);
+        if let Some(commit) = term
+            .checked_sub(1)
+            .and_then(|before| self.committed_by(before))
+        {
+            self.check_leader(leader, commit, context);
+        }
+    }
+
+    /// The latest term up to this one that has committed an entry, and its last such entry.
+    fn committed_by(&self, term: u32) -> Option<(u32, EntryId)> {
+        let mut commits = self.committed.iter().map(|(term, entry)| (*term, *entry));
+        commits.rfind(|(in_term, _)| *in_term <= term)
     }
 
     /// Checks that the leader of a later term had all committed entries when it was elected.
     fn check_leader(
         &self,
         (term, node, log): (u32, NodeId, EntryId),
+        (in_term, committed): (u32, EntryId),
         context: &mut CheckContext<'_>,
     ) {
-        let (committed, in_term) = self.committed;
         let label = self.logs.label(committed);
-        if term <= in_term || self.logs.upto(log, label.sequence) == committed {
+        if self.logs.upto(log, label.sequence) == committed {
             return;
         }
         let fields = Fields::new(&context.cast)
