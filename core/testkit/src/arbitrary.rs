@@ -6,6 +6,7 @@ use crate::expected::expected;
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::{Index, select};
+use quorumscope_engine::base::rng::{below, mix};
 use quorumscope_engine::fault::actions;
 use quorumscope_engine::fault::{Behaviour, Fault};
 use quorumscope_engine::model::knob::{NodeFilter, Parameter, ParameterType};
@@ -55,6 +56,19 @@ pub fn scenarios_with(
             with_actions(document, script)
         })
     }).boxed()
+}
+
+/// The scenario, in which one node's messages are corrupted undetected for up to three seconds.
+/// A random action hardly ever has the arguments that this takes.
+pub(crate) fn with_corruption(mut scenario: Scenario, bits: u64) -> Scenario {
+    let draw = |purpose: u64, count: u64| below(mix(bits ^ purpose), count);
+    let direction = ["send", "receive"][draw(1, 2) as usize];
+    let action = json!({ "do": "omit", "cause": "corruption", "checksum": false,
+        "direction": direction, "node": draw(2, scenario.total_nodes().into()),
+        "per_mille": 1 + draw(3, 1000), "until_ms": 1 + draw(4, 3000) });
+    let action = action_from_value(&action, &scenario, "").expect("every system takes it");
+    scenario.script.push(action);
+    scenario
 }
 
 /// Parses the document with those of the actions that are valid in it.

@@ -60,7 +60,8 @@ pub fn guarantee(world: &dyn World, name: &str) -> Guarantee {
     assumptions.guarantee(status.expect(name).promise)
 }
 
-/// Checks that no guaranteed property is violated in `cases` random scenarios.
+/// Checks that no guaranteed property is violated in `cases` random scenarios, some of which run
+/// again with corruption that no checksum detects.
 ///
 /// # Panics
 /// If a guaranteed property is violated, with the scenario, or if a property was guaranteed and
@@ -92,6 +93,8 @@ fn check_guarantees(spec: &Spec, scenarios: &BoxedStrategy<Scenario>, cases: u32
     let applied = vec![Cell::new(0); spec.promises.len()];
     let mut rng = TestRng::deterministic_rng(RngAlgorithm::ChaCha);
     let mut left = cases;
+    // Where no corrupted message can be parsed, corruption is only another kind of loss.
+    let corrupts_one_in = if spec.delivers_corruption() { 2 } else { 8 };
     // A sample grows until it has checked each property often enough.
     loop {
         let config = Config {
@@ -101,7 +104,19 @@ fn check_guarantees(spec: &Spec, scenarios: &BoxedStrategy<Scenario>, cases: u32
         };
         left -= config.cases;
         let mut runner = TestRunner::new_with_rng(config, rng);
-        let outcome = runner.run(scenarios, |scenario| check_run(&*run(&scenario), &applied));
+        let outcome = runner.run(scenarios, |scenario| {
+            let world = run(&scenario);
+            check_run(&*world, &applied)?;
+            // The hash is a source of chance that leaves each system's own strategy as it is.
+            let hash = world.trace_hash();
+            if hash.is_multiple_of(corrupts_one_in) {
+                check_run(
+                    &*run(&crate::arbitrary::with_corruption(scenario, hash)),
+                    &[],
+                )?;
+            }
+            Ok(())
+        });
         outcome.unwrap_or_else(|failure| panic!("{failure}"));
         rng = runner.rng().clone();
         let counts = spec.promises.iter().zip(&applied);

@@ -496,7 +496,7 @@ impl Message for Msg {
         }
     }
 
-    /// A corrupted block is stored as it arrives; readers detect it by its checksum [8].
+    /// A corrupted block still arrives, and only the block's own checksum reveals it [8, 11].
     fn garbled(&self, bits: u64) -> Option<Self> {
         let mut corrupted = self.clone();
         match &mut corrupted {

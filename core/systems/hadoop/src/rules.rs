@@ -56,6 +56,7 @@ rules! {
     SAFE = text!("out-of-safe-mode"), "{Who} {who:has|have} learned the block locations and {who:leaves|leave} safe mode.", HDFS, State, told;
     TAKE_OVER = text!("take-over"), "{Who} {who:times|time} out on the active NameNode and {who:starts|start} a failover (HDFS uses ZooKeeper for this).", QJM, State, told;
     STEP_DOWN = text!("step-down"), "{Who} {who:learns|learn} of a newer epoch and {who:steps|step} down.", QJM, State, told;
+    REJECT = text!("reject-block"), "{Who} {who:rejects|reject} a block whose checksum does not match.", HDFS, Number;
 }
 
 /// The textbook term for each rule.
@@ -91,4 +92,5 @@ pub(super) const TERMS: &[(&str, &str)] = &[
     ("out-of-safe-mode", "Leaving safe mode"),
     ("take-over", "NameNode failover"),
     ("step-down", "Epoch fencing"),
+    ("reject-block", "Checksum verification"),
 ];

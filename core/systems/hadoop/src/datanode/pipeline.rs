@@ -45,6 +45,10 @@ impl DataNode {
         now: i64,
         out: &mut Out<Hadoop>,
     ) {
+        if !self.context.settings.unverified_writes && !content.is_intact() {
+            // The sender gets no acknowledgement, and recovers as from a lost block [2, 11].
+            return out.because(rules::REJECT, block_label(block));
+        }
         let upstream = from.map_or(Upstream::Nobody, Upstream::Node);
         if self.disk.get(block).is_some() {
             self.send_block_received(block, out);

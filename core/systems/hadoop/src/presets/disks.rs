@@ -172,15 +172,15 @@ pub(super) const BAD_BLOCK: Preset = Preset {
     name: "bad-block",
     title: "A corrupted replica",
     chapter: Chapter::Omissions,
-    story: "A block is corrupted on its way to the last DataNode of its pipeline, and the network does \
-        not detect it. The corrupted replica is stored. The block's checksum reveals the error when \
+    story: "A block is corrupted on its way to the last DataNode of its pipeline, which here does \
+        not verify it. The corrupted replica is stored. The block's checksum reveals the error when \
         it is read.",
     watch: "The corrupted replica in the Blocks chart.",
     document: r#"
 {
   "protocol": "hadoop",
   "latency": {"model": "constant", "ms": 20},
-  "settings": {"placement": "in-turn", "slots": 2},
+  "settings": {"placement": "in-turn", "slots": 2, "unverified_writes": true},
   "script": [{"do": "omit", "node": 1, "direction": "receive", "cause": "corruption", "checksum": false, "kinds": ["block"], "at_ms": 400, "until_ms": 500}] }"#,
     counterpart: None,
     expects: Expect {

@@ -61,6 +61,8 @@ pub struct Settings {
     pub(in super::super) lines: Rc<[&'static str]>,
     /// Whether reduces start to fetch before the last map has finished [22].
     pub(in super::super) early_shuffle: bool,
+    /// Whether a DataNode stores a block without verifying its checksum [11].
+    pub(in super::super) unverified_writes: bool,
     /// The number of reduce tasks.
     pub reduces: u32,
     /// The replication factor.
@@ -325,6 +327,13 @@ pub(super) const PARAMETERS: &[Parameter] = &[
         ParameterType::Period,
         DefaultValue::Ms(1500),
     ),
+    Parameter::optional(
+        "unverified_writes",
+        ParameterType::Flag,
+        "DataNodes store a block without verifying its checksum, so only a reader finds a corrupted \
+            replica. Default: they reject a corrupted block, as in HDFS.",
+    )
+    .titled("Unverified writes"),
     demo::setting(&["parallelism"]),
     super::super::flaw::SETTING,
 ];
@@ -349,6 +358,7 @@ pub(crate) fn read(args: &Args, membership: &Membership) -> Settings {
         },
         lines,
         early_shuffle: args.flag("early_shuffle"),
+        unverified_writes: args.flag("unverified_writes"),
         words: count("words"),
         reduces: count("reduces"),
         replication: match args.number("replication") {

@@ -87,12 +87,8 @@ fn cause(run: &Run<'_>, client: NodeId, job: &Workflow) -> Option<Text> {
             return Some(stalled(&cause, t!("no journal quorum")));
         }
     }
-    if let Some(block) = missing_block(namenode, job) {
-        let cause = t!("block {block} has no live replica", block);
-        return Some(stalled(
-            &cause,
-            &t!("{block} is missing", block = block_name(block)),
-        ));
+    if let Some(alert) = unreadable_block(run, namenode, job) {
+        return Some(alert);
     }
     let awaited = awaited_datanode(run, node, namenode)?;
     let (name, node) = (
@@ -104,6 +100,20 @@ fn cause(run: &Run<'_>, client: NodeId, job: &Workflow) -> Option<Text> {
         name
     );
     Some(stalled(&cause, &t!("waiting for {node}", node)))
+}
+
+/// The alert for a block that the job needs, and that no DataNode can supply.
+fn unreadable_block(run: &Run<'_>, namenode: &NameNode, job: &Workflow) -> Option<Text> {
+    let missing = missing_block(namenode, job);
+    let block = missing.or_else(|| corrupted_block(run, namenode, job))?;
+    let cause = match missing {
+        Some(_) => t!("block {block} has no live replica", block),
+        None => t!("block {block} has no intact replica", block),
+    };
+    Some(stalled(
+        &cause,
+        &t!("{block} is missing", block = block_name(block)),
+    ))
 }
 
 /// A block without replicas that stalls the job: an output block, or an input block if no pending
@@ -123,6 +133,25 @@ fn missing_block(namenode: &NameNode, job: &Workflow) -> Option<Block> {
     blocks()
         .next()
         .filter(|_| blocks().all(|block| missing(&block)))
+}
+
+/// An input block that a reader has reported, and that is corrupted wherever it is stored.
+fn corrupted_block(run: &Run<'_>, namenode: &NameNode, job: &Workflow) -> Option<Block> {
+    let input = namenode.namespace.input(operation_id(job.op))?;
+    // A report proves nothing: the block may have been corrupted on its way to the reader.
+    let has_intact_replica = |block: Block| {
+        run.nodes.iter().any(|node| match node {
+            Hadoop::Worker(datanode) => datanode
+                .disk
+                .get(block)
+                .is_some_and(|content| content.is_intact()),
+            _ => false,
+        })
+    };
+    let reported = namenode.replicas.corrupt.iter().map(|(block, _)| *block);
+    reported
+        .take(MAX_ITEMS)
+        .find(|block| input.iter().any(|own| own == block) && !has_intact_replica(*block))
 }
 
 /// An unreachable DataNode that has tasks or map outputs, while no other task can advance.

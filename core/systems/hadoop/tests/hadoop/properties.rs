@@ -140,3 +140,13 @@ fn a_failover_during_block_allocation_loses_no_data() {
     assert!(!rule_times(world.as_ref(), "take-over").is_empty());
     assert_eq!(broken(world.as_ref()), [""; 0]);
 }
+
+/// A job is overdue only after minutes, which the other random runs do not last.
+#[test]
+fn a_job_without_other_faults_outlasts_corruption() {
+    let jobs = (0..1000u32, 1..=3u32).prop_map(|(seed, replication)| {
+        scenario(&json!({ "seed": seed, "until_ms": 200_000,
+            "settings": { "blocks": 2, "replication": replication } }))
+    });
+    assert_guarantees_in(hadoop::SPEC, jobs, 80, &[]);
+}

@@ -4,6 +4,8 @@ use super::{metric, recorded, rule_times, sent};
 use quorumscope_engine::check::property::PropertyStatus;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::world::World;
+use quorumscope_testkit::report_on;
+use quorumscope_testkit::short_runs::verdict;
 use serde_json::{Value, json};
 
 /// The blocks that a DataNode stores.
@@ -87,17 +89,37 @@ fn completed_maps_of_a_dead_datanode_are_rerun_but_not_reduces() {
     assert_eq!(tasks(15_000, 2), 10.0);
 }
 
+/// A job in which this node sends or receives corrupted blocks for two seconds.
+fn with_corruption(node: u16, direction: &str) -> serde_json::Value {
+    json!({ "protocol": "hadoop", "until_ms": 200_000, "settings": { "text": "a b" },
+        "script": [{ "do": "omit", "node": node, "direction": direction, "cause": "corruption",
+            "checksum": false, "kinds": ["block"], "until_ms": 2000 }] })
+}
+
 #[test]
-fn a_corrupt_replica_is_replaced() {
-    let corruption = json!({ "do": "omit", "node": 1, "direction": "receive", "cause": "corruption",
-        "checksum": false, "kinds": ["block"], "until_ms": 20 });
-    let world = recorded(
-        &json!({ "settings": { "placement": "in-turn", "replication": 1 },
-        "script": [corruption] }),
-    );
-    // The only replica is corrupt, so there is no result, and no wrong one.
-    assert_eq!(metric(&*world, "answered"), 0.0);
-    assert!(!rule_times(&*world, "bad").is_empty());
+fn a_block_that_is_corrupted_anywhere_in_its_pipeline_is_written_again() {
+    for node in 1..=5 {
+        for direction in ["send", "receive"] {
+            let report = report_on(&with_corruption(node, direction));
+            for property in ["progress", "counts"] {
+                assert_eq!(
+                    verdict(&report, property),
+                    ("holds", true),
+                    "{node} {direction}"
+                );
+            }
+        }
+    }
+}
+
+#[test]
+fn unverified_writes_can_corrupt_every_replica_and_guarantee_no_progress() {
+    let mut document = with_corruption(5, "send");
+    document["settings"]["unverified_writes"] = true.into();
+    let report = report_on(&document);
+    assert_eq!(verdict(&report, "progress"), ("violated", false));
+    let stall = report["stalled"].to_string();
+    assert!(stall.contains("has no intact replica"), "{stall}");
 }
 
 /// The job's completion time with one straggler, under this speculation policy.

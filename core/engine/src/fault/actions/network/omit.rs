@@ -114,6 +114,12 @@ fn end_template(args: &Args) -> &'static str {
     match (receives(args), args.span("service_ms").is_some()) {
         (false, true) => "The limit on the router's queue of {node|each node} ends.",
         (true, true) => "The limit on the receive buffer of {node|each node} ends.",
+        (false, _) if unchecked(args) => {
+            "The corruption of[ {kinds}] messages from {node|any node}[ to {peer}] ends."
+        }
+        (true, _) if unchecked(args) => {
+            "The corruption of[ {kinds}] messages to {node|any node}[ from {peer}] ends."
+        }
         (false, _) => "The loss of[ {kinds}] messages from {node|any node}[ to {peer}] ends.",
         (true, _) => "The loss of[ {kinds}] messages to {node|any node}[ from {peer}] ends.",
     }

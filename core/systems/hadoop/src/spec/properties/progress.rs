@@ -32,6 +32,11 @@ pub(super) const PROGRESS: Property = Property {
 fn guarantee(assumptions: &FaultAssumptions) -> Guarantee {
     match assumptions.left {
         0 => Guarantee::NotNow(t!("No node is up.").into()),
+        _ if assumptions.disturbed && assumptions.settings.flag("unverified_writes") => {
+            Guarantee::NotNow(
+                t!("Writes are not verified, so all replicas of a block may be corrupted.").into(),
+            )
+        }
         _ => base_guarantee(assumptions),
     }
 }
