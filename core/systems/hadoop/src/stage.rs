@@ -12,7 +12,7 @@ mod state;
 use super::namenode::NameNode;
 use super::namenode::datanodes::rack;
 use super::names::{Attempt, Block};
-use super::word_counts::WordCounts;
+use super::word_counts::{WordCounts, abbreviated};
 use super::{DATANODES, Hadoop, STANDBYS, Settings};
 use quorumscope_engine::declarations::opening::{Opening, Panel};
 use quorumscope_engine::model::extensions::Extensions;
@@ -180,7 +180,9 @@ fn counts_text(counts: &WordCounts) -> Text {
     let all = counts.non_zero().count();
     let first = |limit: usize| {
         let pairs = counts.non_zero().take(limit);
-        let text = Vec::from_iter(pairs.map(|(word, count)| format!("{word}: {count}"))).join(", ");
+        let text =
+            Vec::from_iter(pairs.map(|(word, count)| format!("{}: {count}", abbreviated(word))))
+                .join(", ");
         match all.saturating_sub(limit) {
             0 => text,
             others => format!("{text} (+{others})"),

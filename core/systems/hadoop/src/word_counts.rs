@@ -27,11 +27,10 @@ impl From<Counts> for WordCounts {
 }
 
 impl WordCounts {
-    /// Counts a text as Hadoop's `WordCount` does: white space alone separates words.
+    /// Counts a text as Hadoop's `WordCount` does.
     pub(super) fn of(text: &'static str) -> Self {
         let mut tally = Self::default();
-        text.split_whitespace()
-            .for_each(|word| tally.count(word, 1));
+        split(text).for_each(|word| tally.count(word, 1));
         tally
     }
 
@@ -79,6 +78,20 @@ impl WordCounts {
     pub(super) fn digest(&self) -> u64 {
         digest(&self.generated, &self.from_text)
     }
+}
+
+/// The words of a text. Like Java's `StringTokenizer`, this splits at no space beyond ASCII.
+pub(super) fn split(text: &str) -> impl Iterator<Item = &str> {
+    text.split_ascii_whitespace()
+}
+
+/// A word as cards and labels show it.
+pub(super) fn abbreviated(word: &str) -> String {
+    const MAX_CHARACTERS: usize = 11;
+    if word.chars().nth(MAX_CHARACTERS).is_none() {
+        return word.into();
+    }
+    word.chars().take(MAX_CHARACTERS - 1).chain(['…']).collect()
 }
 
 /// A hash of the words and their counts.

@@ -94,7 +94,7 @@ fn input_text(context: &PageContext) -> Option<Html> {
         .iter()
         .find(|parameter| parameter.takes == ParameterType::TEXT)?;
     let limit = t!(
-        "Each line is a block. At most {count} characters; up to {lines} lines and {words} distinct words are drawn.",
+        "Each line is a block, and case and punctuation count. At most {count} characters; up to {lines} lines and {words} distinct words are drawn.",
         count = MAX_CHARACTERS,
         lines = Job::MAX_BLOCKS,
         words = Job::MAX_WORDS

@@ -1,6 +1,6 @@
 //! The settings of Hadoop: their definitions and their parsed values.
 
-use super::super::word_counts::WordCounts;
+use super::super::word_counts::{WordCounts, split};
 use super::super::{DATANODES, STANDBYS, content};
 use crate::namenode::journal::JOURNALS;
 use quorumscope_engine::base::time::Span;
@@ -154,7 +154,7 @@ pub(super) const PARAMETERS: &[Parameter] = &[
     Parameter::setting(
         "blocks",
         "Blocks",
-        "The number of blocks in the input file. Each block gets one map task.",
+        "The number of blocks in the input file, unless an input text gives them. Each block gets one map task.",
         count(1, 100_000),
         DefaultValue::Number(DEFAULT_BLOCKS),
     ),
@@ -176,8 +176,8 @@ pub(super) const PARAMETERS: &[Parameter] = &[
         "text",
         ParameterType::TEXT,
         "The input file, instead of generated words. Each line that is not blank is one block. As in \
-            Hadoop's WordCount, white space separates words, and case and punctuation are kept. \
-            Limits: 2000 characters, 100 distinct words, 24 characters per word.",
+            Hadoop's WordCount, spaces and tabs separate words, and case and punctuation count. \
+            At most 2000 characters.",
     )
     .titled("Input text"),
     Parameter::optional(
@@ -350,7 +350,7 @@ pub(crate) fn read(args: &Args, membership: &Membership) -> Settings {
     let speeds = args.numbers("speeds_per_mille").iter();
     let speeds: Rc<[u32]> = speeds.map(|speed| *speed as u32).collect();
     let lines = args.name("text").unwrap_or_default().split(['\n', '\r']);
-    let lines: Rc<[&str]> = lines.filter(|line| !line.trim().is_empty()).collect();
+    let lines: Rc<[&str]> = lines.filter(|line| split(line).next().is_some()).collect();
     Settings {
         blocks: match lines.len() {
             0 => count("blocks"),
@@ -411,28 +411,9 @@ const MAX_PARTITIONS: u64 = 2_000_000;
 /// A shorter period would flood the network.
 const MIN_PERIOD: Span = Span::from_ms(1);
 
-/// The limit on distinct words in a user's text, since the chart has a row for each.
-const MAX_WORDS: usize = 100;
-const MAX_WORD_LENGTH: usize = 24;
-
-/// Refuses a given text beyond the limits, and settings that it would override.
+/// Refuses the settings that a given text would override.
 fn check_text(args: &Args, settings: &Settings) -> Result<(), ValidationError> {
-    let (words, lines) = (settings.text_counts().from_text, settings.blocks);
-    let (count, mut all) = (words.len(), words.iter());
-    if count > MAX_WORDS {
-        let max = MAX_WORDS;
-        let why = t!(
-            "has {count} distinct words, and the limit is {most}",
-            count,
-            most = max
-        );
-        return Err(ValidationError::new("text", why));
-    }
-    if all.any(|(word, _)| word.chars().count() > MAX_WORD_LENGTH) {
-        let max = MAX_WORD_LENGTH;
-        let why = t!("has a word of more than {most} characters", most = max);
-        return Err(ValidationError::new("text", why));
-    }
+    let lines = settings.blocks;
     let blocks = args.number("blocks").unwrap_or(DEFAULT_BLOCKS);
     if blocks != DEFAULT_BLOCKS && blocks != i64::from(lines) {
         let why = t!(

@@ -2,7 +2,7 @@
 
 use super::super::client::{Client, Step};
 use super::super::content::{WORDS, word_at};
-use super::super::word_counts::{WordCounts, hash};
+use super::super::word_counts::{WordCounts, abbreviated, hash, split};
 use super::super::{Hadoop, Settings};
 use super::{MAX_ITEMS, Run, settings};
 use quorumscope_engine::model::protocol::{NodeId, Op};
@@ -67,10 +67,10 @@ pub(super) fn shared_card(run: &Run<'_>, nodes: &[NodeId]) -> Card {
 fn excerpt(op: Op, block_index: u32, settings: &Settings) -> Text {
     // No line has room for more words.
     const MAX_WORDS: usize = 16;
-    let words: Vec<&str> = match settings.lines.get(block_index as usize) {
-        Some(line) => line.split_whitespace().take(MAX_WORDS).collect(),
+    let words: Vec<String> = match settings.lines.get(block_index as usize) {
+        Some(line) => split(line).take(MAX_WORDS).map(abbreviated).collect(),
         None => {
-            let generated = |index| WORDS[word_at(op, block_index, index)];
+            let generated = |index| WORDS[word_at(op, block_index, index)].into();
             (0..settings.words).take(MAX_WORDS).map(generated).collect()
         }
     };
@@ -98,7 +98,7 @@ fn counts_row(counts: Option<(&WordCounts, Fill)>, spare_line: bool) -> Row {
         cells.extend(counts.non_zero().take(MAX_ITEMS).map(|(word, count)| Cell {
             key: Some(key(word)),
             ..Cell::new(
-                format!("{word} {count}"),
+                format!("{} {count}", abbreviated(word)),
                 Hue::GREEN,
                 fill,
                 format!("{word}: {count}"),

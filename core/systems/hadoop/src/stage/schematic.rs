@@ -9,7 +9,7 @@ use crate::content::{WORDS, word_at};
 use crate::namenode::NameNode;
 use crate::namenode::datanodes::rack;
 use crate::names::{self, operation_id};
-use crate::word_counts::WordCounts;
+use crate::word_counts::{WordCounts, split};
 use crate::{DATANODES, Hadoop, Msg, STANDBYS, Settings};
 use quorumscope_engine::model::protocol::{NodeId, Op};
 use quorumscope_engine::model::schematic::{Block, Cargo, Counts, Job, Replica, Worker};
@@ -84,19 +84,19 @@ pub(super) fn build(world: &dyn World, flights: &[InFlight]) -> Option<Job> {
 /// The distinct words in the order of their first occurrence, unless they are too many.
 fn vocabulary(settings: &Settings) -> Option<Vec<&'static str>> {
     let mut words = Vec::new();
-    for word in settings
-        .lines
-        .iter()
-        .flat_map(|line| line.split_whitespace())
-    {
+    for word in settings.lines.iter().flat_map(|line| split(line)) {
         if !words.contains(&word) {
             words.push(word);
         }
+        if words.len() > Job::MAX_WORDS {
+            return None;
+        }
     }
-    match words.len() {
-        0 => Some(WORDS.into()),
-        count => (count <= Job::MAX_WORDS).then_some(words),
-    }
+    Some(if words.is_empty() {
+        WORDS.into()
+    } else {
+        words
+    })
 }
 
 /// The counts in the order of `words`.
@@ -115,7 +115,7 @@ fn indexed(counts: &WordCounts, words: &[&str]) -> Counts {
 fn text(settings: &Settings, op: Op, block: usize, words: &[&str]) -> Vec<usize> {
     let position = |word: &str| words.iter().position(|known| *known == word);
     let text: Vec<usize> = match settings.lines.get(block) {
-        Some(line) => line.split_whitespace().filter_map(position).collect(),
+        Some(line) => split(line).filter_map(position).collect(),
         None => (0..settings.words)
             .take(MAX_SPELLED + 1)
             .filter_map(|index| position(WORDS[word_at(op, block as u32, index)]))

@@ -9,6 +9,7 @@ mod presets;
 mod properties;
 mod rules;
 mod stage;
+mod texts;
 mod validation;
 
 use quorumscope_engine::scenario::Scenario;

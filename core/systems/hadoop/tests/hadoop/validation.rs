@@ -17,7 +17,6 @@ fn validation_error(fields: &Value) -> (String, String) {
 
 #[test]
 fn a_custom_text_has_limits() {
-    let many: Vec<String> = (0..101).map(|word| word.to_string()).collect();
     for (settings, path, expected) in [
         (json!({ "text": " \n" }), "text", "is empty"),
         (json!({ "text": 7 }), "text", "must be text"),
@@ -27,12 +26,6 @@ fn a_custom_text_has_limits() {
             "text",
             "the limit is 2000",
         ),
-        (
-            json!({ "text": many.join(" ") }),
-            "text",
-            "the limit is 100",
-        ),
-        (json!({ "text": "a".repeat(25) }), "text", "24 characters"),
         (json!({ "text": "a\nb", "blocks": 3 }), "blocks", "or be 2"),
         (json!({ "text": "a", "words": 3 }), "words", "left out"),
     ] {
