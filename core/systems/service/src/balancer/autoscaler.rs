@@ -43,7 +43,8 @@ impl Autoscaler {
             ready: (0..servers).map(|index| index < provisioned).collect(),
             boot_wait: vec![Span::ZERO; servers.into()],
             arrivals: 0,
-            recommendations: VecDeque::new(),
+            // As in Kubernetes, the initial size holds for the first cooldown.
+            recommendations: [provisioned].into(),
             checks: 0,
             billed: Span::ZERO,
             sizes: Vec::from_iter(settings.scale_every.map(|_| (Span::ZERO, provisioned))),

@@ -1,7 +1,8 @@
-//! Autoscaling when servers crash [18].
+//! Autoscaling at the start, and when servers crash [18].
 
 use super::recorded;
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::trace::EventKind;
 use quorumscope_engine::world::issued_requests;
 use serde_json::json;
 
@@ -16,4 +17,15 @@ fn a_dead_server_is_replaced_and_is_the_first_to_be_released() {
         let later = Vec::from_iter(issued_requests(&*world).filter(|it| it.at > Time(3_000_000)));
         assert!(later.len() > 20 && later.iter().all(|it| it.answered.is_some()));
     }
+}
+
+#[test]
+fn the_initial_servers_stay_for_the_first_cooldown() {
+    let world = recorded(&json!({ "nodes": 3, "until_ms": 40_000,
+        "settings": { "scale_every_ms": 1000, "cool_ms": 30_000, "target": 10, "start_servers": 3 },
+        "workload": { "requests": 100, "arrivals": "even", "rate_per_s": 10, "work_ms": 20 } }));
+    let mut events = world.event_log().events.iter();
+    let first = events
+        .find(|event| matches!(event.what, EventKind::Because(rule, _) if rule.name == "shrink"));
+    assert_eq!(first.map(|event| event.at.ms()), Some(30_000.0));
 }
