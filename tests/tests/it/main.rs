@@ -51,6 +51,7 @@ mod removable;
 mod restarts;
 mod scenarios;
 mod script;
+mod sizes;
 mod source;
 mod stored_verdicts;
 mod strategies;

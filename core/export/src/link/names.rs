@@ -208,6 +208,23 @@ pub(crate) fn unmet(pairs: &[(String, String)], run: &Scenario) -> Vec<(usize, S
             warnings.push((at, t!("f is {f}, but with those of its script the run has {count:# traitor|# traitors}.", f, count)));
         }
     }
+    if let Some(at) = given(ATTACK)
+        && let Ok(behaviour) = known_behaviour(&pairs[at].1, run.spec)
+        && let Ok(f) = given("f").map_or("1", |at| &pairs[at].1).parse::<u16>()
+    {
+        let has_it = |node: &_| run.behaviour_of(*node, Time::ZERO) == Some(behaviour);
+        let count = run.byzantine_by(Time::ZERO).filter(has_it).count();
+        if (1..f.into()).contains(&count) {
+            warnings.push((
+                at,
+                t!(
+                    "f is {f}, but only {count:# node|# nodes} can make this attack.",
+                    f,
+                    count
+                ),
+            ));
+        }
+    }
     let losses = run.script.iter().filter(|it| {
         it.fault.name == "omit"
             && it.at == Time::ZERO

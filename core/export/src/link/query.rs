@@ -15,7 +15,7 @@ use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::registry::AUDITOR;
 use quorumscope_engine::scenario::resize::is_initial_corruption;
 use quorumscope_engine::scenario::top_level::{self, FieldType};
-use quorumscope_engine::scenario::{Scenario, tolerance};
+use quorumscope_engine::scenario::{Scenario, action_from_value, tolerance};
 use quorumscope_engine::{t, text};
 use quorumscope_systems::deferred::loaded_attacks;
 use quorumscope_systems::presets;
@@ -159,9 +159,32 @@ pub(crate) fn attacked(scenario: &Scenario, given: Given<'_, '_>) -> Result<Scen
         Problem::new("protocol", t!("is a system that is not loaded yet"))
             .lacking(Some(Absent::Whole(spec.name)))
     })?;
-    let changed = attacks.with_traitors(scenario, count, name);
+    let mut changed = attacks.with_traitors(scenario, count, name);
+    if spec
+        .behaviour(name)
+        .is_some_and(|behaviour| behaviour.by == NodeFilter::Asking)
+    {
+        corrupt_clients(&mut changed, count, name)
+            .map_err(|problem| refuse(problem.to_string()))?;
+    }
     Scenario::from_value(&changed.canonical()).map_err(|it| refuse(it.to_string()))?;
     Ok(changed)
+}
+
+/// Gives the last `count` clients this behaviour from the start, in place of any that they have.
+fn corrupt_clients(scenario: &mut Scenario, count: usize, behaviour: &str) -> Result<(), Problem> {
+    for node in (scenario.servers()..scenario.total_nodes())
+        .rev()
+        .take(count)
+    {
+        scenario
+            .script
+            .retain(|action| action.corrupts(NodeId(node)).is_none());
+        let action = json!({ "do": "corrupt", "node": node, "behaviour": behaviour });
+        let action = action_from_value(&action, scenario, "")?;
+        scenario.script.insert(0, action);
+    }
+    Ok(())
 }
 
 /// The scenario, configured for the traitors that it has.

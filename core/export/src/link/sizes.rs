@@ -6,7 +6,7 @@ use crate::values::number;
 use quorumscope_engine::base::json::Field;
 use quorumscope_engine::declarations::attack::Attacks;
 use quorumscope_engine::model::spec::Spec;
-use quorumscope_engine::scenario::resize::fitted;
+use quorumscope_engine::scenario::resize::{self, fitted};
 use quorumscope_engine::scenario::{Scenario, top_level};
 use quorumscope_systems::declared::{Meaning, named};
 use quorumscope_systems::deferred::loaded_attacks;
@@ -16,7 +16,8 @@ use serde_json::Value;
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Resize {
     Never,
-    /// If the size alone is invalid, or [`shifts_roles`]. Published links rely on the size alone.
+    /// If the size alone is invalid, [`shifts_roles`] or [`misplaces_nodes`]. Otherwise the traitors
+    /// of a preset keep their numbers, on which published links and lessons rely.
     IfNeeded,
     Always,
 }
@@ -42,6 +43,18 @@ pub(crate) fn shifts_roles(word: &str, spec: &Spec) -> bool {
     top_level::find(word).is_some_and(|it| top_level::written_path(it.name, spec) != it.name)
 }
 
+/// Whether the size alone would give a node's faults, region, name or weight to another node.
+pub(crate) fn misplaces_nodes(before: &Scenario, role: usize, count: u16) -> bool {
+    let weights = Vec::from_iter(named(before.spec.name, Meaning::Weights));
+    let (after, _) = resize::resized(before, before.cast.with(role, count), &weights);
+    let [before, after] = [before, &after].map(Scenario::canonical);
+    let differs = |name: &&str| before["settings"][name] != after["settings"][name];
+    ["script", "latency", "names"]
+        .iter()
+        .any(|name| before[name] != after[name])
+        || weights.iter().any(differs)
+}
+
 /// Applies one of [`words`] to a document.
 pub(crate) fn apply(
     document: &mut Value,
@@ -60,7 +73,11 @@ pub(crate) fn apply(
         None => ["cast.", word].concat(),
     };
     set(document, &path, count.into())?;
-    let is_needed = || shifts_roles(word, spec) || read(document).is_err();
+    let is_needed = || {
+        shifts_roles(word, spec)
+            || read(document).is_err()
+            || misplaces_nodes(&before, index, count)
+    };
     if resize == Resize::Always || resize == Resize::IfNeeded && is_needed() {
         let mut after = resized(&before, index, count).canonical();
         // Defaults that follow the size stay defaults.

@@ -6,6 +6,7 @@ use crate::link::sizes::{self, Resize};
 use crate::link::{names, query};
 use quorumscope_engine::base::json::quoted;
 use quorumscope_engine::base::problem::Problem;
+use quorumscope_engine::scenario::{Scenario, top_level};
 use quorumscope_engine::{registry, t};
 use serde_json::Value;
 
@@ -67,25 +68,47 @@ fn yield_traitors(preset: &mut Value, fields: &[Entry]) -> Option<()> {
 /// Gives a preset the sizes among these fields, as a link does.
 ///
 /// The other fields may make a size valid as it is. So this waits for the retry after an error,
-/// unless a size renumbers other roles. It stops at an invalid size, which validation then reports.
+/// unless a size renumbers other nodes. It stops at an invalid size, which validation then reports.
 pub(super) fn resize(preset: &mut Value, fields: &[Entry], is_retry: bool) -> Option<()> {
     preset.as_object().filter(|it| !it.is_empty())?;
     let spec = preset["protocol"]
         .as_str()
         .map_or(Some(registry::first()), registry::find)?;
+    let casts = fields
+        .iter()
+        .filter(|field| spelling::same(&field.key, "cast"));
+    let in_cast = Vec::from_iter(casts.flat_map(|cast| cast.value.entries()));
     let named = Vec::from_iter(
         fields
             .iter()
+            .chain(in_cast.iter().copied())
             .map(|it| (names::parameter(spelling::bare(&it.key), spec), it)),
     );
     let text = |word| named.iter().rfind(|it| it.0 == Some(word))?.1.value.text();
     let mut words = sizes::words(spec);
     words.retain(|it| text(it.0).is_some());
-    if is_retry || words.iter().any(|it| sizes::shifts_roles(it.0, spec)) {
+    let renumbers = |&(word, role): &(&'static str, usize)| {
+        let (least, most) = spec.roles[role].bounds;
+        let count = text(word).and_then(|count| spelling::bare(count).parse().ok());
+        let count = count.filter(|count| (least..=most).contains(count));
+        let change = Scenario::from_value(preset).ok().zip(count);
+        sizes::shifts_roles(word, spec)
+            || change.is_some_and(|(before, count)| sizes::misplaces_nodes(&before, role, count))
+    };
+    if is_retry || words.iter().any(renumbers) {
         for word in words {
             sizes::apply(preset, word, text(word.0)?, Resize::IfNeeded).ok()?;
         }
     }
+    // A size under `cast` replaces the preset's, which may stand under `nodes` or `clients`.
+    let is_recast = |role: usize| {
+        let mut sizes = in_cast.iter();
+        sizes.any(|size| spelling::same(&size.key, spec.roles[role].plural))
+    };
+    let role_of = |key: &str| top_level::find(key)?.role(spec);
+    preset
+        .as_object_mut()?
+        .retain(|key, _| !role_of(key).is_some_and(is_recast));
     Some(())
 }
 

@@ -5,6 +5,7 @@
 
 use crate::edit::setup::{byzantine_nodes, current_behaviour, loss, with_loss, with_traitors};
 use quorumscope_core::analysis::opening::Opening;
+use quorumscope_core::engine::model::knob::NodeFilter;
 use quorumscope_core::engine::model::spec::Spec;
 use quorumscope_core::engine::scenario::{Scenario, tolerance};
 use quorumscope_core::export::link::{differences, read_query};
@@ -72,7 +73,12 @@ impl Traitors {
         let attack = get(query, "attack");
         let named = attack.or(get(query, "behaviour"));
         if traitors.count == 0 {
-            traitors.behaviour = run.spec.behaviour(named?)?.name.into();
+            // The sliders count servers, so a client's attack is a part of the script to them.
+            let behaviour = run.spec.behaviour(named?);
+            traitors.behaviour = behaviour
+                .filter(|known| known.by != NodeFilter::Asking)?
+                .name
+                .into();
         }
         if attack.is_none() {
             traitors.placement = Placement::FirstNodes;
