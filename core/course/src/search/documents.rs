@@ -16,6 +16,8 @@ pub(super) type Name = Vec<String>;
 pub(super) struct Document {
     pub(super) hit: Hit,
     pub(super) names: Vec<Name>,
+    /// The names of a term that have one stem, each with its stop words, such as "up" in "scale up".
+    short_names: Vec<(Name, Vec<String>)>,
     /// The distinct stems of those names.
     pub(super) title: Vec<String>,
     pub(super) text: Vec<String>,
@@ -64,10 +66,22 @@ impl Document {
         Self {
             hit,
             names,
+            short_names: Vec::new(),
             title,
             text,
             systems,
         }
+    }
+
+    /// Whether a query with the stems of a name and these stop words has all of that name.
+    pub(super) fn is_whole(&self, name: &Name, given: &[String]) -> bool {
+        let mut spellings = self
+            .short_names
+            .iter()
+            .filter(|(own, _)| own == name)
+            .peekable();
+        spellings.peek().is_none()
+            || spellings.any(|(_, needed)| needed.iter().all(|word| given.contains(word)))
     }
 
     fn of_entry(entry: Entry, analyzer: &Analyzer, systems: &SystemNames) -> Self {
@@ -92,6 +106,17 @@ impl Document {
             |system| vec![system.name],
         );
         let mut document = Self::new(Hit::Related(entry), names, text, systems);
+        if let Entry::Term(term) = entry {
+            let both = |name| [(name, analyzer.english), (t(name), analyzer.own)];
+            for (name, stemmer) in term.names().flat_map(both) {
+                let stems = analyzer.stems(name, stemmer);
+                if stems.len() == 1 {
+                    document
+                        .short_names
+                        .push((stems, analyzer.stop_words_in(name)));
+                }
+            }
+        }
         // Under its heading, a preset that "crashes" a node is also about a "failure".
         let heading = analyzer.in_both([heading]).concat();
         if heading.iter().any(|stem| document.title.contains(stem)) {

@@ -83,6 +83,7 @@ struct Query {
     stems: Vec<[String; 2]>,
     /// Its distinct words that some document has.
     words: Vec<Word>,
+    stop_words: Vec<String>,
     /// The systems that it names.
     systems: Vec<&'static str>,
 }
@@ -109,7 +110,7 @@ impl Query {
         let name = match document
             .names
             .iter()
-            .filter(|name| self.contains(name))
+            .filter(|name| self.contains(name) && document.is_whole(name, &self.stop_words))
             .map(Vec::len)
             .max()
         {
@@ -157,13 +158,12 @@ impl Catalogue {
 
     fn parse(&self, text: &str) -> Query {
         let analyzer = &self.analyzer;
-        let stems = |word: &str| {
-            [analyzer.english, analyzer.own].map(|stemmer| stemmer.stem(word).into_owned())
-        };
+        let stems = |word: &str| [analyzer.english, analyzer.own].map(|stemmer| stemmer.stem(word));
         let (mut query, mut rest) = (
             Query {
                 stems: Vec::new(),
                 words: Vec::new(),
+                stop_words: analyzer.stop_words_in(text),
                 systems: Vec::new(),
             },
             &analyzer.words(text)[..],

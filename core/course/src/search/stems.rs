@@ -1,7 +1,7 @@
 //! Reduces a text to the stems of the words that bear on its topic.
 
 use super::words;
-use frostem::{Algorithm, Stemmer};
+use frostem::Algorithm;
 use quorumscope_engine::text;
 use quorumscope_engine::text::language::t;
 
@@ -19,6 +19,22 @@ const QUESTION_WORDS: &str = text!(
     "between difference exactly explain explained happen mean meaning \
     understand understanding versus vs work"
 );
+
+/// Reduces the lower-case words of one language to stems without accents.
+#[derive(Clone, Copy)]
+pub(super) struct Stemmer(Algorithm);
+
+impl Stemmer {
+    pub(super) fn stem(self, word: &str) -> String {
+        let snowball = frostem::Stemmer::new(self.0);
+        match self.0 {
+            // Snowball knows neither British spelling nor plurals such as "RPCs".
+            Algorithm::English => snowball.stem(&words::normal(word)).into_owned(),
+            // Its rules match whole suffixes with their accents, such as "-adores" and "-ió".
+            _ => words::folded(&snowball.stem(word)),
+        }
+    }
+}
 
 pub(super) struct Analyzer {
     pub(super) english: Stemmer,
@@ -40,18 +56,19 @@ impl Analyzer {
             words::of(&[STOP_WORDS, QUESTION_WORDS, t(STOP_WORDS), t(QUESTION_WORDS)].join(" "));
         stop_words.sort();
         Self {
-            english: Stemmer::new(Algorithm::English),
-            own: Stemmer::new(own),
+            english: Stemmer(Algorithm::English),
+            own: Stemmer(own),
             stop_words,
         }
     }
 
-    /// The words of a text without its stop words. "3f + 1" is one word, and not "f + 1".
+    /// The lower-case words of a text without its stop words. "3f + 1" is one word, not "f + 1".
     pub(super) fn words(&self, text: &str) -> Vec<String> {
         let is_count =
             |word: &str| ["f", "m", "t"].contains(&word.trim_start_matches(char::is_numeric));
         let mut all: Vec<String> = Vec::new();
-        for word in words::of(text) {
+        for (place, _) in words::placed(text) {
+            let word = String::from_iter(text[place].chars().flat_map(char::to_lowercase));
             match all.last_mut() {
                 Some(last) if word == "1" && is_count(last) => last.push_str("+1"),
                 _ => all.push(word),
@@ -60,15 +77,26 @@ impl Analyzer {
         // Of single letters, only those of a quorum formula are words.
         all.retain(|word| {
             (word.len() > 1 || "fnrw0123456789".contains(word))
-                && self.stop_words.binary_search(word).is_err()
+                && !self.is_stop_word(&words::normal(word))
         });
+        all
+    }
+
+    fn is_stop_word(&self, word: &String) -> bool {
+        self.stop_words.binary_search(word).is_ok()
+    }
+
+    /// The stop words that a text has.
+    pub(super) fn stop_words_in(&self, text: &str) -> Vec<String> {
+        let mut all = words::of(text);
+        all.retain(|word| self.is_stop_word(word));
         all
     }
 
     pub(super) fn stems(&self, text: &str, stemmer: Stemmer) -> Vec<String> {
         self.words(text)
             .iter()
-            .map(|word| stemmer.stem(word).into_owned())
+            .map(|word| stemmer.stem(word))
             .collect()
     }
 

@@ -21,8 +21,8 @@ pub(crate) fn of(text: &str) -> Vec<String> {
     placed(text).into_iter().map(|(_, word)| word).collect()
 }
 
-/// Lower case without accents, American spelling, and without a regular plural ending.
-fn normal(word: &str) -> String {
+/// Lower case without accents.
+pub(super) fn folded(word: &str) -> String {
     let letters = word.chars().flat_map(char::to_lowercase);
     let plain = letters.map(|letter| match letter {
         'á' | 'ä' => 'a',
@@ -33,7 +33,12 @@ fn normal(word: &str) -> String {
         'ñ' => 'n',
         other => other,
     });
-    let word = plain.collect::<String>().replace("isa", "iza");
+    plain.collect()
+}
+
+/// Lower case without accents, American spelling, and without a regular plural ending.
+pub(super) fn normal(word: &str) -> String {
+    let word = folded(word).replace("isa", "iza");
     let singular = [
         ("ies", "y"),
         ("sses", "ss"),

@@ -139,3 +139,47 @@ fn each_language_has_its_stemmer() {
         );
     }
 }
+
+#[test]
+fn the_forms_of_a_word_share_their_stem_in_each_language() {
+    for (language, one, other) in [
+        (
+            "es",
+            "Balanceador coordinador",
+            "balanceadores coordinadores",
+        ),
+        (
+            "es",
+            "ejecución réplica recibió",
+            "ejecuciones réplicas recibir",
+        ),
+        (
+            "es",
+            "ejecución réplica partición",
+            "ejecucion replica particion",
+        ),
+        ("de", "Ereignis Ausfall", "Ereignisse Ausfälle"),
+        ("en", "RPC synchronization", "RPCs synchronisation"),
+    ] {
+        let analyzer = Analyzer::new(language);
+        assert_eq!(
+            analyzer.stems(one, analyzer.own),
+            analyzer.stems(other, analyzer.own)
+        );
+    }
+}
+
+#[test]
+fn a_part_of_a_name_does_not_count_as_that_name() {
+    let catalogue = Catalogue::new("en", None);
+    let score = |query, name| {
+        let is_meant = |document: &Document| matches!(document.hit, Hit::Related(Entry::Term(term)) if term.names().any(|own| own == name));
+        let index = catalogue.documents.iter().position(is_meant).expect(name);
+        catalogue
+            .parse(query)
+            .score(index, &catalogue.documents[index])
+            .0
+    };
+    let lead = |query| score(query, "Vertical scaling") / score(query, "Horizontal scaling");
+    assert!(lead("scaling") < 2.0 && lead("what is scaling up") > 2.0);
+}
