@@ -89,7 +89,7 @@ async function equalsCommand(page, file, input, flags) {
   const { stdout } = quorumscope(['check', join(folder, input), '--lesson', join(folder, 'week3.md'), ...flags]);
   const [saved] = await Promise.all([page.waitForEvent('download'), page.locator(`.checker a[download="${file}"]`).click()]);
   assert.match(stdout, /Student B/);
-  assert.equal(await readFile(await saved.path(), 'utf8'), stdout.replaceAll(`${folder}/`, ''));
+  assert.equal(await readFile(await saved.path(), 'utf8'), '\uFEFF' + stdout.replaceAll(`${folder}/`, ''));
 }
 
 test('dropped files are marked as by the command, and are not opened as a lesson', async () => {

@@ -80,7 +80,7 @@ test('a setting opens its sweep, a point opens its run, and there is a way back'
 test('the link of the command opens the sweep, whose exports equal its output', async () => {
   const page = await openPage({ path: command(RAFT, ...ELECTION, '--link').trim() });
   await complete(page, 9);
-  assert.equal(await saved(page, 'Save as CSV'), command(RAFT, ...ELECTION));
+  assert.equal(await saved(page, 'Save as CSV'), '\uFEFF' + command(RAFT, ...ELECTION));
   assert.equal(await saved(page, 'Save as SVG'), command(RAFT, ...ELECTION, '--svg'));
   await page.locator('.sweep-chart').press('End');
   await reads(page, 'Not a valid scenario');

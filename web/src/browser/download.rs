@@ -30,7 +30,11 @@ pub(crate) fn save(name: &str, file: &Blob) -> Result<bool, JsValue> {
 
 /// Saves a text under exactly this name, as [`save`] does. The error is a message for the user.
 pub(crate) fn save_text(name: &str, text: &str) -> Result<bool, String> {
-    let file = blob(text.as_bytes(), "application/octet-stream");
+    let file = if name.ends_with(".csv") {
+        csv(&text.into())
+    } else {
+        blob(text.as_bytes(), "application/octet-stream")
+    };
     file.and_then(|file| save(name, &file)).map_err(js::message)
 }
 
@@ -41,7 +45,12 @@ pub(crate) fn save_or_explain(name: &str, text: &str) {
     }
 }
 
-/// A CSV file with a byte order mark, without which Excel does not read it as UTF-8.
-pub(crate) fn for_spreadsheet(csv: &str) -> String {
-    ["\u{feff}", csv].concat()
+/// The start of every CSV file. Without it, Excel does not read one as UTF-8.
+pub(crate) const BYTE_ORDER_MARK: &str = "\u{feff}";
+
+/// A CSV file for a spreadsheet, from a string or a blob.
+pub(crate) fn csv(table: &JsValue) -> Result<Blob, JsValue> {
+    let options = BlobPropertyBag::new();
+    options.set_type("text/csv");
+    Blob::new_with_str_sequence_and_options(&Array::of2(&BYTE_ORDER_MARK.into(), table), &options)
 }

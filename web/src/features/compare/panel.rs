@@ -1,6 +1,6 @@
 //! The panel *Side by side*: the choice of the other runs, what differs, and the metrics of all.
 
-use crate::browser::download::for_spreadsheet;
+use crate::browser::download::BYTE_ORDER_MARK;
 use crate::browser::window;
 use crate::features::{Id, Inset, loader};
 use crate::widgets::{Choice, PageContext};
@@ -287,6 +287,6 @@ fn csv_url(titles: &[&str], rows: &[Row]) -> String {
     for (name, values) in rows {
         lines.push(Vec::from_iter(once(name).chain(values).map(|it| cell(it))).join(","));
     }
-    let text = js_sys::encode_uri_component(&for_spreadsheet(&lines.join("\r\n")));
+    let text = js_sys::encode_uri_component(&[BYTE_ORDER_MARK, &lines.join("\r\n")].concat());
     format!("data:text/csv;charset=utf-8,{}", String::from(text))
 }

@@ -186,7 +186,11 @@ pub(super) async fn export_file(
         format => {
             let file = export_run(view, format, (range, size), &*progress).await?;
             warnings = file.warnings;
-            let (blob, extension) = (file.blob, file.extension);
+            let extension = file.extension;
+            let blob = match &*extension {
+                "csv" => download::csv(&file.blob).map_err(js::message)?,
+                _ => file.blob,
+            };
             match options.compress {
                 true => {
                     let packed = gzip::compress(&blob).await.map_err(js::message)?;

@@ -3,7 +3,7 @@
 mod grid;
 mod measuring;
 
-use crate::browser::download::{for_spreadsheet, save_or_explain};
+use crate::browser::download::save_or_explain;
 use crate::features::{Feature, Slot};
 use crate::widgets::PageContext;
 use measuring::use_table;
@@ -96,7 +96,7 @@ fn tools(context: &PageContext, table: &Rc<Table>) -> Html {
         <div class="failure-tools">
             <label for="failing-node">{ t!("Who fails") }</label>
             <select id="failing-node" {onchange}>{ for (0..table.base.servers()).map(NodeId).map(option) }</select>
-            { export("SVG", Table::svg) }{ export("CSV", |table| for_spreadsheet(&table.csv())) }
+            { export("SVG", Table::svg) }{ export("CSV", Table::csv) }
         </div>
     }
 }

@@ -4,13 +4,12 @@ use super::ids::Ids;
 use super::job::in_english;
 use super::sources::Problem;
 use crate::browser::{archive, download};
-use js_sys::Array;
 use quorumscope_core::course::curriculum::Curriculum;
 use quorumscope_core::course::gradebook::{Gradebook, Lms, Student};
 use quorumscope_core::course::lesson::{Lesson, Step};
 use quorumscope_core::course::library;
 use std::rc::Rc;
-use web_sys::{Blob, Url};
+use web_sys::Url;
 
 /// The result of a marking job.
 pub(super) struct Report {
@@ -125,7 +124,7 @@ impl Download {
     }
 
     fn of(text: impl FnOnce() -> String) -> Self {
-        let blob = Blob::new_with_str_sequence(&Array::of1(&in_english(text).into()));
+        let blob = download::csv(&in_english(text).into());
         let url = blob.and_then(|blob| Url::create_object_url_with_blob(&blob));
         Self {
             url: url.unwrap_or_default(),
