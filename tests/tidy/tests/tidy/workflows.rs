@@ -51,3 +51,26 @@ fn the_gate_skips_only_the_tests_that_it_names() {
     let skipped = names.filter(|name| listed.iter().any(|it| name.contains(it)));
     assert_eq!(BTreeSet::from_iter(skipped), listed);
 }
+
+/// The weekly check reads one list, and the notices of a release come from the other.
+#[test]
+fn both_lists_of_licences_agree() {
+    let deny = read("deny.toml");
+    let allowed = deny.lines().filter_map(|line| {
+        let (subject, licences) = line.split_once("allow = ")?;
+        let name = subject.split('"').nth(1).unwrap_or_default();
+        Some((name, licences.trim_end_matches([' ', '}', ','])))
+    });
+    let about = read("xtask/release/about.toml");
+    let mut table = "";
+    let accepted = about.lines().filter_map(|line| {
+        if line.starts_with('[') {
+            table = line.trim_matches(['[', ']']);
+        }
+        let (subject, licences) = line.split_once("accepted = ")?;
+        Some((subject.strip_suffix('.').unwrap_or(table), licences))
+    });
+    let allowed = BTreeSet::from_iter(allowed);
+    assert!(allowed.len() > 1);
+    assert_eq!(allowed, BTreeSet::from_iter(accepted));
+}
