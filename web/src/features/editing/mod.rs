@@ -23,6 +23,7 @@ impl Feature for Entry {
             Slot::Overlay => {
                 // Yew inserts before an empty component at its former next sibling, which the same
                 // render may have removed. An element around the menu is a position that lasts.
+                // Yew 0.23.0 lacks the fix, https://github.com/yewstack/yew/pull/4093.
                 html! { <>{ stage_controls::heal(context) }<div><menu::Menu ..context.clone() /></div></> }
             }
             Slot::SelectedNode => stage_controls::node_faults(context)?,

@@ -12,7 +12,7 @@ use quorumscope_core::{systems, t};
 const BEAT: &str = "beat:";
 
 /// The topic of the ordinary steps for which a long story has no time.
-const SHORTCUT: Topic = (BEAT, "shortcut", 0);
+pub(crate) const SHORTCUT: Topic = (BEAT, "shortcut", 0);
 /// The wall time after which a story tells only its beats, and what each of those takes, in
 /// milliseconds.
 const STORY_MS: f64 = 25_000.0;

@@ -1,7 +1,9 @@
 //! Chooses the instants of a strip. Each note is one. Beats, phases and steps compete for the rest.
 
 use super::{Screenplay, Shot};
+use crate::narration::narrator::beats::SHORTCUT;
 use crate::narration::narrator::passages::PASSAGE;
+use crate::narration::narrator::steps::SKIP;
 use crate::run::session::beginning;
 use crate::run::sorting::sorted_by_key;
 use crate::state::features::captions::narrator;
@@ -56,7 +58,7 @@ impl Screenplay {
             // A fault may decide the run at once, and must still be named.
             let is_in_time = shot.at < end.at || *rank == Rank::Cause && shot.told <= end.at;
             shot.at = shot.at.min(end.at);
-            is_in_time && shot.caption != self.brief_ending
+            is_in_time && !is_about_playback(shot) && shot.caption != self.brief_ending
         });
         let mut chosen =
             Vec::from_iter(view.notes.iter().map(|note| Shot::of(note.at, &note.text)));
@@ -86,6 +88,7 @@ impl Screenplay {
         for shot in [0, 2, 1, 3].map(|part| &self.shots[self.shots.len() * part / 4]) {
             if chosen.len() + 1 < STILLS.0
                 && shot.at < end.at
+                && !is_about_playback(shot)
                 && chosen.iter().all(|other| other.at != shot.at)
             {
                 chosen.push(shot.clone());
@@ -232,6 +235,11 @@ impl Screenplay {
         }
         all
     }
+}
+
+/// Whether a caption says only that playback hurries, which a still cannot show.
+fn is_about_playback(shot: &Shot) -> bool {
+    [Some(SHORTCUT), Some(SKIP)].contains(&shot.topic)
 }
 
 /// At most `room` of `count` indices, evenly apart from the first to the last.

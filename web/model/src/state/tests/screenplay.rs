@@ -135,3 +135,9 @@ fn a_strip_ends_on_a_violation() {
     let all = titles(&played(&scenario("?preset=three-of-three"), false));
     assert_eq!(all[all.len() - 2..], ["Fault", "Property violated"]);
 }
+
+#[test]
+fn no_still_is_spent_on_skipping_ahead() {
+    let titles = titles(&played(&scenario("?preset=one-who-appoints-itself"), false));
+    assert!(!titles.concat().contains("Skipping"), "{titles:?}");
+}
