@@ -11,6 +11,7 @@ mod byzantine_replication;
 mod captions;
 mod cases;
 mod citations;
+mod closed_forms;
 mod corpus;
 mod costs;
 mod counterexamples;

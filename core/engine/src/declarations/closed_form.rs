@@ -1,6 +1,17 @@
 //! Closed forms: the formulas that a sweep draws beside its measurements.
 
+use crate::model::removable;
 use crate::scenario::Scenario;
+
+/// What every formula assumes: the protocol has all its rules, no message waits for a processor or
+/// an uplink, and each client has one request in flight.
+#[doc(hidden)]
+#[must_use]
+pub fn is_ideal(scenario: &Scenario) -> bool {
+    removable::removed(&scenario.settings).is_none()
+        && !scenario.has_message_costs()
+        && scenario.concurrency() == 1
+}
 
 /// What theory predicts for a metric.
 #[derive(Clone, Copy, Debug)]
@@ -8,7 +19,8 @@ use crate::scenario::Scenario;
 pub struct ClosedForm {
     /// The name of the metric.
     pub metric: &'static str,
-    /// The prediction; `None` unless the scenario meets the formula's assumptions.
+    /// The prediction; `None` unless the scenario meets the formula's own assumptions. All formulas
+    /// also assume no removed rule, free messages, and one request in flight for each client.
     pub predict: fn(&Scenario) -> Option<f64>,
     /// The formula that applies to a scenario, for a legend; may be empty.
     pub formula: fn(&Scenario) -> &'static str,
@@ -24,6 +36,13 @@ impl ClosedForm {
             predict,
             formula: |_| "",
         }
+    }
+
+    /// The prediction, if the scenario meets all assumptions.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn value(&self, scenario: &Scenario) -> Option<f64> {
+        is_ideal(scenario).then(|| (self.predict)(scenario))?
     }
 
     /// Sets the formula text for the legend.

@@ -84,17 +84,11 @@ impl Results {
             let predict = |form: &ClosedForm| {
                 Some((
                     form.metric,
-                    (form.predict)(&scenario)?,
+                    form.value(&scenario)?,
                     (form.formula)(&scenario),
                 ))
             };
-            // The formulas assume free messages, and one request in flight for each client.
-            let applies = !scenario.has_message_costs() && scenario.concurrency() == 1;
-            Ok(forms
-                .iter()
-                .filter(|_| applies)
-                .filter_map(predict)
-                .collect())
+            Ok(forms.iter().filter_map(predict).collect())
         };
         Ok(Self {
             sweep: sweep.clone(),

@@ -1,5 +1,6 @@
 //! The service's charts: queues, throughput, latency against queueing theory, and uptime.
 
+mod availability;
 mod layers;
 mod over_time;
 mod scaling;
@@ -7,11 +8,12 @@ mod scaling;
 use super::balancer::Policy;
 use super::spec::settings;
 use super::stage::recent_rates;
-use super::{PROVIDERS, SERVERS};
+use super::{BALANCERS, PROVIDERS, SERVERS};
+pub(crate) use availability::PARALLEL;
 use quorumscope_engine::declarations::chart::{
     Axis, Bars, Chart, Head, Key, Look, Plot, Shape, Source,
 };
-use quorumscope_engine::declarations::closed_form::ClosedForm;
+use quorumscope_engine::declarations::closed_form::{ClosedForm, is_ideal};
 use quorumscope_engine::declarations::common_charts::{AVERAGED_RATES, UPTIME, latencies};
 use quorumscope_engine::declarations::demo;
 use quorumscope_engine::declarations::metric::Unit;
@@ -125,10 +127,7 @@ const LATENCIES: Chart = Chart {
 /// The mean steady-state latency: round trip, service time and mean queueing delay.
 pub(crate) const CLOSED_FORMS: &[ClosedForm] = &[
     ClosedForm::new("latency_mean_ms", |scenario| {
-        // A central queue leaves a core idle for a round trip after each request.
-        let is_central = settings(&scenario.settings, &scenario.cast).policy == Policy::Central;
-        let model = QueueModel::of(scenario)
-            .filter(|it| !is_central || it.round_trip * it.service_rate <= 0.02)?;
+        let model = QueueModel::of(scenario)?;
         Some(
             model.round_trip
                 + 1.0 / model.service_rate
@@ -140,8 +139,11 @@ pub(crate) const CLOSED_FORMS: &[ClosedForm] = &[
         Some(model) if model.cores > 1.0 => "RTT + 1/μ + C(c, λ/μ) / (cμ − λ)",
         _ => "RTT + 1 / (μ − λ)",
     }),
-    crate::overview::demos::PARALLEL,
+    PARALLEL,
 ];
+
+/// The share of requests, or of their time, that a formula may leave out of account.
+pub(crate) const NEGLIGIBLE: f64 = 0.01;
 
 /// An M/M/c queue: Poisson arrivals, exponential service times, and one queue for c cores.
 struct QueueModel {
@@ -166,7 +168,8 @@ impl QueueModel {
         else {
             return None;
         };
-        let plain = scenario.script.is_empty()
+        let plain = is_ideal(scenario)
+            && scenario.script.is_empty()
             && scenario.workload.name("work") == Some("exponential")
             && membership.count(PROVIDERS) == 0
             && settings.hedge.is_none()
@@ -180,22 +183,31 @@ impl QueueModel {
         let (n, cores) = (servers as f64, f64::from(settings.cores));
         // Without a balancer, the model needs equally many clients at each server.
         let even = !settings.by_name || clients.is_multiple_of(servers as u32);
+        let work = scenario.workload.span("work_ms")?.ms();
+        let service_rate = f64::from(speed) / 1000.0 / work;
+        // A central queue leaves a core idle for a round trip after each request.
+        let is_one_queue =
+            membership.count(BALANCERS) == 1 && 2.0 * hop.ms() * service_rate <= NEGLIGIBLE;
         let (name, queue_count, cores) = match settings.policy {
-            _ if settings.by_name => ("a queue for each server (M/M/c)", n, cores),
-            Policy::Random => ("a queue for each server (M/M/c)", n, cores),
-            Policy::Central => ("one queue for all servers (M/M/c)", 1.0, n * cores),
+            Policy::Central if !settings.by_name => {
+                is_one_queue.then_some(("one queue for all servers (M/M/c)", 1.0, n * cores))?
+            }
+            // Any other choice of a server makes its arrivals more regular than Poisson's.
+            policy if policy == Policy::Random || settings.by_name || servers == 1 => {
+                ("a queue for each server (M/M/c)", n, cores)
+            }
             _ => return None,
         };
-        let work = scenario.workload.span("work_ms")?.ms();
         let model = Self {
             name,
-            service_rate: f64::from(speed) / 1000.0 / work,
+            service_rate,
             arrival_rate: f64::from(rate) / 1000.0 / queue_count,
             cores,
             round_trip: hop.ms() * if settings.by_name { 2.0 } else { 4.0 },
         };
         (plain && homogeneous && even && model.arrival_rate < model.service_rate * cores)
             .then_some(model)
+            .filter(|model| model.tail_probability(settings.timeout.ms()) <= NEGLIGIBLE)
     }
 
     /// The probability that an arrival has to wait, by Erlang's formula C.

@@ -139,7 +139,7 @@ impl Slider {
             ),
         };
         let measured = |index: usize| gains.get(index).copied().filter(|gain| gain.is_finite());
-        let predicted = |index: usize| (self.closed_form?.predict)(&runs[index]);
+        let predicted = |index: usize| self.closed_form?.value(&runs[index]);
         let mut curves = vec![curve(
             Stroke::Joined,
             text!("measured"),

@@ -6,9 +6,10 @@
 
 use crate::EDGES;
 use crate::route::{Routing, by_distance};
+use crate::spec::Coherence;
 use crate::spec::settings;
 use quorumscope_engine::base::time::Span;
-use quorumscope_engine::declarations::closed_form::ClosedForm;
+use quorumscope_engine::declarations::closed_form::{ClosedForm, is_ideal};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::network::latency::Latency;
 use quorumscope_engine::scenario::Scenario;
@@ -55,6 +56,10 @@ pub(super) fn predict(scenario: &Scenario) -> Option<Prediction> {
     }
     let number = |name| args.number(name).unwrap_or(0) as f64;
     let reads = number("reads_per_mille") / 1000.0;
+    // They also assume that a write leaves the cached copies as they are.
+    if !is_ideal(scenario) || reads < 1.0 && settings.coherence != Coherence::Ttl {
+        return None;
+    }
     // Requests per millisecond.
     let rate = number("rate_per_s") / 1000.0;
     let keys = popularity(

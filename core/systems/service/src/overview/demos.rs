@@ -4,7 +4,6 @@ mod availability;
 mod delegation;
 mod scaling;
 
-pub(crate) use availability::PARALLEL;
 pub(crate) use scaling::capacity_bound;
 
 use crate::BALANCERS;

@@ -3,6 +3,7 @@
 
 use super::{latencies, metric, near, scenario, sent};
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::chart::Source;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::world::World;
 use quorumscope_testkit::run;
@@ -315,4 +316,46 @@ fn equal_availability_can_differ_in_reliability() {
     let seldom = reliability(1_000_000, 1000);
     assert!(often < 0.01, "{often}");
     assert!(near(seldom, 0.976, 0.03), "{seldom}");
+}
+
+#[test]
+fn parallel_availability_needs_failover_and_takes_either_spelling_of_the_servers() {
+    let predicted = |settings: &Value, script: &Value| {
+        let run = scenario(&json!({ "nodes": 2, "settings": settings, "script": script,
+            "latency": { "model": "constant", "ms": 1 },
+            "workload": { "arrivals": "even", "rate_per_s": 5, "work_ms": 1 } }));
+        let mut forms = quorumscope_service::EXTRAS.closed_forms.iter();
+        (forms
+            .find(|form| form.metric == "service_availability")?
+            .predict)(&run)
+    };
+    let wear = |key: &str, value: Value| json!({ "do": "wear", "mttf_ms": 15_000, "mttr_ms": 5000, key: value });
+    let on = |nodes: &[u16]| Value::from_iter(nodes.iter().map(|node| wear("node", json!(node))));
+    let failover = json!({ "attempts": 4, "timeout_ms": 20, "probe_ms": 100 });
+    for script in [json!([wear("main_role", json!(true))]), on(&[1, 2])] {
+        assert_eq!(predicted(&failover, &script), Some(0.9375));
+        assert_eq!(
+            predicted(&json!({ "attempts": 1, "timeout_ms": 20 }), &script),
+            None
+        );
+    }
+    for nodes in [&[1][..], &[1, 1], &[0, 1, 2]] {
+        assert_eq!(predicted(&failover, &on(nodes)), None, "{nodes:?}");
+    }
+}
+
+#[test]
+fn the_latency_chart_has_a_model_of_a_central_queue_only_on_a_fast_network() {
+    for (ms, has_model) in [(0, true), (2, false)] {
+        let world = run(&scenario(
+            &json!({ "nodes": 4, "settings": { "policy": "central" },
+            "latency": { "model": "constant", "ms": ms }, "workload": poisson_workload(240, 4, 100) }),
+        ));
+        let mut charts = quorumscope_service::SYSTEM.charts.iter();
+        let is_drawn = charts.any(|chart| match chart.plot {
+            Source::Run(plot) => format!("{:?}", plot(&*world)).contains("M/M/c"),
+            _ => false,
+        });
+        assert_eq!(is_drawn, has_model, "{ms} ms");
+    }
 }

@@ -2,10 +2,10 @@
 
 use super::{CRASH_BALANCER, ONE_TO_EIGHT, first_request};
 use crate::SERVERS;
+use crate::charts::PARALLEL;
 use crate::spec::metrics::{CRASHES, RETRIES, SERVICE_AVAILABILITY};
 use quorumscope_engine::analysis::requests::Requests;
 use quorumscope_engine::base::time::Span;
-use quorumscope_engine::declarations::closed_form::ClosedForm;
 use quorumscope_engine::declarations::demo::{Demo, Passage, Slider, ends_request};
 use quorumscope_engine::declarations::experiment::Experiment;
 use quorumscope_engine::declarations::metric::MESSAGES_PER_ANSWER;
@@ -82,25 +82,6 @@ pub(super) const DEMO: Demo = Demo {
         ))
     },
 };
-
-/// The availability of independent servers of which one suffices, if failover takes no time.
-pub(crate) const PARALLEL: ClosedForm = ClosedForm::new("service_availability", |scenario| {
-    let is_only_fault = scenario
-        .script
-        .iter()
-        .filter(|action| action.is_failure())
-        .count()
-        == 1;
-    let args = &wear(scenario).filter(|_| is_only_fault)?.args;
-    let (up, down) = (args.span("mttf_ms")?.ms(), args.span("mttr_ms")?.ms());
-    let all_down: f64 = scenario
-        .cast
-        .nodes_of(SERVERS)
-        .map(|_| down / (up + down))
-        .product();
-    Some(1.0 - all_down)
-})
-.written(|_| "1 − (1 − A)ⁿ");
 
 /// The lasting random crashes of all servers, and of them alone.
 fn wear(scenario: &Scenario) -> Option<&FaultInjection> {
