@@ -65,7 +65,15 @@ fn requests(world: &dyn World) -> String {
     let waiting = requests.open() as u64;
     // A program's clients also send probes and scripted calls, so the stage has another count.
     if world.scenario().spec.is_programmable() {
-        return t!("The run has ended").into();
+        let count = world
+            .properties()
+            .iter()
+            .filter(|status| status.is_satisfied())
+            .count();
+        return t!(
+            "The run has ended, and {count:# checked property holds|# checked properties hold}",
+            count
+        );
     } else if all == 0 {
         return t!("No request was made").into();
     }

@@ -20,6 +20,10 @@ pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
                 height,
                 share = percentage(metrics::attacker_share(world).unwrap_or(0.0))
             ),
+            Some(Strategy::DoubleSpend { .. }) if metrics::attacks(world) == 0 => t!(
+                "The longest chain has {height:# block|# blocks}, and no attempt to double-spend has ended",
+                height
+            ),
             Some(Strategy::DoubleSpend { .. }) => t!(
                 "The longest chain has {height:# block|# blocks}, and {count} of {all:# attempt|# attempts} to double-spend succeeded",
                 height,

@@ -131,3 +131,13 @@ fn only_the_miner_whose_power_differs_has_a_caption() {
         }
     }
 }
+
+#[test]
+fn an_attack_that_is_still_under_way_is_not_counted_as_none_of_none() {
+    let world = preset_with("attacker", &json!({ "until_ms": 100 }));
+    let conclusion = world.visuals().conclusion().unwrap();
+    assert!(
+        conclusion.ends_with("no attempt to double-spend has ended"),
+        "{conclusion}"
+    );
+}
