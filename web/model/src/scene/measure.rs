@@ -26,6 +26,8 @@ pub fn width(text: &str, size: f32, bold: bool) -> f32 {
         '·' | 'í' | '\u{a0}' | '\u{202f}' => 30,
         '…' | '→' | '←' | '—' => 90,
         'à'..='ÿ' | 'ß' | '–' => 59,
+        // Chinese, Japanese and Korean, and their full-width signs.
+        '\u{2e80}'..='\u{d7af}' | '\u{ff00}'..='\u{ff60}' => 100,
         _ => 74,
     };
     let hundredths: u32 = text.chars().map(advance).sum();
@@ -39,11 +41,15 @@ pub fn width(text: &str, size: f32, bold: bool) -> f32 {
 pub fn abridged(name: &str, (size, bold): (f32, bool), room: f32) -> Option<String> {
     const MIN_CHARS: usize = 3;
     let letters: Vec<char> = name.chars().collect();
-    let shortened = (MIN_CHARS..letters.len()).rev().map(|kept| {
-        let end = (kept + 1) / 3;
-        let (start, end) = (&letters[..kept - end], &letters[letters.len() - end..]);
-        start.iter().chain(&['…']).chain(end).collect()
-    });
+    // No letter is narrower than a quarter of the size, and a word may have thousands.
+    let most = (4.0 * room / size) as usize;
+    let shortened = (MIN_CHARS..letters.len().min(most.saturating_add(1)))
+        .rev()
+        .map(|kept| {
+            let end = (kept + 1) / 3;
+            let (start, end) = (&letters[..kept - end], &letters[letters.len() - end..]);
+            start.iter().chain(&['…']).chain(end).collect()
+        });
     let mut forms = std::iter::once(name.to_owned()).chain(shortened);
     forms.find(|form| width(form, size, bold) <= room)
 }

@@ -114,14 +114,14 @@ impl Picture for Job {
         vec![
             sample(
                 t!("a word, which keeps its colour from its block to its count"),
-                &|scene, middle| Chip::word(0).draw(scene, sized(middle), &[word]),
+                &|scene, middle| Chip::word(0).draw(scene, sized(middle), &[word, "…"]),
             ),
             sample(
                 t!("a word that is not counted yet, or in a spare copy of its block"),
                 &|scene, middle| {
                     Chip::word(0)
                         .solid_if(false)
-                        .draw(scene, sized(middle), &[word]);
+                        .draw(scene, sized(middle), &[word, "…"]);
                 },
             ),
             sample(

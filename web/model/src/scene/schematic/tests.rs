@@ -285,6 +285,8 @@ fn any_text_is_legible() {
         "a",
         "<b>&amp; 日本語 🦀\nÄ ä",
         "Donaudampfschifffahrtsge x",
+        "at https://example.org/course/notes/",
+        &"山川".repeat(1000),
         &many,
         &"to be or not\n".repeat(12),
     ] {

@@ -2,7 +2,7 @@
 
 use super::plan::Grid;
 use crate::geometry::{Rect, at, rect};
-use crate::scene::measure::{SMALL, width};
+use crate::scene::measure::{SMALL, abridged, width};
 use crate::scene::schematic::canvas::ink;
 use crate::scene::schematic::chip::{Chip, MIN_HEIGHT};
 use crate::scene::schematic::column;
@@ -143,6 +143,9 @@ pub(super) fn stripes(scene: &mut Scene, counts: &[(usize, u32)], bounds: Rect, 
     }
 }
 
+/// A word of so few letters is spelled out somewhere, so that its initial and colour identify it.
+const MAX_SHORT_WORD: usize = 8;
+
 /// Draws a word, with its count once it has one.
 pub(super) fn draw_count(
     scene: &mut Scene,
@@ -150,19 +153,19 @@ pub(super) fn draw_count(
     (word, count): (usize, Option<u32>),
     bounds: Rect,
 ) {
-    let (chip, text) = (Chip::word(word).solid_if(count.is_some()), job.words[word]);
-    match count {
-        Some(count) => chip.draw(
-            scene,
-            bounds,
-            &[
-                &format!("{text} {count}"),
-                &format!("{}{count}", initial(text)),
-                initial(text),
-            ],
-        ),
-        None => chip.draw(scene, bounds, &[text, initial(text)]),
+    let text = job.words[word];
+    let count_text = count.map_or(String::new(), |count| format!(" {count}"));
+    let mut forms = vec![format!("{text}{count_text}")];
+    if text.chars().nth(MAX_SHORT_WORD).is_some() {
+        let room = bounds.w - width(&count_text, SMALL, true) - 5.0;
+        forms.extend(abridged(text, (SMALL, true), room).map(|short| short + &count_text));
     }
+    forms.push(format!("{}{}", initial(text), count_text.trim_start()));
+    forms.push(initial(text).into());
+    let forms = Vec::from_iter(forms.iter().map(String::as_str));
+    Chip::word(word)
+        .solid_if(count.is_some())
+        .draw(scene, bounds, &forms);
 }
 
 /// Draws the words of a task. A reduce task also shows the counts that it adds, where they fit.
