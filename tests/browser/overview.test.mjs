@@ -153,7 +153,7 @@ test('the verdict is neutral at first, a click on a phase seeks to it, and the l
 test('after the primary crashes, the caption and the bar name the view change', async () => {
   const page = await open('?t=0.5');
   await button(page, 'Crash the primary').click();
-  assert.match(await text(page, '#why-says'), /could not be relied on/);
+  assert.match(await text(page, '#why-says'), /took over from/);
   await page.keyboard.press('5');
   assert.match(await text(page, '.caption .says'), /^Wait: 3 replicas wait for the request to execute/);
   assert.equal(await button(page, 'View change').count(), 0);

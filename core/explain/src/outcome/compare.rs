@@ -8,7 +8,6 @@ mod patience;
 pub(super) mod sequel;
 
 use super::explainer::{Explainer, Reason};
-use super::measure::wait::{self, Wait};
 use super::measure::{Record, violated_at, work};
 use super::trials::Trials;
 use super::{OutcomeKind, explainer, timeouts};
@@ -44,8 +43,6 @@ pub(crate) struct Seen {
     pub(super) witness: Option<String>,
     /// What the work waits for, in a sentence of the system.
     pub(super) awaited: Option<String>,
-    /// What the slowest request waited for.
-    pub(super) wait: Option<Wait>,
     /// A round trip, and the name of the timeout that is shorter.
     pub(super) short_timeout: Option<(Span, &'static str)>,
     pub(super) bottleneck: Option<Bottleneck>,
@@ -174,12 +171,6 @@ impl Evidence {
             }
         }
         let mut all = Self::new(world, run, finding, seen, &trials).await;
-        if let (Some(slowest), [_, ..]) = (all.run.requests.slowest, &all.contrasts[..])
-            && !kind.is_failure()
-            && all.run.leaders.failover.is_none()
-        {
-            all.seen.wait = wait::longest(world, slowest).await;
-        }
         if explainer.timeouts.is_empty()
             && matches!(kind, OutcomeKind::RequestsFailed | OutcomeKind::Stuck)
         {

@@ -2,7 +2,6 @@
 
 pub(super) mod leaders;
 pub(super) mod voters;
-pub(super) mod wait;
 
 use super::explainer::Explainer;
 use super::figure::Roll;

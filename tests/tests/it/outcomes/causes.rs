@@ -137,8 +137,8 @@ fn nothing_is_tolerated_if_work_is_undone_or_was_done_before() {
 #[test]
 fn a_silent_traitor_does_not_take_over() {
     for (protocol, part) in [
-        ("pbft", "replica 2 took"),
-        ("tendermint", "validator 2 took"),
+        ("pbft", "Replica 2 took"),
+        ("tendermint", "Validator 2 took"),
         ("hotstuff", "view 9"),
     ] {
         assert_outcome(
@@ -178,7 +178,7 @@ fn a_link_failure_that_met_no_message_voids_no_guarantee() {
 #[test]
 fn a_tolerated_fault_states_its_cost_and_a_plain_run_only_its_result() {
     let script = json!([crash(0, 741), { "do": "restart", "node": 0, "at_ms": 2166 }]);
-    let cost = "took 1.2 s: its longest wait was 1 s, for the retry timer of client 4. Without the crash of \
+    let cost = "took 1.2 s. Without the crash of \
         replica 0 (741 ms to 2.2 s), the slowest request takes 191 ms.";
     assert_outcome(&json!({ "script": script }), "tolerated", &json!([]), cost);
     assert_eq!(

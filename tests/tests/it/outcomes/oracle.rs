@@ -233,21 +233,6 @@ impl<'a> Trace<'a> {
             .collect()
     }
 
-    /// For how long each timer that expired ran after the slowest request was issued.
-    fn waits(&self) -> BTreeSet<String> {
-        let slowest = issued_requests(self.world)
-            .max_by_key(|it| (it.answered.map(|end| end.0.since(it.at)), it.at));
-        let since = slowest.map_or(Time::ZERO, |it| it.at);
-        let fired = (self.events.iter())
-            .filter(|it| matches!(it.what, EventKind::TimerFired { .. }) && it.at >= since);
-        let set = |it: &Event| {
-            self.events
-                .get(it.cause as usize)
-                .map_or(since, |it| it.at.max(since))
-        };
-        fired.map(|it| duration(it.at.since(set(it)))).collect()
-    }
-
     /// Checks a word if it is a number. What it must equal follows from the words around it.
     fn check_word(&self, outcome: &Outcome, words: &[&str], at: usize) -> Checked {
         let word = words[at];
@@ -261,8 +246,6 @@ impl<'a> Trace<'a> {
                 let all =
                     issued_requests(self.world).filter_map(|it| Some(it.answered?.0.since(it.at)));
                 return ensure(all.max().map(duration).as_ref() == Some(&time), time);
-            } else if before.ends_with("longest wait was") {
-                return ensure(self.waits().contains(&time), time);
             }
             return ensure(self.durations().contains(&time), time);
         }

@@ -81,7 +81,7 @@ fn a_sentence_takes_no_default_for_a_fact() {
 fn a_client_in_the_minority_is_told_beside_the_new_leader() {
     let split =
         [json!({ "at_ms": 2000, "do": "partition", "groups": [["leader", "follower", 5]] })];
-    for said in ["Client 5 reaches 2 of 5", "took over in term 2"] {
+    for said in ["Client 5 reaches 2 of 5", "as the leader, in term 2"] {
         check(
             "?protocol=raft&clients=2&requests=10",
             &split,

@@ -71,26 +71,12 @@ pub(super) fn reason(evidence: &Evidence) -> Reason {
 }
 
 /// The run's own figure, where a replay's is smaller.
-pub(super) fn cost(
-    Evidence {
-        run,
-        contrasts,
-        seen,
-        ..
-    }: &Evidence,
-) -> Option<String> {
+pub(super) fn cost(Evidence { run, contrasts, .. }: &Evidence) -> Option<String> {
     contrasts
         .iter()
         .find(|it| matches!(it.gain, Gain::Slowest(_)))?;
-    let mut fields = fields(&run.setup).text("time", duration(run.requests.slowest?.0));
-    if let Some((span, timer, node)) = seen.wait {
-        fields = fields
-            .text("timeout", duration(span))
-            .text("timer", timer)
-            .node("who", node);
-    }
-    let template = "The slowest request took {time}[: its longest wait was {timeout}, for the {timer} timer of {who}].";
-    Some(say(template, &fields).text)
+    let time = duration(run.requests.slowest?.0);
+    Some(t!("The slowest request took {time}.", time))
 }
 
 fn untested(run: &Record, index: usize) -> String {
@@ -113,8 +99,7 @@ pub(super) fn failover(run: &Record) -> Option<String> {
     let fields = (fields(&run.setup).node("old", it.old).node("new", it.new))
         .number("round", it.round)
         .text("time", since_start(it.at));
-    let template = "The {leader}, {old}, could not be relied on, and {new} took over in {term} \
-        {round} at {time}.";
+    let template = "{New} took over from {old} as the {leader}, in {term} {round} at {time}.";
     Some(say(template, &fields).text)
 }
 

@@ -37,7 +37,7 @@ const ORPHANS: Defence = (
     Premise::Overlap,
 );
 const FAILOVER: Defence = (
-    "The leader, {who}, could not be relied on, and the replicas moved on to view {round}.",
+    "The replicas gave up on the leader, {who}, and moved on to view {round}.",
     "They move on once a quorum of {quorum} has timed out, and the next leader needs only the \
         highest of their QCs.",
     Premise::Rules,

@@ -58,7 +58,7 @@ fn a_leader_that_crashes_while_sending_costs_one_doubling_and_no_other_turn() {
     assert_eq!(Vec::from_iter(entered.iter().map(|it| it.2)), [5; 3]);
     assert!(longest_timeout(&*world) <= Some(2000));
     assert_eq!(latencies(&*world).len(), 2);
-    assert_outcome(&*world, "tolerated", "replica 0, could not be relied on");
+    assert_outcome(&*world, "tolerated", "gave up on the leader, replica 0,");
 }
 
 #[test]
@@ -70,11 +70,7 @@ fn a_dead_leader_fails_two_views_but_doubles_the_timeout_once() {
         (slow, longest_timeout(&*world)),
         (vec![2120.0; 3], Some(2000))
     );
-    assert_outcome(
-        &*world,
-        "tolerated",
-        "replica 1, could not be relied on, and the replicas moved on to view 9",
-    );
+    assert_outcome(&*world, "tolerated", "replica 1, and moved on to view 9");
 }
 
 #[test]

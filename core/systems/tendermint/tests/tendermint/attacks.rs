@@ -70,9 +70,13 @@ fn each_outcome_has_its_reason() {
         (
             preset("dead-proposer"),
             "tolerated",
-            "validator 1 took over in round 1 at 580 ms",
+            "Validator 1 took over from validator 0 as the proposer, in round 1 at 580 ms",
         ),
-        (later, "tolerated", "validator 3 took over in round 1"),
+        (
+            later,
+            "tolerated",
+            "Validator 3 took over from validator 2 as the proposer, in round 1",
+        ),
         (
             preset("lock"),
             "tolerated",

@@ -77,7 +77,8 @@ fn playback_rests_where_the_new_leader_serves() {
         page.try_out(title);
         let (_, says) = page.told().expect(system);
         assert!(
-            says.contains("could not be relied on") && !page.state.view.is_over(),
+            (says.contains("took over from") || says.contains("gave up on the leader"))
+                && !page.state.view.is_over(),
             "{says}"
         );
         let mut actors = page.state.view.present.actors.iter();
