@@ -7,6 +7,7 @@ mod oracle;
 mod replays;
 mod subjects;
 mod twins;
+mod votes;
 
 use oracle::Trace;
 use proptest::prelude::*;
@@ -212,7 +213,7 @@ fn the_other_systems_have_their_own_reasons() {
         (
             raft(json!([crash(json!("leader"))])),
             "tolerated",
-            "took over in term",
+            "as the leader, in term",
         ),
         (
             raft(json!([crash(json!(0)), crash(json!(1))])),

@@ -52,6 +52,17 @@ impl Roll {
     pub fn answering(&self) -> usize {
         self.count(Presence::Correct)
     }
+
+    /// How many votes are available in the run of which this is the present roll. Unlike a
+    /// guarantee, that counts the traitors that are not silent.
+    #[must_use]
+    pub fn votes(&self, world: &dyn World) -> usize {
+        let traitors = self
+            .members
+            .iter()
+            .filter(|(_, presence)| *presence == Presence::Traitor);
+        self.answering() + traitors.filter(|(node, _)| may_vote(world, *node)).count()
+    }
 }
 
 /// How many servers are tried as the one that collects the votes.
@@ -141,8 +152,7 @@ pub fn may_vote(world: &dyn World, node: NodeId) -> bool {
 pub fn lacks_quorum(world: &dyn World, members: &[NodeId], needed: usize) -> bool {
     let mut voting = members.to_vec();
     voting.retain(|it| may_vote(world, *it));
-    rolls(world, voting.clone(), &(voting, needed))
-        .all(|it| it.answering() + it.count(Presence::Traitor) < needed)
+    rolls(world, voting.clone(), &(voting, needed)).all(|roll| roll.votes(world) < needed)
 }
 
 /// Whether servers that vote are still completing a request: a response is on its way, or, given a

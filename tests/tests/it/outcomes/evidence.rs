@@ -270,7 +270,7 @@ fn theory_beyond_the_bound_fits_the_traitors() {
     check(
         "?preset=hotstuff-phases&n=4&f=3&attack=delay&latency=120",
         &[],
-        "out-of-time",
+        "timeout-too-short",
         "n = 10",
         &[],
     );

@@ -277,7 +277,6 @@ impl<'a> Trace<'a> {
         let (n, quorum) = (self.voters().count() as u64, self.quorum());
         let traitors = self.voters().filter(|it| !self.is_correct(*it)).count() as u64;
         let asked = || issued_requests(self.world);
-        let figure = outcome.figure();
         let voters = self.world.scenario().cast.role(NodeId(0)).nouns();
         let verb = after.strip_prefix(voters).unwrap_or_default();
         if ends(&[
@@ -315,7 +314,7 @@ impl<'a> Trace<'a> {
         } else if after.contains("got a response") && before.is_empty() {
             return vec![asked().filter(|it| it.answered.is_some()).count() as u64];
         } else if ends(&["among", "out of"]) && !starts(&["vote"])
-            || [" answer", " are", " is", " were", " was"]
+            || [" answer", " are", " is", " were", " was", " could vote"]
                 .iter()
                 .any(|it| verb.starts_with(it))
         {
@@ -327,10 +326,21 @@ impl<'a> Trace<'a> {
         ]) {
             return Vec::from_iter(self.delivered().map(|(_, it)| it.label.sequence).chain([1]));
         }
-        if let Some(counts) = self.counts(before, after) {
-            return counts;
-        }
-        match figure {
+        self.counts(before, after)
+            .unwrap_or_else(|| self.counts_in_figure(outcome, after))
+    }
+
+    /// The counts of an outcome's figure that may stand before these words.
+    fn counts_in_figure(&self, outcome: &Outcome, after: &str) -> Vec<u64> {
+        match outcome.figure() {
+            Some(Figure::Roll(roll)) if after.contains("could vote") => {
+                let has_sent = |node: NodeId| self.delivered().any(|(_, sent)| sent.from == node);
+                let votes = roll.members.iter().filter(|(node, presence)| {
+                    *presence == Presence::Correct
+                        || *presence == Presence::Traitor && has_sent(*node)
+                });
+                vec![votes.count() as u64]
+            }
             Some(Figure::Roll(roll)) => vec![roll.answering() as u64],
             Some(Figure::Votes(table)) => {
                 let counts = table.rows.iter().flat_map(|row| {
@@ -463,8 +473,26 @@ impl<'a> Trace<'a> {
         let correct = leaders.iter().filter(|it| self.is_correct(**it)).count() as u64;
         match self.world.scenario().script.is_empty() && self.world.scenario().quorums().is_some() {
             true => vec![correct],
-            false => (1..=correct).collect(),
+            false => (1..=correct + self.failed_rotations()).collect(),
         }
+    }
+
+    /// How many leaders were given up that had got their turn by rotation, which no claim records.
+    fn failed_rotations(&self) -> u64 {
+        let Some(length) = self.world.scenario().settings.number("views_per_leader") else {
+            return 0;
+        };
+        let mut failed = BTreeSet::new();
+        let mut entered = BTreeSet::from([1]);
+        for (_, claim) in self.claims().filter(|(node, _)| self.is_correct(*node)) {
+            match *claim {
+                // It asks for the first view of the next turn.
+                Claim::GaveUp { round, .. } => failed.insert(i64::from(round) - length),
+                Claim::Entered { round, .. } => entered.insert(round.into()),
+                _ => continue,
+            };
+        }
+        failed.difference(&entered).count() as u64
     }
 }
 

@@ -216,7 +216,9 @@ impl Reader<'_> {
                 past.now().min(*until)
             };
         }
-        let others_can = || roll_for(past, self.explainer, &[]).is_some_and(|it| !it.is_short());
+        let others_can = || {
+            roll_for(past, self.explainer, &[]).is_some_and(|roll| roll.votes(past) >= roll.needed)
+        };
         let is_away =
             |(_, leader)| !is_working(past, leader) || !self.can_lead(past, leader) && others_can();
         self.returned = if self.current.is_some_and(is_away) {
@@ -332,10 +334,10 @@ impl Reader<'_> {
         }
     }
 
-    /// Whether a leader is correct, up, and connected to a quorum of correct voters.
+    /// Whether a leader is correct, up, and connected to a quorum of nodes that may vote.
     fn can_lead(&self, past: &dyn World, leader: NodeId) -> bool {
         let groups = (self.explainer.electorates)(past);
         let mut rolls = groups.iter().map(|group| roll(past, leader, group));
-        is_working(past, leader) && rolls.all(|it| !it.is_short())
+        is_working(past, leader) && rolls.all(|roll| roll.votes(past) >= roll.needed)
     }
 }

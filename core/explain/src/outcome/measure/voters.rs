@@ -27,8 +27,35 @@ pub(crate) struct Voters {
 pub(crate) struct Outage {
     pub(crate) from: Time,
     pub(crate) to: Time,
-    /// The voters at its start.
+    /// The voters at the first instant with the fewest votes, and that number.
     pub(crate) roll: Roll,
+    pub(crate) votes: usize,
+}
+
+/// An outage that has not ended yet.
+struct Shortage {
+    from: Time,
+    /// The available votes and the voters after each instant with a change.
+    counts: Vec<(Time, usize, Roll)>,
+}
+
+impl Shortage {
+    fn note(&mut self, at: Time, votes: usize, roll: Roll) {
+        self.counts.pop_if(|(since, ..)| *since == at);
+        self.counts.push((at, votes, roll));
+    }
+
+    /// `None` if it took no time.
+    fn ended(self, to: Time) -> Option<Outage> {
+        let lasting = self.counts.into_iter().filter(|(since, ..)| *since < to);
+        let (_, votes, roll) = lasting.min_by_key(|(_, votes, _)| *votes)?;
+        Some(Outage {
+            from: self.from,
+            to,
+            roll,
+            votes,
+        })
+    }
 }
 
 /// The roll of the first asker that lacks a quorum, or else of the first.
@@ -111,7 +138,7 @@ pub(super) async fn history(
         return found;
     };
     let spare = |it: &Roll| it.answering() as i64 - it.needed as i64;
-    let (setup, mut current, mut before) = (&record.setup, None::<(Time, Roll)>, None);
+    let (setup, mut current, mut before) = (&record.setup, None::<Shortage>, None);
     let past = replay(world, &mut |past, events| {
         let to = past.now();
         // Of several changes at one instant, only the last counts.
@@ -132,16 +159,21 @@ pub(super) async fn history(
                 asker.or(waiting.first().copied()).as_slice(),
             );
             before = Some((to, roll.clone()));
-            if let Some(roll) = roll.filter(Roll::is_short) {
-                current = current.take().filter(|it| it.0 < to).or(Some((to, roll)));
-            } else if let Some((from, roll)) = current.take() {
-                // Traitors are not counted, although their votes may have kept the work going.
+            if let Some(roll) = roll.filter(|roll| roll.votes(past) < roll.needed) {
+                let shortage = current.get_or_insert(Shortage {
+                    from: to,
+                    counts: Vec::new(),
+                });
+                shortage.note(to, roll.votes(past), roll);
+            } else if let Some(shortage) = current.take() {
+                let from = shortage.from;
+                // Another client may have reached a quorum meanwhile.
                 let has_waited = !waiting.is_empty()
                     && !issued_requests(past).any(|it| it.at >= from && it.answered.is_some());
                 found.shortages.push((from, to));
                 let longest = found.outage.as_ref().map(|it| it.to.since(it.from));
                 if has_waited && to.since(from) > longest.unwrap_or_default() {
-                    found.outage = Some(Outage { from, to, roll });
+                    found.outage = shortage.ended(to);
                 }
             }
         }

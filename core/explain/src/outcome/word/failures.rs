@@ -144,11 +144,14 @@ fn no_quorum(Evidence { run, explainer, .. }: &Evidence, sequel: Sequel) -> Opti
 
 fn recovered(run: &Record) -> Option<Reason> {
     let outage = run.voters.outage.as_ref()?;
-    let fields = roll_fields(run, &outage.roll)
+    let fields = fields(&run.setup)
+        .number("count", outage.votes as u64)
+        .number("n", outage.roll.members.len() as u64)
+        .number("quorum", outage.roll.needed as u64)
         .text("time", since_start(outage.from))
         .text("end", since_start(outage.to));
-    let fact = "From {time} to {end} there was no quorum of {quorum}: {count} of {n} {many} \
-        {count:was|were} correct and reachable.";
+    let fact = "From {time} to {end} there was no quorum of {quorum}: at worst, {count} of {n} \
+        {many} could vote.";
     let reason = Reason::new(say(fact, &fields).text, run.achieved.clone());
     Some(reason.showing(Figure::Roll(outage.roll.clone())))
 }
