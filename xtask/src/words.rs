@@ -112,7 +112,11 @@ fn split(english: &str) -> (Option<&str>, &str) {
 
 /// A PO file's translations, keyed by the English text.
 fn translated(file: &Path) -> Result<BTreeMap<String, String>> {
-    let catalog = po_file::parse(file).map_err(|error| anyhow!("{}: {error}", file.display()))?;
+    // Editors write empty comments, on which the parser panics.
+    let text = std::fs::read_to_string(file)?;
+    let entries = String::from_iter(text.split_inclusive('\n').filter(|line| line.trim() != "#"));
+    let catalog = po_file::parse_from_reader(entries.as_bytes())
+        .map_err(|error| anyhow!("{}: {error}", file.display()))?;
     let messages = catalog.messages().filter(|message| message.is_translated());
     let pair = |message: &dyn MessageView| {
         let context = message.msgctxt().map(|it| format!("{it}{CONTEXT_END}"));
