@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { openMenu, openPanel, showBelow } from './controls.mjs';
 import { openPage } from './harness.mjs';
+import { SPLIT_ONLY } from './split.mjs';
 
 /** Names in other languages, too. */
 const NAMES = /REQUEST|PRE-PREPARE|PREPARE|COMMIT|REPLY|Quorumscope|PBFT|pBFT|GIF|SVG|CSV|Mermaid|TikZ|Markdown|Jupyter|LaTeX|put x/g;
@@ -56,7 +57,7 @@ for (const system of ['pbft', 'raft']) {
   });
 }
 
-test('the browser’s wish is followed, and another choice is kept', async () => {
+test('the browser’s wish is followed, and another choice is kept', SPLIT_ONLY, async () => {
   const page = await openPage({ path: '?autoplay=0', locale: 'de-AT' });
   await page.getByRole('button', { name: 'Teilen' }).waitFor();
   const words = () => page.evaluate(() => performance.getEntriesByType('resource')
