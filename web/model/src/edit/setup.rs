@@ -11,7 +11,7 @@ pub(crate) mod traitors;
 pub(crate) mod transfer;
 
 pub use behaviour_category::behaviour_menu;
-pub use fields::{Field, reconciled};
+pub use fields::{Field, demo_text, reconciled};
 pub use loss::{is_loss, loss, with_loss};
 pub use message_signature::add_message_signature;
 pub use quorumscope_core::systems::attack::with_traitors;

@@ -10,12 +10,11 @@ use crate::widgets::fields::parameters::{Control, ParameterGroup, control, free_
 use crate::widgets::fields::{byzantine, count, loss_field, moving, ms};
 use crate::widgets::stepper::{Stepper, list};
 use crate::widgets::{NumberProps, PageContext};
-use quorumscope_core::analysis::demo;
 use quorumscope_core::analysis::outcome::timeouts::headroom;
 use quorumscope_core::analysis::overview::Bound;
 use quorumscope_core::engine::base::json;
 use quorumscope_core::engine::base::time::Span;
-use quorumscope_core::engine::model::knob::{MAX_CHARACTERS, ParameterType};
+use quorumscope_core::engine::model::knob::MAX_CHARACTERS;
 use quorumscope_core::engine::model::schematic::Job;
 use quorumscope_core::engine::model::stage::duration;
 use quorumscope_core::engine::network::latency::Latency;
@@ -23,7 +22,7 @@ use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::engine::text::language::numeral;
 use quorumscope_core::{systems, t};
 use quorumscope_model::action::{Change, UiAction, commands};
-use quorumscope_model::edit::setup::{Field, byzantine_nodes, latency};
+use quorumscope_model::edit::setup::{Field, byzantine_nodes, demo_text, latency};
 use quorumscope_model::edit::sliders::Move;
 use quorumscope_model::ui::Panel;
 use what_changed::WhatChanged;
@@ -86,13 +85,7 @@ fn primary_settings(context: &PageContext) -> Html {
 
 /// The input of a demo that processes a text.
 fn input_text(context: &PageContext) -> Option<Html> {
-    let scenario = &context.view.scenario;
-    scenario.settings.name(demo::SETTING)?;
-    let parameter = scenario
-        .spec
-        .knobs
-        .iter()
-        .find(|parameter| parameter.takes == ParameterType::TEXT)?;
+    let parameter = demo_text(&context.view.scenario)?;
     let limit = t!(
         "Each line is a block, and case and punctuation count. At most {count} characters; up to {lines} lines and {words} distinct words are drawn.",
         count = MAX_CHARACTERS,

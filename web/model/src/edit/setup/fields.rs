@@ -209,6 +209,14 @@ pub fn reconciled(scenario: Scenario, edited: &str) -> Scenario {
     resize::fitted(next, edited, None).unwrap_or(scenario)
 }
 
+/// The text that a demo processes, which is in view with its main settings.
+#[must_use]
+pub fn demo_text(scenario: &Scenario) -> Option<&'static Parameter> {
+    scenario.settings.name(demo::SETTING)?;
+    let mut parameters = scenario.spec.knobs.iter();
+    parameters.find(|parameter| parameter.takes == ParameterType::TEXT)
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -425,3 +425,26 @@ fn no_main_setting_of_a_preset_shows_another_value_than_the_only_one_that_it_tak
     }
     assert_eq!(fixed, []);
 }
+
+#[test]
+fn the_time_limit_follows_the_text_of_a_demo() {
+    let mut page = Page::open("?preset=parallelism&n=3");
+    let paste = |run: &Scenario| {
+        let text = knob::Value::text(&"to be or not\n".repeat(54));
+        Scenario {
+            settings: run.spec.with(&run.settings, "text", Some(text)),
+            ..run.clone()
+        }
+    };
+    page.act(Action::Edit(Edit::of_field("text".into(), Box::new(paste))));
+    page.act(UiAction::LeaveField);
+    await_limit(&mut page);
+    let pasted = Scenario::clone(&page.state.view.scenario);
+    let world = super::experiments::finished(&pasted);
+    let job_time = quorumscope_core::analysis::demo::of(&pasted)
+        .unwrap()
+        .sliders[0]
+        .figures[0];
+    assert!((job_time.measure)(&*world).is_some());
+    assert_eq!(*Page::open(query(&page)).state.view.scenario, pasted);
+}
