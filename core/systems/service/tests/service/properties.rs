@@ -175,7 +175,7 @@ fn one_machine_is_a_single_point_and_two_are_not() {
     let (violated, text) = violation(json!({ "balancers": 1 }), probed(), 0);
     assert!(violated);
     assert!(text.is_some_and(|text| {
-        text.contains("since 1000 ms the only fault is the crash of load balancer 0")
+        text.contains("since 1 s the only fault is the crash of load balancer 0")
     }));
     assert!(!violation(json!({ "balancers": 2 }), probed(), 0).0);
     assert!(!violation(json!({ "balancers": 1 }), probed(), 2).0);

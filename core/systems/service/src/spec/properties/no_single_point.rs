@@ -10,6 +10,7 @@ use quorumscope_engine::check::property::{
     Guarantee, Property, Witness,
 };
 use quorumscope_engine::model::protocol::{Claim, NodeId};
+use quorumscope_engine::model::stage::duration;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::text::template::{Fields, say};
 use quorumscope_engine::{t, text};
@@ -221,7 +222,7 @@ impl Checker for SinglePoint {
         }
         self.reported = true;
         let fields = Fields::new(&context.cast).node("node", node);
-        let fields = fields.text("since", since.to_string());
+        let fields = fields.text("since", duration(since.since(Time::ZERO)));
         context.breaks.push(Witness {
             at: context.now,
             nodes: vec![node],

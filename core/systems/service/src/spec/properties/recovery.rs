@@ -12,6 +12,7 @@ use quorumscope_engine::check::property::{
     Guarantee, Property, Witness,
 };
 use quorumscope_engine::model::protocol::{Claim, Op};
+use quorumscope_engine::model::stage::duration;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::trace::event_log::RequestRecord;
 use quorumscope_engine::{t, text};
@@ -198,7 +199,7 @@ impl Checker for Recovery {
             (_, None) => t!("A fault is still active.").into(),
             _ => t!(
                 "The service has until {deadline} to recover, and too few requests have completed since then.",
-                deadline = self.deadline()
+                deadline = duration(self.deadline().since(Time::ZERO))
             ),
         })
     }
@@ -207,11 +208,12 @@ impl Checker for Recovery {
 fn witness((from, tally): (Time, Tally), is_storm: bool) -> Option<Witness> {
     let op = tally.first_failed?;
     let (failed, answered) = (tally.failed, tally.answered);
+    let drained = duration(from.since(Time::ZERO));
     let says = if is_storm {
         t!(
             "a retry storm persists: the backlog should have drained by {from}, but of the requests that \
                 followed, {failed} failed and {answered} got a response",
-            from,
+            from = drained,
             failed,
             answered
         )
@@ -219,7 +221,7 @@ fn witness((from, tally): (Time, Tally), is_storm: bool) -> Option<Witness> {
         t!(
             "the backlog should have drained by {from}, but of the requests that followed, {failed} failed \
                 and {answered} got a response",
-            from,
+            from = drained,
             failed,
             answered
         )
