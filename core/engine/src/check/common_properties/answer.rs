@@ -3,12 +3,15 @@
 //! A client may accept a result before any correct node has executed the request: a tentative one,
 //! or one that a traitor was the first to compute. It is compared when a correct node executes that
 //! request, or passes over it. Any other reply that precedes the execution is false at once.
+//! While such a comparison is outstanding, the property is unchecked.
 
 use crate::check::assumptions::FaultAssumptions;
-use crate::check::property::{CheckContext, Checker, ClaimFilter, Deed, Property, Witness};
+use crate::check::property::{
+    CheckContext, Checker, ClaimFilter, Deed, Evaluation, EvaluationContext, Property, Witness,
+};
 use crate::model::protocol::{AuthenticatedSender, Claim, Op};
-use crate::text;
 use crate::text::template::{Fields, say};
+use crate::{t, text};
 use litemap::LiteMap;
 
 /// Correct replies, for systems that compute a result before a client accepts it.
@@ -88,6 +91,9 @@ struct CorrectReplies {
     by_correct: Results,
     by_traitors: Results,
     unconfirmed: Vec<Unconfirmed>,
+    has_claim: bool,
+    /// Whether a result was dropped for lack of room, and so will never be compared.
+    has_evicted: bool,
 }
 
 impl Checker for CorrectReplies {
@@ -106,7 +112,25 @@ impl Checker for CorrectReplies {
         }
     }
 
+    fn settle(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
+        Some(Evaluation {
+            judged: self.has_claim && !self.has_evicted && !self.awaits_execution(),
+            breaks: Vec::new(),
+        })
+    }
+
+    fn why_unchecked(&self) -> Option<String> {
+        if self.has_evicted {
+            let why = t!("Too many accepted results awaited execution at once to check them all.");
+            return Some(why.into());
+        }
+        let why =
+            t!("A client has accepted a tentative result that no correct node has confirmed yet.");
+        self.awaits_execution().then(|| why.into())
+    }
+
     fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
+        self.has_claim = true;
         match claim {
             Claim::Applied { ops, results, .. } => self.record_results(ops, results, context),
             Claim::Answered {
@@ -120,6 +144,13 @@ impl Checker for CorrectReplies {
 }
 
 impl CorrectReplies {
+    /// A traitor's execution counts as evidence, since no correct node may ever repeat it.
+    fn awaits_execution(&self) -> bool {
+        self.unconfirmed
+            .iter()
+            .any(|reply| !reply.is_computed_by_traitor)
+    }
+
     /// Records results that a correct node computed, and checks the replies that preceded them.
     fn record_results(&mut self, ops: &[Op], results: &[u64], context: &mut CheckContext<'_>) {
         for (op, result) in ops.iter().zip(results) {
@@ -159,6 +190,7 @@ impl CorrectReplies {
         }
         if self.unconfirmed.len() == MAX_UNCONFIRMED {
             self.unconfirmed.remove(0);
+            self.has_evicted = true;
         }
         self.unconfirmed.push(Unconfirmed {
             op,

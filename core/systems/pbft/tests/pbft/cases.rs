@@ -462,3 +462,28 @@ fn a_tentative_result_whose_request_is_dropped_is_a_wrong_reply() {
     );
     assert_eq!(verdict(&report, "answer"), ("violated", false));
 }
+
+#[test]
+fn a_tentative_result_leaves_answer_unchecked_until_its_request_commits() {
+    for (cut_until, status) in [(100, "holds"), (60_000, "not-checked")] {
+        let report = report_on(&json!({ "until_ms": 20_000,
+            "latency": { "model": "constant", "ms": 1 },
+            "settings": { "tentative": true, "status_ms": 300 }, "workload": { "requests": 1 },
+            "script": [{ "do": "cut", "kinds": ["commit"], "until_ms": cut_until }] }));
+        assert!(latency(&report, 0, 0).is_some());
+        assert_eq!(verdict(&report, "answer"), (status, true));
+    }
+}
+
+/// One batch gives nearly every request a tentative result before any of them commits.
+#[test]
+fn answer_stays_unchecked_if_tentative_results_were_too_many_to_keep() {
+    for (concurrency, status) in [(3, "holds"), (5, "not-checked")] {
+        let report = report_on(&json!({ "clients": 64,
+            "latency": { "model": "constant", "ms": 1 },
+            "settings": { "tentative": true, "batch": 400, "window": 1, "checkpoint_interval": 1 },
+            "workload": { "requests": concurrency, "concurrency": concurrency, "gap_ms": 0 },
+            "script": [{ "do": "slow", "kinds": ["commit"], "extra_ms": 20 }] }));
+        assert_eq!(verdict(&report, "answer"), (status, true));
+    }
+}
