@@ -41,6 +41,8 @@ pub enum FaultEffect {
     /// A message has waited for a processor for longer than timeouts and checkers allow.
     #[doc(hidden)]
     Overload,
+    /// A message arrived corrupted, because no checksum detected it.
+    Corruption,
 }
 
 impl FaultAssumptions {
@@ -177,6 +179,9 @@ impl FaultAssumptions {
                     .is_some_and(|it| crashed.contains(&it))
             });
             effects.extend(effect);
+            if action.delivers_corruption(scenario.spec) {
+                effects.push(FaultEffect::Corruption);
+            }
             if effect == Some(FaultEffect::Loss) && !spares_correct {
                 effects.push(FaultEffect::LossAmongCorrect);
             }

@@ -106,14 +106,16 @@ fn cause(run: &Run<'_>, client: NodeId, job: &Workflow) -> Option<Text> {
 fn unreadable_block(run: &Run<'_>, namenode: &NameNode, job: &Workflow) -> Option<Text> {
     let missing = missing_block(namenode, job);
     let block = missing.or_else(|| corrupted_block(run, namenode, job))?;
-    let cause = match missing {
-        Some(_) => t!("block {block} has no live replica", block),
-        None => t!("block {block} has no intact replica", block),
-    };
-    Some(stalled(
-        &cause,
-        &t!("{block} is missing", block = block_name(block)),
-    ))
+    Some(match missing {
+        Some(_) => stalled(
+            &t!("block {block} has no live replica", block),
+            &t!("{block} is missing", block = block_name(block)),
+        ),
+        None => stalled(
+            &t!("block {block} has no intact replica", block),
+            &t!("{block} is corrupted", block = block_name(block)),
+        ),
+    })
 }
 
 /// A block without replicas that stalls the job: an output block, or an input block if no pending

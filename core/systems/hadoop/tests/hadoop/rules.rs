@@ -4,8 +4,8 @@ use super::{metric, recorded, rule_times, sent};
 use quorumscope_engine::check::property::PropertyStatus;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::world::World;
-use quorumscope_testkit::report_on;
 use quorumscope_testkit::short_runs::verdict;
+use quorumscope_testkit::{read, report_on, run};
 use serde_json::{Value, json};
 
 /// The blocks that a DataNode stores.
@@ -120,6 +120,23 @@ fn unverified_writes_can_corrupt_every_replica_and_guarantee_no_progress() {
     assert_eq!(verdict(&report, "progress"), ("violated", false));
     let stall = report["stalled"].to_string();
     assert!(stall.contains("has no intact replica"), "{stall}");
+}
+
+#[test]
+fn a_corrupted_block_is_not_called_missing() {
+    let mut document = with_corruption(5, "send");
+    document["settings"]["unverified_writes"] = true.into();
+    let world = run(&read(&document));
+    let alert = world.visuals().headline().alert.unwrap();
+    assert!(alert.short.ends_with("is corrupted"), "{alert:?}");
+}
+
+#[test]
+fn unverified_writes_guarantee_progress_while_nothing_is_corrupted() {
+    let mut document = with_corruption(5, "send");
+    document["settings"]["unverified_writes"] = true.into();
+    document["script"][0]["checksum"] = true.into();
+    assert_eq!(verdict(&report_on(&document), "progress"), ("holds", true));
 }
 
 /// The job's completion time with one straggler, under this speculation policy.

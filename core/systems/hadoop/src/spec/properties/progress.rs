@@ -6,7 +6,7 @@ use super::base_guarantee;
 use super::replicas::ReplicaChecker;
 use crate::namenode::journal::{JOURNALS, QUORUM};
 use quorumscope_engine::base::time::{Span, Time};
-use quorumscope_engine::check::assumptions::FaultAssumptions;
+use quorumscope_engine::check::assumptions::{FaultAssumptions, FaultEffect};
 use quorumscope_engine::check::common_properties::MAX_WITNESSES;
 use quorumscope_engine::check::property::{
     CheckContext, Checker, ClaimFilter, EnvironmentChange, Evaluation, EvaluationContext,
@@ -30,13 +30,13 @@ pub(super) const PROGRESS: Property = Property {
 };
 
 fn guarantee(assumptions: &FaultAssumptions) -> Guarantee {
+    let may_store_corruption = assumptions.settings.flag("unverified_writes")
+        && assumptions.may_have(FaultEffect::Corruption);
     match assumptions.left {
         0 => Guarantee::NotNow(t!("No node is up.").into()),
-        _ if assumptions.disturbed && assumptions.settings.flag("unverified_writes") => {
-            Guarantee::NotNow(
-                t!("Writes are not verified, so all replicas of a block may be corrupted.").into(),
-            )
-        }
+        _ if may_store_corruption => Guarantee::NotNow(
+            t!("Writes are not verified, so all replicas of a block may be corrupted.").into(),
+        ),
         _ => base_guarantee(assumptions),
     }
 }
