@@ -65,15 +65,7 @@ fn requests(world: &dyn World) -> String {
     let waiting = requests.open() as u64;
     // A program's clients also send probes and scripted calls, so the stage has another count.
     if world.scenario().spec.is_programmable() {
-        let count = world
-            .properties()
-            .iter()
-            .filter(|status| status.is_satisfied())
-            .count();
-        return t!(
-            "The run has ended, and {count:# checked property holds|# checked properties hold}",
-            count
-        );
+        return checked_properties(world);
     } else if all == 0 {
         return t!("No request was made").into();
     }
@@ -90,4 +82,19 @@ fn requests(world: &dyn World) -> String {
         }
     }
     say(REQUESTS, &fields).text
+}
+
+/// How many of the checked properties hold.
+fn checked_properties(world: &dyn World) -> String {
+    let all = world.properties();
+    match all.iter().filter(|status| status.is_satisfied()).count() {
+        0 if all.iter().all(|status| status.holds()) => {
+            t!("The run has ended without a checked property").into()
+        }
+        0 => t!("The run has ended, and no checked property holds").into(),
+        count => t!(
+            "The run has ended, and {count:# checked property holds|# checked properties hold}",
+            count
+        ),
+    }
 }

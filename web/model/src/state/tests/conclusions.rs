@@ -217,3 +217,10 @@ fn a_trade_off_is_not_green_while_requests_fail() {
     assert!(view.present.properties.iter().any(|it| !it.holds()));
     assert_eq!(view.verdict().grade, Grade::Failed);
 }
+
+#[test]
+fn a_program_without_a_checked_property_gets_no_count_of_them() {
+    let world = open(&opening("own"));
+    let text = crate::narration::conclusion::conclusion(&*world).text;
+    assert_eq!(text, "The run has ended without a checked property.");
+}
