@@ -58,10 +58,7 @@ fn each_declared_meaning_names_something_of_the_right_type() {
             let is_numbers = matches!(setting, Some(ParameterType::Numbers { .. }));
             let mut actions = spec.extensions().actions.iter();
             let exists = match meaning {
-                Meaning::PerNode(_)
-                | Meaning::MovesBound
-                | Meaning::GeneratedInput
-                | Meaning::Tolerance => setting.is_some(),
+                Meaning::PerNode(_) | Meaning::MovesBound | Meaning::Tolerance => setting.is_some(),
                 Meaning::Identifiers | Meaning::Weights => is_numbers,
                 Meaning::Quorums => matches!(setting, Some(ParameterType::Paths)),
                 Meaning::FailoverTimeout => {

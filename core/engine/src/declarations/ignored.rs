@@ -89,6 +89,19 @@ pub fn inputs(scenario: &Scenario) -> Vec<Ignored> {
     found
 }
 
+/// Whether a setting has what it needs for an effect, even if the scenario does not state it.
+#[doc(hidden)]
+#[must_use]
+pub fn has_effect(scenario: &Scenario, setting: &str) -> bool {
+    let Some(value) = scenario.settings.0.get(setting) else {
+        return true;
+    };
+    let needs = deferred::lookup(registry().needs, scenario.spec.name, |system| system.needs);
+    let holds = |condition: &needs::Condition| condition.holds(scenario, value);
+    let is_met = |need: &Need| !need.inputs.contains(&setting) || need.any.iter().any(holds);
+    needs.unwrap_or_default().iter().all(is_met)
+}
+
 /// The arguments whose needs are not met, each with the first reason.
 fn unmet(
     scenario: &Scenario,

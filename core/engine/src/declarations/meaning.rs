@@ -19,8 +19,6 @@ pub enum Meaning {
     MovesBound,
     /// The setting that tells the algorithm how many traitors to tolerate, if n does not decide that.
     Tolerance,
-    /// A setting of generated input. It is no main setting of a run whose input is a given text.
-    GeneratedInput,
     /// The parameter of the workload that selects the problem which the user's program must solve.
     Problem,
     /// A parameter of an action that only names something, so that menus omit its choices.

@@ -60,7 +60,6 @@ pub const EXTRAS: Extras = Extras {
     rule_terms: rules::TERMS,
     facts: facts::of,
     meanings: &[
-        ("blocks", Meaning::GeneratedInput),
         ("fifteen-words", Meaning::OpeningSpeed),
         ("finished_ms", Meaning::MainMetric),
     ],

@@ -54,6 +54,13 @@ pub const SPEC: &Spec = &Spec {
     ..Spec::bare::<Hadoop>("hadoop")
 };
 
+/// Whether a given text, and no generated one, is the input file.
+pub(crate) fn has_input_text(scenario: &Scenario) -> bool {
+    !settings::read(&scenario.settings, &scenario.cast)
+        .lines
+        .is_empty()
+}
+
 const ROLES: &[Role] = &[
     Role {
         name: "master",

@@ -75,8 +75,12 @@ fn settings(context: &PageContext) -> Html {
 
 /// Several fields; `leading` marks main settings.
 fn field_list(context: &PageContext, these: &[Field], leading: bool) -> Html {
-    let spec = context.view.scenario.spec;
-    let each = these.iter().map(|one| {
+    let scenario = &context.view.scenario;
+    let spec = scenario.spec;
+    let shown = these
+        .iter()
+        .filter(|one| !one.is_replaced_by_text(scenario));
+    let each = shown.map(|one| {
         html! { <div key={format!("{} {}", spec.name, one.name(spec))}>{ field(context, *one, leading) }</div> }
     });
     html! { <div class="fields">{ for each }</div> }

@@ -2,6 +2,7 @@
 
 use quorumscope_core::analysis::demo::{self, Slider};
 use quorumscope_core::analysis::opening::Opening;
+use quorumscope_core::engine::check::ignored::has_effect;
 use quorumscope_core::engine::model::knob::{Parameter, ParameterType};
 use quorumscope_core::engine::model::spec::Spec;
 use quorumscope_core::engine::network::latency::Latency;
@@ -104,14 +105,18 @@ impl Field {
         fields
     }
 
-    fn is_replaced_by_text(self, scenario: &Scenario) -> bool {
-        let spec = scenario.spec;
-        let is_given_text = |parameter: &Parameter| {
-            parameter.takes == ParameterType::TEXT
-                && scenario.settings.name(parameter.name).is_some()
+    /// Whether a given text takes its place, so that its own value would mislead.
+    #[must_use]
+    pub fn is_replaced_by_text(self, scenario: &Scenario) -> bool {
+        let name = self.name(scenario.spec);
+        let has_effect_without = |text: &Parameter| {
+            let mut without = scenario.clone();
+            without.settings.0.remove(text.name);
+            has_effect(&without, name)
         };
-        let mut generated = declared::named(spec.name, Meaning::GeneratedInput);
-        generated.any(|name| name == self.name(spec)) && spec.knobs.iter().any(is_given_text)
+        let parameters = scenario.spec.knobs.iter();
+        let mut texts = parameters.filter(|parameter| parameter.takes == ParameterType::TEXT);
+        texts.any(|text| !has_effect(scenario, name) && has_effect_without(text))
     }
 
     /// The primary fields, and the latency where there is room for a fourth. On a map, the distances

@@ -427,6 +427,20 @@ fn no_main_setting_of_a_preset_shows_another_value_than_the_only_one_that_it_tak
 }
 
 #[test]
+fn an_input_text_replaces_only_the_settings_of_generated_input() {
+    let replaced = |run: &Scenario| {
+        let mut fields = Field::all(run.spec);
+        fields.retain(|field| field.is_replaced_by_text(run));
+        Vec::from_iter(fields.iter().map(|field| field.name(run.spec)))
+    };
+    let run = systems::presets::find("deer-bear-river")
+        .unwrap()
+        .scenario();
+    assert_eq!(replaced(&run), ["blocks", "words"]);
+    assert_eq!(replaced(&Scenario::of(run.spec)), [""; 0]);
+}
+
+#[test]
 fn the_time_limit_follows_the_text_of_a_demo() {
     let mut page = Page::open("?preset=parallelism&n=3");
     let paste = |run: &Scenario| {
