@@ -1,4 +1,4 @@
-//! Line breaking for pictures, which have no browser to do it.
+//! Line breaking and shortening for pictures, which have no browser to do it.
 
 /// The pieces between which a line may break: words, and numbers with their units.
 fn words(text: &str) -> Vec<String> {
@@ -53,6 +53,24 @@ pub fn wrap(paragraph: &str, fits: &dyn Fn(&str) -> bool) -> Vec<String> {
         lines.push(String::new());
     }
     lines
+}
+
+/// A name in at most `length` characters, of which an ellipsis takes one.
+///
+/// The middle is left out, because names often differ only in their endings: `data…t-2`.
+#[doc(hidden)]
+#[must_use]
+pub fn elided(name: &str, length: usize) -> String {
+    let all = name.chars().count();
+    if all <= length {
+        return name.into();
+    }
+    let end = length / 3;
+    let start = name.chars().take(length.saturating_sub(end + 1));
+    start
+        .chain(['…'])
+        .chain(name.chars().skip(all - end))
+        .collect()
 }
 
 #[cfg(test)]

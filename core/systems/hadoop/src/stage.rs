@@ -12,7 +12,7 @@ mod state;
 use super::namenode::NameNode;
 use super::namenode::datanodes::rack;
 use super::names::{Attempt, Block};
-use super::word_counts::{WordCounts, abbreviated};
+use super::word_counts::{SHOWN_LENGTH, WordCounts};
 use super::{DATANODES, Hadoop, STANDBYS, Settings};
 use quorumscope_engine::declarations::opening::{Opening, Panel};
 use quorumscope_engine::model::extensions::Extensions;
@@ -22,6 +22,7 @@ use quorumscope_engine::model::stage::{
     Arrangement, Figure, Flow, Group, Headline, Link, Observer, Principal, Row, Staging, Text, Tone,
 };
 use quorumscope_engine::t;
+use quorumscope_engine::text::lines::elided;
 
 type Run<'a> = Observer<'a, Hadoop>;
 
@@ -180,9 +181,10 @@ fn counts_text(counts: &WordCounts) -> Text {
     let all = counts.non_zero().count();
     let first = |limit: usize| {
         let pairs = counts.non_zero().take(limit);
-        let text =
-            Vec::from_iter(pairs.map(|(word, count)| format!("{}: {count}", abbreviated(word))))
-                .join(", ");
+        let text = Vec::from_iter(
+            pairs.map(|(word, count)| format!("{}: {count}", elided(word, SHOWN_LENGTH))),
+        )
+        .join(", ");
         match all.saturating_sub(limit) {
             0 => text,
             others => format!("{text} (+{others})"),

@@ -85,14 +85,8 @@ pub(super) fn split(text: &str) -> impl Iterator<Item = &str> {
     text.split_ascii_whitespace()
 }
 
-/// A word as cards and labels show it.
-pub(super) fn abbreviated(word: &str) -> String {
-    const MAX_CHARACTERS: usize = 11;
-    if word.chars().nth(MAX_CHARACTERS).is_none() {
-        return word.into();
-    }
-    word.chars().take(MAX_CHARACTERS - 1).chain(['…']).collect()
-}
+/// The most characters of a word that cards and labels show.
+pub(super) const SHOWN_LENGTH: usize = 11;
 
 /// A hash of the words and their counts.
 pub(super) fn digest(generated: &Counts, from_text: &TextCounts) -> u64 {

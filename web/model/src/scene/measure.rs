@@ -5,7 +5,7 @@
 
 use super::{Align, Mark};
 use crate::geometry::{Point, Rect};
-use quorumscope_core::engine::text::lines::wrap_words;
+use quorumscope_core::engine::text::lines::{elided, wrap_words};
 
 /// The smallest size of any text on the stage.
 pub const SMALL: f32 = 11.0;
@@ -35,21 +35,14 @@ pub fn width(text: &str, size: f32, bold: bool) -> f32 {
 }
 
 /// A name in at most `room` pixels; `None` if too little of it would be left.
-///
-/// The middle is left out, because names often differ only in their endings: `data…t-2`.
 #[must_use]
 pub fn abridged(name: &str, (size, bold): (f32, bool), room: f32) -> Option<String> {
     const MIN_CHARS: usize = 3;
-    let letters: Vec<char> = name.chars().collect();
     // No letter is narrower than a quarter of the size, and a word may have thousands.
     let most = (4.0 * room / size) as usize;
-    let shortened = (MIN_CHARS..letters.len().min(most.saturating_add(1)))
+    let shortened = (MIN_CHARS..name.chars().count().min(most.saturating_add(1)))
         .rev()
-        .map(|kept| {
-            let end = (kept + 1) / 3;
-            let (start, end) = (&letters[..kept - end], &letters[letters.len() - end..]);
-            start.iter().chain(&['…']).chain(end).collect()
-        });
+        .map(|kept| elided(name, kept + 1));
     let mut forms = std::iter::once(name.to_owned()).chain(shortened);
     forms.find(|form| width(form, size, bold) <= room)
 }

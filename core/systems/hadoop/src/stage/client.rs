@@ -2,12 +2,13 @@
 
 use super::super::client::{Client, Step};
 use super::super::content::{WORDS, word_at};
-use super::super::word_counts::{WordCounts, abbreviated, hash, split};
+use super::super::word_counts::{SHOWN_LENGTH, WordCounts, hash, split};
 use super::super::{Hadoop, Settings};
 use super::{MAX_ITEMS, Run, settings};
 use quorumscope_engine::model::protocol::{NodeId, Op};
 use quorumscope_engine::model::stage::{Card, Cell, Cells, Fill, Hue, Principal, Row, Text, Tone};
 use quorumscope_engine::t;
+use quorumscope_engine::text::lines::elided;
 
 /// A file of at most this many blocks has a line for each; a longer one has one line.
 const MAX_LINES: u32 = 3;
@@ -68,7 +69,10 @@ fn excerpt(op: Op, block_index: u32, settings: &Settings) -> Text {
     // No line has room for more words.
     const MAX_WORDS: usize = 16;
     let words: Vec<String> = match settings.lines.get(block_index as usize) {
-        Some(line) => split(line).take(MAX_WORDS).map(abbreviated).collect(),
+        Some(line) => split(line)
+            .take(MAX_WORDS)
+            .map(|word| elided(word, SHOWN_LENGTH))
+            .collect(),
         None => {
             let generated = |index| WORDS[word_at(op, block_index, index)].into();
             (0..settings.words).take(MAX_WORDS).map(generated).collect()
@@ -98,7 +102,7 @@ fn counts_row(counts: Option<(&WordCounts, Fill)>, spare_line: bool) -> Row {
         cells.extend(counts.non_zero().take(MAX_ITEMS).map(|(word, count)| Cell {
             key: Some(key(word)),
             ..Cell::new(
-                format!("{} {count}", abbreviated(word)),
+                format!("{} {count}", elided(word, SHOWN_LENGTH)),
                 Hue::GREEN,
                 fill,
                 format!("{word}: {count}"),

@@ -1,7 +1,7 @@
 //! The texts that people paste are counted as Hadoop's `WordCount` counts them.
 
 use super::recorded;
-use quorumscope_testkit::inspect::state;
+use quorumscope_testkit::inspect::{cells, state};
 use serde_json::{Value, json};
 
 fn counts(text: &str) -> Value {
@@ -29,4 +29,13 @@ fn every_word_may_be_different() {
     let words = Vec::from_iter(('一'..).take(1000).map(String::from));
     let expected = Value::from_iter(words.iter().map(|word| (word, 1)));
     assert_eq!(counts(&words.join(" ")), expected);
+}
+
+#[test]
+fn long_words_that_differ_in_their_endings_differ_on_the_cards() {
+    let world = recorded(&json!({ "settings": { "text": "internationalize internationalism" } }));
+    let cells = cells(&*world, 5, 1).cells;
+    let mut texts = Vec::from_iter(cells.iter().map(|cell| cell.text.full.as_str()));
+    texts.sort_unstable();
+    assert_eq!(texts, ["interna…ism 1", "interna…ize 1"]);
 }
