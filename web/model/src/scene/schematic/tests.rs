@@ -279,6 +279,25 @@ fn a_reduce_task_that_starts_too_early_shows_its_wrong_sum() {
 }
 
 #[test]
+fn a_stored_block_abridges_its_long_words() {
+    let text = "Donaudampfschifffahrtsgesellschaftskapitän Rindfleischetikettierungsüberwachung";
+    let present = run(
+        "parallelism",
+        &json!({ "settings": { "text": text } }),
+        1000,
+    );
+    let scene = render(&present, STAGES[0]).1;
+    let shown = Vec::from_iter(texts(&scene).into_iter().map(|(text, ..)| text));
+    assert!(!shown.contains(&"D") && !shown.contains(&"R"), "{shown:?}");
+    assert!(
+        shown
+            .iter()
+            .any(|text| text.starts_with("Do") && text.contains('…')),
+        "{shown:?}"
+    );
+}
+
+#[test]
 fn any_text_is_legible() {
     let many = Vec::from_iter((0..32).map(|word| format!("w{word}"))).join(" ");
     for text in [

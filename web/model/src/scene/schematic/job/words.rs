@@ -64,11 +64,14 @@ pub(super) fn draw_block(scene: &mut Scene, job: &Job, index: usize, bounds: Rec
             is_used,
         );
     }
+    let share = bounds.w / count as f32;
+    let has_long_word = block.text.iter().any(|word| is_long(job.words[*word]));
     let mut x = bounds.x;
     for (&word, own) in block.text.iter().zip(widths) {
+        let full = job.words[word];
         let (w, text) = match needed <= bounds.w {
-            true => (own + (bounds.w - needed) / count as f32, job.words[word]),
-            false => (bounds.w / count as f32, initial(job.words[word])),
+            true => (own + (bounds.w - needed) / count as f32, full.into()),
+            false => (share, shortened(full, share - 5.0, has_long_word)),
         };
         Chip::word(word).solid_if(is_used).draw(
             scene,
@@ -77,10 +80,17 @@ pub(super) fn draw_block(scene: &mut Scene, job: &Job, index: usize, bounds: Rec
                 w: w - 1.0,
                 ..bounds
             },
-            &[text],
+            &[&text],
         );
         x += w;
     }
+}
+
+/// A word of a block that has no room for all its words. If all are short, all become initials.
+fn shortened(word: &str, room: f32, has_long_word: bool) -> String {
+    let spelled = abridged(word, (SMALL, true), room);
+    let spelled = spelled.filter(|form| is_long(word) || has_long_word && form == word);
+    spelled.unwrap_or_else(|| initial(word).into())
 }
 
 /// Draws stripes, and before them the first of these names that has room.
@@ -146,6 +156,10 @@ pub(super) fn stripes(scene: &mut Scene, counts: &[(usize, u32)], bounds: Rect, 
 /// A word of so few letters is spelled out somewhere, so that its initial and colour identify it.
 const MAX_SHORT_WORD: usize = 8;
 
+fn is_long(word: &str) -> bool {
+    word.chars().nth(MAX_SHORT_WORD).is_some()
+}
+
 /// Draws a word, with its count once it has one.
 pub(super) fn draw_count(
     scene: &mut Scene,
@@ -156,7 +170,7 @@ pub(super) fn draw_count(
     let text = job.words[word];
     let count_text = count.map_or(String::new(), |count| format!(" {count}"));
     let mut forms = vec![format!("{text}{count_text}")];
-    if text.chars().nth(MAX_SHORT_WORD).is_some() {
+    if is_long(text) {
         let room = bounds.w - width(&count_text, SMALL, true) - 5.0;
         forms.extend(abridged(text, (SMALL, true), room).map(|short| short + &count_text));
     }
