@@ -6,7 +6,7 @@ use quorumscope_core::engine::audit;
 use quorumscope_core::engine::base::time::{Span, Time};
 use quorumscope_core::engine::model::spec::Spec;
 use quorumscope_core::engine::scenario::{Scenario, action_from_value};
-use quorumscope_core::systems::{self, attack};
+use quorumscope_core::systems::attack;
 use rand::{RngExt, SeedableRng};
 
 /// The first failure among `count` scenarios of these systems, starting at seed `from`, shrunk.
@@ -20,8 +20,8 @@ pub(crate) fn search(of: &[&'static Spec], from: u64, count: u64, threads: u64) 
 #[must_use]
 pub fn scenario(spec: &'static Spec, seed: u64) -> Scenario {
     let mut rng = SeededRng::seed_from_u64(!seed);
-    let drawn = match spec.name == systems::first().name && rng.random_ratio(3, 4) {
-        true => generator::fork(seed),
+    let drawn = match generator::has_optimizations(spec) && rng.random_ratio(3, 4) {
+        true => generator::fork(spec, seed),
         false if rng.random_ratio(1, 4) => with_occasion(&mut rng, spec, seed),
         // These draw every algorithm equally often.
         false if rng.random_ratio(1, 2) => {

@@ -8,7 +8,6 @@ use quorumscope_core::engine::base::quorum::Quorums;
 use quorumscope_core::engine::model::knob::ParameterType;
 use quorumscope_core::engine::model::spec::Spec;
 use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::systems;
 use rand::{RngExt, SeedableRng};
 use serde_json::{Value, json};
 
@@ -32,10 +31,16 @@ pub(super) fn scenario(plan: Plan, spec: &'static Spec, seed: u64) -> Scenario {
         Plan::Beyond | Plan::Given => faults::equivocators(&mut rng, &cluster),
     };
     // Drawn last, so that the other seeds keep their scenarios.
-    if plan == Plan::Safety && spec.name == systems::first().name && rng.random_ratio(1, 6) {
+    if plan == Plan::Safety && has_optimizations(spec) && rng.random_ratio(1, 6) {
         interrupt_optimizations(&mut document, &cluster, &mut rng);
     }
     parsed(&document)
+}
+
+/// Whether a system has pBFT's optimizations, whose settings the scenarios draw by name.
+pub(super) fn has_optimizations(spec: &Spec) -> bool {
+    let has_setting = |name| spec.knobs.iter().any(|setting| setting.name == name);
+    has_setting("tentative") && has_setting("read_only")
 }
 
 /// Lets pBFT reply before a request commits, and loses messages so that views end in between.
@@ -51,9 +56,9 @@ fn interrupt_optimizations(document: &mut Value, cluster: &Cluster, rng: &mut Se
 }
 
 /// Generates a scenario whose traitors are often enough to cause a fork, in one view or across views.
-pub(super) fn fork(seed: u64) -> Scenario {
+pub(super) fn fork(spec: &'static Spec, seed: u64) -> Scenario {
     let mut rng = SeededRng::seed_from_u64(seed);
-    let (mut document, cluster) = without_faults(Plan::Beyond, systems::first(), seed, &mut rng);
+    let (mut document, cluster) = without_faults(Plan::Beyond, spec, seed, &mut rng);
     document["script"] = faults::coalition(&mut rng, &cluster);
     parsed(&document)
 }
@@ -118,7 +123,7 @@ pub(super) fn latency(rng: &mut SeededRng) -> Value {
 }
 
 fn settings(rng: &mut SeededRng, spec: &'static Spec) -> Value {
-    if spec.name == systems::first().name {
+    if has_optimizations(spec) {
         return pbft_settings(rng);
     }
     // The other settings keep their defaults, since some of their values give up liveness.
