@@ -126,23 +126,9 @@ fn each_term_is_the_first_result_for_its_name() {
 }
 
 #[test]
-fn each_language_has_its_stemmer() {
-    for (language, one, other) in [
-        ("en", "delegation", "delegated"),
-        ("de", "Abstürzen", "Absturz"),
-        ("es", "delegación", "delegada"),
-    ] {
-        let analyzer = Analyzer::new(language);
-        assert_eq!(
-            analyzer.stems(one, analyzer.own),
-            analyzer.stems(other, analyzer.own)
-        );
-    }
-}
-
-#[test]
 fn the_forms_of_a_word_share_their_stem_in_each_language() {
     for (language, one, other) in [
+        ("es", "delegación", "delegada"),
         (
             "es",
             "Balanceador coordinador",
@@ -158,7 +144,9 @@ fn the_forms_of_a_word_share_their_stem_in_each_language() {
             "ejecución réplica partición",
             "ejecucion replica particion",
         ),
+        ("de", "Abstürzen", "Absturz"),
         ("de", "Ereignis Ausfall", "Ereignisse Ausfälle"),
+        ("en", "delegation", "delegated"),
         ("en", "RPC synchronization", "RPCs synchronisation"),
     ] {
         let analyzer = Analyzer::new(language);
