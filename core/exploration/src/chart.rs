@@ -1,10 +1,16 @@
 //! Makes the runs of a chart that a system declares as a sweep.
 
 use crate::sweep::Execution;
+use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::chart::Plot;
 use quorumscope_engine::declarations::chart::sweep::Sweep;
 use quorumscope_engine::registry;
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::world::World;
+
+/// A run is not repeated once it has this many events, or this many times its first limit.
+const MAX_EXTENDED_EVENTS: u64 = 100_000;
+const MAX_EXTENSION: u64 = 2048;
 
 /// A sweep in progress.
 pub struct Sweeping {
@@ -18,6 +24,7 @@ pub struct Sweeping {
     measurements: Vec<f64>,
     /// How many measurements the last plot included.
     shown: Option<usize>,
+    extends_limits: bool,
 }
 
 impl Sweeping {
@@ -32,7 +39,16 @@ impl Sweeping {
             current: None,
             measurements: Vec::new(),
             shown: None,
+            extends_limits: false,
         }
+    }
+
+    /// Repeats a run with twice the time while its limit leaves it without a measurement.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn extending_limits(mut self) -> Self {
+        self.extends_limits = true;
+        self
     }
 
     /// Whether the sweep belongs to this scenario.
@@ -83,10 +99,16 @@ impl Sweeping {
     fn slice(&mut self) {
         let next = &self.runs[self.measurements.len()];
         let mut run = self.current.take().unwrap_or_else(|| Execution::new(next));
-        if run.advance() || (self.sweep.enough)(run.world()) {
-            self.measurements.push((self.sweep.measure)(run.world()));
-        } else {
+        if !run.advance() && !(self.sweep.enough)(run.world()) {
             self.current = Some(run);
+            return;
+        }
+        let measurement = (self.sweep.measure)(run.world());
+        if self.extends_limits && measurement.is_nan() {
+            self.current = extended(run.world(), next.until).map(|longer| Execution::new(&longer));
+        }
+        if self.current.is_none() {
+            self.measurements.push(measurement);
         }
     }
 
@@ -95,4 +117,15 @@ impl Sweeping {
         self.shown = Some(self.measurements.len());
         (self.sweep.plot)(&self.scenario, &self.runs, &self.measurements)
     }
+}
+
+/// The scenario of a run with twice the time, if its limit has ended it and the budget allows.
+fn extended(world: &dyn World, first_limit: Time) -> Option<Scenario> {
+    let scenario = world.scenario();
+    let is_affordable = world.events() <= MAX_EXTENDED_EVENTS
+        && scenario.until.0 < first_limit.0.saturating_mul(MAX_EXTENSION);
+    (world.now() >= scenario.until && is_affordable).then(|| Scenario {
+        until: Time(scenario.until.0.saturating_mul(2)),
+        ..scenario.clone()
+    })
 }

@@ -222,7 +222,12 @@ fn plot_sweep(state: &mut State, name: &'static str, sweep: Sweep) {
             all => all.iter().filter_map(|it| systems::absent(it)).collect(),
         });
     }
-    let mut runs = Box::new(Sweeping::new(sweep, &scenario));
+    let runs = Sweeping::new(sweep, &scenario);
+    let is_curve = shown_chart(state).is_some_and(|chart| chart.name == curve::NAME);
+    let mut runs = Box::new(match is_curve {
+        true => runs.extending_limits(),
+        false => runs,
+    });
     runs.resume(&mut || !stop.passed());
     state.track.features.chart.0 = Some(Plotted {
         name,

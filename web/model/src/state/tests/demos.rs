@@ -3,13 +3,14 @@
 use super::captions::file;
 use super::experiments::finished;
 use super::*;
-use crate::action::{Edit, UiAction};
+use crate::action::{Change, Edit, UiAction};
 use crate::edit::experiments::fitting;
 use crate::edit::setup::Field;
 use crate::state::Signal;
 use crate::state::features::charts::Charts;
 use quorumscope_core::analysis::chart::{Curves, Shape};
 use quorumscope_core::analysis::demo::{self, Demo};
+use quorumscope_core::engine::model::knob;
 use quorumscope_core::systems::{self, presets};
 
 fn demos() -> impl Iterator<Item = &'static Demo> {
@@ -125,6 +126,22 @@ fn a_press_on_the_curve_of_the_last_slider_gives_the_run_of_that_point() {
             assert_eq!(page.reload().state.view.scenario, run);
         }
     }
+}
+
+#[test]
+fn a_curve_has_the_points_that_need_more_time_than_the_open_run() {
+    let preset = presets::find("parallelism").unwrap().scenario();
+    let demo = demo::of(&preset).unwrap();
+    let slider = &demo.sliders[0];
+    let mut run = slider.with(&preset, 3);
+    let text = knob::Value::text(&"to be or not\n".repeat(54));
+    run.settings = run.spec.with(&run.settings, "text", Some(text));
+    let mut page = Page::of_demo(demo);
+    page.act(Change::OpenAt(Rc::new(run), Time::ZERO));
+    page.settle();
+    let curve = page.curve();
+    let sizes = curve.curves[0].points.iter().map(|(size, _)| *size as u16);
+    assert_eq!(Vec::from_iter(sizes), slider.values);
 }
 
 #[test]
