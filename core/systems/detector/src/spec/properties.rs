@@ -152,10 +152,9 @@ fn accuracy_guarantee(assumptions: &FaultAssumptions) -> Guarantee {
         _ => (settings.beat, 1),
     };
     if !suffices(timeout, interval, delays, max_delay) {
-        let needs = interval + max_delay.times(delays);
+        // The bound on the delay grows with the queues, so a figure would differ between instants.
         return Guarantee::Never(t!(
-            "A live node may take {needs} to be heard from, but the detector waits only {patience}.",
-            needs,
+            "The detector waits only {patience}, but a live node may take longer to be heard from.",
             patience = timeout
         ));
     }

@@ -122,3 +122,14 @@ fn a_timeout_must_cover_the_interval_and_the_variation_of_the_delay() {
         assert!(statuses[2] == "holds" || !expected[1], "{fields}");
     }
 }
+
+#[test]
+fn a_growing_queue_does_not_change_why_accuracy_is_not_guaranteed() {
+    let reason_at = |until: u32| {
+        let world = run(&json!({ "processing_ms": 5, "until_ms": until,
+            "script": [{ "at_ms": 1000, "do": "weaken", "node": 2, "per_mille": 50 }] }));
+        let guarantee = guarantee(&*world, "accuracy");
+        guarantee.why_not().expect("a reason").to_owned()
+    };
+    assert_eq!(reason_at(2000), reason_at(20_000));
+}
