@@ -1,9 +1,10 @@
 //! The outcome of a run, for the caption at rest.
 
 use super::{Order, Run, is_loyal, settings};
+use crate::spec::faulty::is_faulty;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::text;
 use quorumscope_engine::text::template::{Fields, say};
+use quorumscope_engine::{t, text};
 
 /// Which loyal generals decided on which order.
 pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
@@ -41,5 +42,19 @@ pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
             "Under the last commander, {who} decided on {order}[, but {others} on {second}][, and {rest} on {third}]"
         ),
     };
-    Some(say(template, &fields).text)
+    let outcome = say(template, &fields).text;
+    Some(
+        match is_excused_commander(run, commander.unwrap_or(NodeId(0))) {
+            true => t!("{outcome}; the commander counts as faulty", outcome),
+            false => outcome,
+        },
+    )
+}
+
+/// Whether a commander looks correct on the stage, although nobody has to obey him.
+fn is_excused_commander(run: &Run<'_>, commander: NodeId) -> bool {
+    let settings = settings(run);
+    let commands = settings.each || settings.starts.is_none();
+    let status = run.world.node_status(commander);
+    commands && status.honest && status.up && is_faulty(run.world, commander)
 }

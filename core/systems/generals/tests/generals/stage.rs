@@ -156,3 +156,24 @@ fn the_opening_outvotes_a_lie_within_ten_seconds() {
     assert_eq!(Vec::from_iter(flags), [None, None, Some("lie")]);
     assert_eq!(card.rows[1].spoken(), "ATTACK, majority so far");
 }
+
+#[test]
+fn the_conclusion_says_that_a_loyal_commander_with_a_bad_link_counts_as_faulty() {
+    let conclusion = |script| {
+        let world = super::run(&json!({ "script": script }));
+        world.visuals().conclusion().expect("a conclusion")
+    };
+    assert_eq!(
+        conclusion(json!([{ "do": "isolate", "node": 0 }])),
+        "Generals 1, 2 and 3 decided on RETREAT; the commander counts as faulty"
+    );
+    for script in [
+        json!([]),
+        json!([{ "do": "isolate", "node": 1 }]),
+        json!([{ "do": "crash", "node": 0 }]),
+        json!([{ "do": "corrupt", "node": 0, "behaviour": "silent" }]),
+    ] {
+        let text = conclusion(script);
+        assert!(!text.contains("faulty"), "{text}");
+    }
+}
