@@ -189,6 +189,19 @@ fn one_machine_is_a_single_point_and_two_are_not() {
     assert!(!violation(json!({ "balancers": 2, "providers": 2 }), settings, 6).0);
 }
 
+#[test]
+fn the_only_provider_is_a_single_point_at_any_timeout_that_served_before_its_crash() {
+    let preset = quorumscope_engine::registry::presets::find("delegation").unwrap();
+    let is_violated = |timeout: &u32| {
+        let mut document: Value = serde_json::from_str(preset.document).unwrap();
+        document["settings"]["call_timeout_ms"] = json!(timeout);
+        broken(&*recorded(&document)).contains(&"no-single-point")
+    };
+    let timeouts = [50, 100, 200, 250, 300, 350, 400];
+    let violating = Vec::from_iter(timeouts.into_iter().filter(is_violated));
+    assert_eq!(violating, [200, 250, 300, 350, 400]);
+}
+
 /// No request was answered before the crash either, because messages or work take too long.
 #[test]
 fn a_crash_is_not_blamed_for_earlier_timeouts() {

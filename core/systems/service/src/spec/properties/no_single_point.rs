@@ -1,4 +1,9 @@
 //! No single point of failure: the service survives the loss of any one machine.
+//!
+//! A crash is blamed on either of two kinds of evidence. If the timeouts are generous, every client
+//! must fail twice in a row. If the machine is the only one of a role that every request needs, and
+//! no request failed before its crash, one failure of each client is enough. That weaker evidence
+//! is reported only at the end of a run that has not produced the stronger.
 
 use super::super::super::balancer::Policy;
 use super::super::super::{BALANCERS, PROVIDERS, SERVERS};
@@ -7,9 +12,9 @@ use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::check::assumptions::FaultAssumptions;
 use quorumscope_engine::check::property::{
     CheckContext, Checker, ClaimFilter, EnvironmentChange, Evaluation, EvaluationContext,
-    Guarantee, Property, Witness,
+    Guarantee, Property, RunStatus, Witness,
 };
-use quorumscope_engine::model::protocol::{Claim, NodeId};
+use quorumscope_engine::model::protocol::{Claim, NodeId, Op};
 use quorumscope_engine::model::stage::duration;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::text::template::{Fields, say};
@@ -37,8 +42,25 @@ fn guarantee(assumptions: &FaultAssumptions) -> Guarantee {
     );
     let servers = membership.count(SERVERS);
     let reduced = Load::with_servers(args, workload, membership, servers.saturating_sub(1));
-    let settings = &reduced.settings;
-    let mut single_points = vec![
+    let single_points = single_points(&reduced);
+    let has_crashed =
+        |role| assumptions.may_have_crashed(|node| membership.role_index(node) == role);
+    let single_point = single_points.iter().min_by_key(|it| !has_crashed(it.0));
+    match (single_point, despite_redundancy(assumptions, &reduced)) {
+        // After another machine's crash, the assumption that this crash breaks comes first.
+        (Some((role, _)), broken @ Guarantee::Never(_))
+            if assumptions.ever_crashed() > 0 && !has_crashed(*role) =>
+        {
+            broken
+        }
+        (Some((_, why)), _) => never(why),
+        (None, other) => other,
+    }
+}
+
+/// The roles that every request needs and that have one machine, each with its reason.
+fn single_points(load: &Load) -> Vec<(usize, &'static str)> {
+    let mut roles = vec![
         (
             SERVERS,
             true,
@@ -46,29 +68,17 @@ fn guarantee(assumptions: &FaultAssumptions) -> Guarantee {
         ),
         (
             BALANCERS,
-            reduced.uses_balancer(),
+            load.uses_balancer(),
             "All requests go through one load balancer: it is a single point of failure.",
         ),
         (
             PROVIDERS,
-            !settings.fallback,
+            !load.settings.fallback,
             "All servers depend on one provider and have no fallback.",
         ),
     ];
-    single_points.retain(|(role, is_needed, _)| *is_needed && membership.count(*role) == 1);
-    let has_crashed =
-        |role| assumptions.may_have_crashed(|node| membership.role_index(node) == role);
-    let single_point = single_points.iter().min_by_key(|it| !has_crashed(it.0));
-    match (single_point, despite_redundancy(assumptions, &reduced)) {
-        // After another machine's crash, the assumption that this crash breaks comes first.
-        (Some((role, ..)), broken @ Guarantee::Never(_))
-            if assumptions.ever_crashed() > 0 && !has_crashed(*role) =>
-        {
-            broken
-        }
-        (Some((.., why)), _) => never(why),
-        (None, other) => other,
-    }
+    roles.retain(|(role, is_needed, _)| *is_needed && load.membership.count(*role) == 1);
+    Vec::from_iter(roles.into_iter().map(|(role, _, why)| (role, why)))
 }
 
 fn never(why: &str) -> Guarantee {
@@ -126,6 +136,16 @@ struct SinglePoint {
     reported: bool,
     /// Whether a request that was sent during a single crash got a response during it.
     survived: bool,
+    /// The machines without which no request can be served.
+    indispensable: Vec<NodeId>,
+    /// Whether any request got a response, and whether any failed, outside a single crash.
+    has_served: bool,
+    has_failed: bool,
+    /// The first outage by the crash of an indispensable machine.
+    outage: Option<Witness>,
+    /// Whether the stronger evidence has been reported for any crash.
+    has_violation: bool,
+    is_over: bool,
 }
 
 impl SinglePoint {
@@ -135,6 +155,7 @@ impl SinglePoint {
         let load = Load::with_servers(args, workload, membership, servers);
         let interval = load.settings.probe.unwrap_or_default();
         let clients = usize::from(scenario.cast.clients());
+        let only_machine = |(role, _)| NodeId(membership.nodes_of(role).start);
         Self {
             sole_crash: None,
             meets_timeouts: load.meets_timeouts(scenario.p999_delay()),
@@ -144,6 +165,12 @@ impl SinglePoint {
             failed_again: vec![false; clients],
             reported: false,
             survived: false,
+            indispensable: Vec::from_iter(single_points(&load).into_iter().map(only_machine)),
+            has_served: false,
+            has_failed: false,
+            outage: None,
+            has_violation: false,
+            is_over: false,
         }
     }
 
@@ -161,7 +188,7 @@ impl Checker for SinglePoint {
 
     fn changed(&mut self, change: &EnvironmentChange<'_>) {
         let sole_crash = match change.down {
-            [one] if change.quiet && self.meets_timeouts => Some(*one),
+            [one] if change.quiet => Some(*one),
             _ => None,
         };
         let known = self
@@ -174,10 +201,18 @@ impl Checker for SinglePoint {
         }
     }
 
+    fn observe(&mut self, status: &RunStatus) {
+        self.is_over = status.is_over;
+    }
+
     fn settle(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
+        let outage = self
+            .outage
+            .clone()
+            .filter(|_| self.is_over && !self.has_violation);
         Some(Evaluation {
-            judged: self.survived,
-            breaks: Vec::new(),
+            judged: self.survived || outage.is_some(),
+            breaks: Vec::from_iter(outage),
         })
     }
 
@@ -192,22 +227,25 @@ impl Checker for SinglePoint {
     }
 
     fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
-        let Some((node, since)) = self.sole_crash else {
-            return;
-        };
         let (Claim::Answered { op, .. } | Claim::Failed { op, .. }) = claim else {
             return;
         };
-        let issued = &context.chronicle.asked[op.client.index()];
-        let issued = issued.get(op.number as usize - 1).map(|issued| issued.at);
-        if !matches!(
+        let is_failure = matches!(
             claim,
             Claim::Failed {
                 degraded: false,
                 ..
             }
-        ) {
-            self.survived |= issued.is_some_and(|at| at >= since);
+        );
+        let Some((node, since)) = self.sole_crash else {
+            self.has_served |= !is_failure;
+            self.has_failed |= is_failure;
+            return;
+        };
+        let issued = &context.chronicle.asked[op.client.index()];
+        let issued = issued.get(op.number as usize - 1).map(|issued| issued.at);
+        if !is_failure {
+            self.survived |= self.meets_timeouts && issued.is_some_and(|at| at >= since);
             return self.reset();
         }
         let index = usize::from(op.client.0 - context.cast.servers());
@@ -217,22 +255,32 @@ impl Checker for SinglePoint {
             (Some(first), Some(at)) if at > first => self.failed_again[index] = true,
             _ => {}
         }
-        if self.reported || !self.failed_again.iter().all(|failed_again| *failed_again) {
-            return;
+        let is_to_blame = self.indispensable.contains(&node) && self.has_served && !self.has_failed;
+        if is_to_blame && self.outage.is_none() && self.gave_up.iter().all(Option::is_some) {
+            self.outage = Some(witness((node, since), *op, context));
         }
-        self.reported = true;
-        let fields = Fields::new(&context.cast).node("node", node);
-        let fields = fields.text("since", duration(since.since(Time::ZERO)));
-        context.breaks.push(Witness {
-            at: context.now,
-            nodes: vec![node],
-            sequence: 0,
-            values: vec![op.to_string()],
-            says: say(
-                "no client gets a response, and since {since} the only fault is the crash of {node}",
-                &fields,
-            )
-            .text,
-        });
+        let have_all_failed_again = self.failed_again.iter().all(|failed_again| *failed_again);
+        if self.meets_timeouts && have_all_failed_again && !self.reported {
+            self.reported = true;
+            self.has_violation = true;
+            let witness = witness((node, since), *op, context);
+            context.breaks.push(witness);
+        }
+    }
+}
+
+fn witness((node, since): (NodeId, Time), op: Op, context: &CheckContext<'_>) -> Witness {
+    let fields = Fields::new(&context.cast).node("node", node);
+    let fields = fields.text("since", duration(since.since(Time::ZERO)));
+    Witness {
+        at: context.now,
+        nodes: vec![node],
+        sequence: 0,
+        values: vec![op.to_string()],
+        says: say(
+            "no client gets a response, and since {since} the only fault is the crash of {node}",
+            &fields,
+        )
+        .text,
     }
 }
