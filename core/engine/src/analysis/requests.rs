@@ -6,6 +6,7 @@ use crate::fault::ActionKind;
 use crate::model::knob::NodeFilter;
 use crate::model::protocol::NodeId;
 use crate::model::workload::REQUESTS;
+use crate::trace::event_log::RequestRecord;
 use crate::world::{World, issued_requests};
 
 /// With this many requests for each client, a workload is a steady load, and need not finish.
@@ -78,22 +79,21 @@ pub fn is_steady(world: &dyn World) -> bool {
     per_client(world) >= STEADY_LOAD
 }
 
-/// Whether a node is correct.
-#[must_use]
-pub fn is_working(world: &dyn World, node: NodeId) -> bool {
-    Condition::of(world, node) == Condition::Correct
+/// The open requests for which a client waits. The time limit cuts a steady load off in the middle
+/// of some requests, so there only those count that are overdue.
+pub(crate) fn waiting(world: &dyn World) -> impl Iterator<Item = &RequestRecord> {
+    let now = world.now();
+    let is_cut_off = is_steady(world) && now >= world.scenario().until;
+    issued_requests(world).filter(move |request| {
+        let is_due = !is_cut_off || now.since(request.at) > OVERDUE;
+        let client = world.node_status(request.op.client);
+        request.is_open_at(now) && is_due && Condition::runs_program(&client)
+    })
 }
 
-/// The honest, running clients with an open request.
+/// The clients with a request that is [`waiting`].
 pub(crate) fn waiting_clients(world: &dyn World) -> Vec<NodeId> {
-    let now = world.now();
-    let is_steady = is_steady(world) && now >= world.scenario().until;
-    let open = issued_requests(world).filter(|it| {
-        let is_due = !is_steady || now.since(it.at) > OVERDUE;
-        let client = world.node_status(it.op.client);
-        it.is_open_at(now) && is_due && client.up && client.honest
-    });
-    let mut clients = Vec::from_iter(open.map(|it| it.op.client));
+    let mut clients = Vec::from_iter(waiting(world).map(|request| request.op.client));
     clients.dedup();
     clients
 }

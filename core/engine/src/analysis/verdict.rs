@@ -1,12 +1,13 @@
 //! Verdicts: the outcome and the guarantee of each property in a run, and stall detection.
 
+use super::requests;
 use super::situation::obstacle;
 use crate::base::time::{Span, Time};
 use crate::check::assumptions::FaultAssumptions;
 use crate::check::property::{Guarantee, PropertyStatus};
-use crate::model::protocol::NodeId;
 use crate::t;
 use crate::world::World;
+use crate::world::issued_requests;
 
 /// The outcome of a property in a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -128,24 +129,10 @@ pub fn stall(world: &dyn World) -> Option<Stall> {
 #[must_use]
 pub fn stall_so_far(world: &dyn World) -> Option<Stall> {
     let (now, scenario) = (world.now(), world.scenario());
-    let (mut last_end, mut oldest, mut waiting) = (Time::ZERO, Time::NEVER, 0);
-    for node in (0..scenario.total_nodes()).map(NodeId) {
-        let status = world.node_status(node);
-        for asked in &world.event_log().asked[node.index()][..world.asked(node)] {
-            match asked.end().filter(|at| *at <= now) {
-                Some(at) => last_end = last_end.max(at),
-                None if status.up && status.honest => {
-                    oldest = oldest.min(asked.at);
-                    waiting += 1;
-                }
-                None => {}
-            }
-        }
-    }
-    if waiting == 0 {
-        return None;
-    }
-    let since = last_end.max(oldest);
+    let oldest = requests::waiting(world).map(|request| request.at).min()?;
+    let waiting = requests::waiting(world).count();
+    let ends = issued_requests(world).filter_map(|request| request.end().filter(|at| *at <= now));
+    let since = ends.fold(oldest, Time::max);
     let (waited, alert) = (now.since(since), obstacle(world));
     let overdue = (scenario.spec.answers_within)(scenario).is_some_and(|bound| waited > bound);
     let stuck = alert.is_some() && waited >= SHORTEST_STALL;

@@ -1,6 +1,6 @@
 //! The count of voters: which of them answer, and whether they are a quorum.
 
-use super::requests::{is_working, waiting_clients};
+use super::requests::waiting_clients;
 use crate::base::time::Time;
 use crate::check::condition::Condition;
 use crate::model::protocol::NodeId;
@@ -61,7 +61,10 @@ impl Roll {
             .members
             .iter()
             .filter(|(_, presence)| *presence == Presence::Traitor);
-        self.answering() + traitors.filter(|(node, _)| may_vote(world, *node)).count()
+        self.answering()
+            + traitors
+                .filter(|(node, _)| Condition::of(world, *node).takes_part())
+                .count()
     }
 }
 
@@ -141,17 +144,11 @@ pub fn is_lone_client(world: &dyn World, node: NodeId) -> bool {
         && is_struck()
 }
 
-/// Whether a node is up and not silent. The votes of a traitor that lies can complete a quorum.
-#[must_use]
-pub fn may_vote(world: &dyn World, node: NodeId) -> bool {
-    Condition::of(world, node).takes_part()
-}
-
 /// Whether no member can collect a quorum, even with the votes of traitors.
 #[must_use]
 pub fn lacks_quorum(world: &dyn World, members: &[NodeId], needed: usize) -> bool {
     let mut voting = members.to_vec();
-    voting.retain(|it| may_vote(world, *it));
+    voting.retain(|it| Condition::of(world, *it).takes_part());
     rolls(world, voting.clone(), &(voting, needed)).all(|roll| roll.votes(world) < needed)
 }
 
@@ -174,7 +171,7 @@ pub fn is_advancing(world: &dyn World) -> bool {
                 && (has_quorum || scenario.cast.is_client(it.transit.to))
                 && [it.transit.from, it.transit.to]
                     .iter()
-                    .all(|it| is_working(world, *it));
+                    .all(|it| Condition::of(world, *it).is_correct());
     });
     found && scenario.clients() > 0
 }
@@ -202,7 +199,9 @@ pub fn shortage(
     let roll = best_roll(world, groups, asker, collector.is_some()).filter(Roll::is_short)?;
     let (count, n, needed) = (roll.answering(), roll.members.len(), roll.needed);
     let many = world.scenario().cast.role(roll.members.first()?.0).nouns();
-    let lies = |it: &(NodeId, Presence)| it.1 == Presence::Traitor && may_vote(world, it.0);
+    let lies = |it: &(NodeId, Presence)| {
+        it.1 == Presence::Traitor && Condition::of(world, it.0).takes_part()
+    };
     let full = match roll.members.iter().any(lies) {
         true => t!(
             "Stalled: {count} of {n} {many} correct and reachable, {needed} needed",

@@ -132,7 +132,7 @@ impl FaultAssumptions {
             match behaviour {
                 Some(lie) if lie != "silent" => active_byzantine += 1,
                 _ if status.stale => state_loss_nodes.push(node),
-                None if Condition::of(world, node) == Condition::Correct => correct.push(node),
+                None if Condition::of(world, node).is_correct() => correct.push(node),
                 _ => {}
             }
         }

@@ -2,12 +2,20 @@
 //!
 //! A node is faulty if its own behaviour departs from its program. A fault of the network makes
 //! no node faulty: it breaks an assumption of the protocol.
+//!
+//! Three questions are asked of a node, and each has one name here:
+//!
+//! | Question | Asked by | Silenced | Lying |
+//! |---|---|---|---|
+//! | [`Condition::is_correct`] | a guarantee | no | no |
+//! | [`Condition::takes_part`] | an outage, which counts the available votes | no | yes |
+//! | [`Condition::runs_program`] | whatever reads a node's own state | yes | no |
 
 use crate::base::time::Time;
 use crate::fault::behaviours::SILENT;
 use crate::model::protocol::NodeId;
 use crate::scenario::Scenario;
-use crate::world::World;
+use crate::world::{NodeStatus, World};
 
 /// What a node does at present. Of several faults, that which others notice counts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -23,7 +31,19 @@ pub enum Condition {
 }
 
 impl Condition {
-    /// Whether the node runs and may send.
+    /// Whether theory may count on the node.
+    #[must_use]
+    pub const fn is_correct(self) -> bool {
+        matches!(self, Self::Correct)
+    }
+
+    /// Whether a node is up and no traitor. If it is silenced, it still receives, waits and decides.
+    #[must_use]
+    pub const fn runs_program(status: &NodeStatus) -> bool {
+        status.up && status.honest
+    }
+
+    /// Whether the node runs and may send. The votes of a traitor that lies can complete a quorum.
     #[must_use]
     pub const fn takes_part(self) -> bool {
         matches!(self, Self::Correct | Self::Lying)

@@ -5,7 +5,6 @@ use super::slices::Sliced;
 use super::timeouts::Timeout;
 use super::work;
 use crate::analysis::operations::Operations;
-pub use crate::analysis::requests::is_working;
 use crate::analysis::requests::{are_abandoned, unissued, waiting_clients};
 pub use crate::analysis::voters::Electorate;
 use crate::check::property::{Property, Witness};

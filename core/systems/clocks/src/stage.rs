@@ -240,7 +240,7 @@ fn unreachable(run: &Run<'_>) -> Option<Text> {
         return None;
     } else if live(sources(run)).any(reached) {
         let mut correct =
-            live(followers(run)).filter(|node| Condition::of(world, *node) == Condition::Correct);
+            live(followers(run)).filter(|node| Condition::of(world, *node).is_correct());
         let cut_off =
             correct.find(|node| !live(sources(run)).any(|source| exchanges(source, *node)))?;
         let node = run.membership().name(cut_off);

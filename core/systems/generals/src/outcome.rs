@@ -8,10 +8,11 @@ use crate::spec::faulty::{is_bound, is_faulty};
 use crate::spec::{Algorithm, Tie};
 use crate::{AlgorithmState, General};
 use count::{Count, Counts};
+use quorumscope_engine::check::condition::Condition;
 use quorumscope_engine::check::property::{Property, Witness};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::duration;
-use quorumscope_engine::outcome::explainer::{Explainer, Reason, fields, is_working};
+use quorumscope_engine::outcome::explainer::{Explainer, Reason, fields};
 use quorumscope_engine::outcome::figure::{Figure, VoteRow, VoteTable};
 use quorumscope_engine::outcome::timeouts::Timeout;
 use quorumscope_engine::t;
@@ -63,7 +64,9 @@ fn waiting(world: &dyn World) -> Vec<NodeId> {
     };
     let undecided = generals(world).iter().filter(is_undecided);
     let undecided = undecided.map(|general| general.context.id());
-    undecided.filter(|it| is_working(world, *it)).collect()
+    undecided
+        .filter(|it| Condition::of(world, *it).is_correct())
+        .collect()
 }
 
 fn achieved(world: &dyn World) -> String {

@@ -6,10 +6,11 @@ mod fork;
 use crate::replica::Replica;
 use crate::stage::VALUES;
 use crate::{Node, rules};
+use quorumscope_engine::check::condition::Condition;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::duration;
 use quorumscope_engine::outcome::explainer::{
-    Explainer, Leadership, Slots, claimed_leadership, fields, is_working,
+    Explainer, Leadership, Slots, claimed_leadership, fields,
 };
 use quorumscope_engine::outcome::timeouts::Timeout;
 use quorumscope_engine::t;
@@ -94,12 +95,13 @@ fn awaited(world: &dyn World) -> Option<String> {
 
 /// What the busy replicas wait for, if a faulty leader or a doubled timeout explains it.
 fn awaited_leader(world: &dyn World) -> Option<String> {
-    let busy = replicas(world).filter(|it| is_working(world, it.id()) && it.is_busy());
+    let busy =
+        replicas(world).filter(|it| Condition::of(world, it.id()).is_correct() && it.is_busy());
     let foremost = busy.max_by_key(|it| it.view)?;
     let (leader, has_doubled) = (foremost.leader(), foremost.pacemaker.doublings() > 0);
     let is_interrupted = foremost.pacemaker.failures > 0
         && foremost.high_qc.block.height > foremost.executed()
-        && foremost.lacks_consecutive_views(&|it| is_working(world, it));
+        && foremost.lacks_consecutive_views(&|it| Condition::of(world, it).is_correct());
     let template = match world.node_status(leader) {
         _ if is_interrupted && foremost.context.settings.phases == 3 => {
             "Blocks are certified, but none is committed: that takes four views in a row with \

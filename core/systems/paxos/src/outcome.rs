@@ -6,12 +6,11 @@ use crate::spec::properties::Agreement;
 use crate::spec::{ACCEPTED, ACCEPTORS, PREPARING, PROPOSERS, settings};
 use crate::{Node, Proposal, rules};
 use quorumscope_engine::check::common_properties::AGREEMENT;
+use quorumscope_engine::check::condition::Condition;
 use quorumscope_engine::check::property::{Property, Witness};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::network::LinkFaultKind;
-use quorumscope_engine::outcome::explainer::{
-    Electorate, Explainer, Leadership, Reason, fields, is_working,
-};
+use quorumscope_engine::outcome::explainer::{Electorate, Explainer, Leadership, Reason, fields};
 use quorumscope_engine::outcome::figure::{VoteRow, VoteTable};
 use quorumscope_engine::outcome::replay::{replay, until};
 use quorumscope_engine::outcome::timeouts::{Timeout, headroom};
@@ -60,7 +59,8 @@ fn waiting(world: &dyn World) -> Vec<NodeId> {
     let nodes = world.node_states::<Node>().unwrap_or_default().iter();
     let busy = nodes.filter(|node| matches!(&node.role, Role::Proposer(it) if it.is_busy()));
     let busy = busy.map(|node| node.context.id());
-    busy.filter(|node| is_working(world, *node)).collect()
+    busy.filter(|node| Condition::of(world, *node).is_correct())
+        .collect()
 }
 
 fn electorates(world: &dyn World) -> Vec<Electorate> {

@@ -6,9 +6,10 @@ mod fork;
 use crate::Pbft;
 use crate::replica::{Replica, primary};
 use crate::stage::VALUES;
+use quorumscope_engine::check::condition::Condition;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::duration;
-use quorumscope_engine::outcome::explainer::{Explainer, fields, is_working};
+use quorumscope_engine::outcome::explainer::{Explainer, fields};
 use quorumscope_engine::outcome::timeouts::Timeout;
 use quorumscope_engine::text::template::say;
 use quorumscope_engine::world::World;
@@ -48,7 +49,7 @@ fn awaited(world: &dyn World) -> Option<String> {
         .iter()
         .filter_map(|node| match node {
             Pbft::Replica(replica) => {
-                Some(&**replica).filter(|it| is_working(world, it.context.id()))
+                Some(&**replica).filter(|it| Condition::of(world, it.context.id()).is_correct())
             }
             Pbft::Client(_) => None,
         });

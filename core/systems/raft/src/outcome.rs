@@ -3,12 +3,11 @@
 use crate::server::WRITTEN;
 use crate::{Raft, kinds};
 use quorumscope_engine::analysis::operations::Operations;
+use quorumscope_engine::check::condition::Condition;
 use quorumscope_engine::check::property::{Property, Witness};
 use quorumscope_engine::model::protocol::{Claim, Label, NodeId, Protocol, value_name};
 use quorumscope_engine::model::stage::duration;
-use quorumscope_engine::outcome::explainer::{
-    Electorate, Explainer, Reason, all_servers, fields, is_working,
-};
+use quorumscope_engine::outcome::explainer::{Electorate, Explainer, Reason, all_servers, fields};
 use quorumscope_engine::outcome::figure::{VoteRow, VoteTable};
 use quorumscope_engine::outcome::replay::{replay, until};
 use quorumscope_engine::outcome::timeouts::Timeout;
@@ -51,7 +50,7 @@ pub(crate) fn electorates(world: &dyn World) -> Vec<Electorate> {
 fn awaited(world: &dyn World) -> Option<String> {
     let scenario = world.scenario();
     let working = (0..scenario.servers()).map(NodeId);
-    let working = working.filter(|node| is_working(world, *node));
+    let working = working.filter(|node| Condition::of(world, *node).is_correct());
     let term = working.clone().map(|node| world.sketch(node).round).max()?;
     let mut servers = (0..scenario.servers()).map(NodeId);
     let leader = servers.find(|node| {

@@ -8,8 +8,9 @@ use crate::stage::VALUES;
 use crate::validator::{Step, Validator, proposer};
 use crate::{Node, rules};
 use quorumscope_engine::base::time::Span;
+use quorumscope_engine::check::condition::Condition;
 use quorumscope_engine::model::stage::duration;
-use quorumscope_engine::outcome::explainer::{Explainer, Leadership, Slots, fields, is_working};
+use quorumscope_engine::outcome::explainer::{Explainer, Leadership, Slots, fields};
 use quorumscope_engine::outcome::timeouts::Timeout;
 use quorumscope_engine::text::template::say;
 use quorumscope_engine::trace::{Event, EventKind};
@@ -82,8 +83,8 @@ fn leadership(past: &dyn World, event: &Event) -> Option<Leadership> {
 
 /// What the foremost validator waits for, if its round has a faulty proposer or is not the first.
 fn awaited(world: &dyn World) -> Option<String> {
-    let working =
-        validators(world).filter(|it| is_working(world, it.context.id()) && it.step != Step::Idle);
+    let working = validators(world)
+        .filter(|it| Condition::of(world, it.context.id()).is_correct() && it.step != Step::Idle);
     let foremost = working.clone().max_by_key(|it| (it.height, it.round))?;
     let peers = working.filter(|it| it.height == foremost.height);
     let mut locks = peers.filter_map(|it| Some(it.locked.as_ref()?.value.digest));

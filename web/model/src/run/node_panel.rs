@@ -5,6 +5,7 @@
 
 use crate::hooks;
 use crate::run::present::{Actor, Present};
+use quorumscope_core::engine::check::condition::Condition;
 use quorumscope_core::engine::model::illustration::NodePanel;
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::world::World;
@@ -89,7 +90,7 @@ fn candidates(present: &Present, chosen: Option<NodeId>) -> Vec<NodeId> {
     if let Some(node) = chosen.filter(|it| it.index() < servers.len()) {
         return vec![node];
     }
-    let is_sound = |it: &Actor| it.status.honest && it.status.up;
+    let is_sound = |actor: &Actor| Condition::runs_program(&actor.status);
     let has_none = !servers.iter().any(is_sound);
     let sound = servers.iter().rev().filter(|it| has_none || is_sound(it));
     sound.map(|it| it.id).collect()

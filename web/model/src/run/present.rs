@@ -4,6 +4,7 @@ use crate::run::board::Board;
 use crate::run::marks::stride;
 use quorumscope_core::engine::base::rng::mix;
 use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::check::condition::Condition;
 use quorumscope_core::engine::check::property::PropertyStatus;
 use quorumscope_core::engine::model::membership::Membership;
 use quorumscope_core::engine::model::protocol::{Kind, NodeDetails, NodeId, NodeSummary, Votes};
@@ -166,7 +167,7 @@ impl Present {
         if !actor.summary.leads || actor.status.honest || self.spec.quorums.is_none() {
             return actor.summary.leads;
         }
-        let is_correct = |other: &&Actor| !other.client && other.status.honest && other.status.up;
+        let is_correct = |other: &&Actor| !other.client && Condition::runs_program(&other.status);
         let mut correct = self.actors.iter().filter(is_correct).peekable();
         correct.peek().is_none() || correct.any(|other| other.summary.leader == Some(actor.id))
     }

@@ -6,6 +6,7 @@ use crate::visibility::Fact;
 use quorumscope_core::analysis::demo;
 use quorumscope_core::analysis::opening::Opening;
 use quorumscope_core::analysis::preset::Preset;
+use quorumscope_core::engine::check::condition::Condition;
 use quorumscope_core::engine::fault::Family;
 use quorumscope_core::engine::scenario::OwnedNote;
 use quorumscope_core::systems::comparison::short_title;
@@ -49,7 +50,7 @@ impl View {
         let is_whole = || {
             actors
                 .iter()
-                .all(|it| it.status.up && it.status.honest && it.status.side.is_none())
+                .all(|actor| Condition::runs_program(&actor.status) && actor.status.side.is_none())
         };
         !ui.preferences.has_broken
             && ui.can_break()

@@ -4,6 +4,7 @@
 //! The history is stored in [reserved entries](crate::model::reserved) of the workload.
 
 use super::FaultAssumptions;
+use crate::check::condition::Condition;
 use crate::check::property::{Guarantee, Property};
 use crate::fault::{Family, FaultInjection};
 use crate::model::protocol::NodeId;
@@ -145,7 +146,7 @@ impl FaultAssumptions {
         others.retain(|it| it.has_acted);
         self.disturbed = others.iter().any(|it| super::disturbs(it.action));
         let statuses = silent.iter().map(|node| world.node_status(*node));
-        self.gone += statuses.filter(|status| status.up && status.honest).count() as u32;
+        self.gone += statuses.filter(Condition::runs_program).count() as u32;
         *self = self.clone().with_history(world, &others, &silent);
         true
     }

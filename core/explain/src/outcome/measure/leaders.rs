@@ -1,11 +1,12 @@
 //! The history of a run's leaders: who was replaced, and whether a fault explains it.
 
 use super::voters::roll_for;
-use crate::outcome::explainer::{Explainer, Leadership, is_working};
+use crate::outcome::explainer::{Explainer, Leadership};
 use crate::outcome::replay::{replay, until};
 use crate::outcome::trials::Trials;
 use quorumscope_engine::analysis::voters::roll;
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::check::condition::Condition;
 use quorumscope_engine::model::protocol::{Claim, NodeId};
 use quorumscope_engine::shared::stage::Connectivity;
 use quorumscope_engine::trace::{Event, EventKind};
@@ -123,7 +124,9 @@ pub(crate) async fn history(world: &dyn World, explainer: &Explainer, trials: &T
     })
     .await;
     for (node, deadline) in (0..).map(NodeId).zip(&mut reader.leaders.deadlines) {
-        deadline.take_if(|_| node.0 >= world.scenario().servers() || !is_working(world, node));
+        deadline.take_if(|_| {
+            node.0 >= world.scenario().servers() || !Condition::of(world, node).is_correct()
+        });
     }
     reader.leaders
 }
@@ -219,8 +222,10 @@ impl Reader<'_> {
         let others_can = || {
             roll_for(past, self.explainer, &[]).is_some_and(|roll| roll.votes(past) >= roll.needed)
         };
-        let is_away =
-            |(_, leader)| !is_working(past, leader) || !self.can_lead(past, leader) && others_can();
+        let is_away = |(_, leader)| {
+            !Condition::of(past, leader).is_correct()
+                || !self.can_lead(past, leader) && others_can()
+        };
         self.returned = if self.current.is_some_and(is_away) {
             Some(Time::NEVER)
         } else {
@@ -313,12 +318,12 @@ impl Reader<'_> {
                     .map(|_| (old, at)),
             );
             self.leaders.first_needless = self.leaders.first_needless.take().or(suspicion);
-        } else if !is_working(past, old) || self.can_lead(past, new) {
+        } else if !Condition::of(past, old).is_correct() || self.can_lead(past, new) {
             self.failed.get_or_insert(old);
         }
         if let Some(old) = self
             .failed
-            .take_if(|_| is_working(past, new))
+            .take_if(|_| Condition::of(past, new).is_correct())
             .filter(|it| *it != new)
         {
             let is_outdated =
@@ -338,6 +343,7 @@ impl Reader<'_> {
     fn can_lead(&self, past: &dyn World, leader: NodeId) -> bool {
         let groups = (self.explainer.electorates)(past);
         let mut rolls = groups.iter().map(|group| roll(past, leader, group));
-        is_working(past, leader) && rolls.all(|roll| roll.votes(past) >= roll.needed)
+        Condition::of(past, leader).is_correct()
+            && rolls.all(|roll| roll.votes(past) >= roll.needed)
     }
 }

@@ -3,7 +3,7 @@
 use super::plot::{Plot, Wave};
 use super::watch::Seen;
 use super::{Beat, Ending, Part, words};
-use crate::outcome::explainer::{Explainer, is_working};
+use crate::outcome::explainer::Explainer;
 use crate::outcome::measure::voters::BrokenClient;
 use crate::outcome::measure::{voters, work};
 use crate::outcome::slices::pause;
@@ -11,6 +11,7 @@ use crate::outcome::trials::SLICE;
 use crate::outcome::word::broken_client;
 use quorumscope_engine::analysis::voters::Roll;
 use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::check::condition::Condition;
 use quorumscope_engine::declarations::cue::{Role, Sign};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::trace::event_log::RequestRecord;
@@ -33,7 +34,7 @@ pub(super) struct State {
     /// The result, in the system's words, after the last decision or else at that instant.
     conclusion: String,
     /// The nodes that are up and no traitors.
-    pub(super) working: Vec<NodeId>,
+    pub(super) running: Vec<NodeId>,
 }
 
 impl State {
@@ -94,7 +95,8 @@ impl Plot<'_> {
         let (world, cast) = (&*world, &self.scenario().cast);
         let waiting = (explainer.waiting)(world);
         let mut clients = (cast.servers()..cast.total()).map(NodeId);
-        let asker = (waiting.first().copied()).or(clients.find(|it| is_working(world, *it)));
+        let asker = (waiting.first().copied())
+            .or(clients.find(|it| Condition::of(world, *it).is_correct()));
         let nodes = (0..cast.total()).map(NodeId);
         State {
             at,
@@ -103,11 +105,8 @@ impl Plot<'_> {
             alert: work::alert(world),
             is_waiting: !waiting.is_empty(),
             conclusion: conclusion.unwrap_or_else(|| work::conclusion(world)),
-            working: nodes
-                .filter(|it| {
-                    let status = world.node_status(*it);
-                    status.up && status.honest
-                })
+            running: nodes
+                .filter(|node| Condition::runs_program(&world.node_status(*node)))
                 .collect(),
         }
     }
@@ -163,7 +162,7 @@ impl Plot<'_> {
         let all = issued_requests(&*self.run.world).filter(|it| {
             it.at <= state.at
                 && it.end().is_none_or(|at| at >= self.onset.at)
-                && state.working.contains(&it.op.client)
+                && state.running.contains(&it.op.client)
         });
         let all = Vec::from_iter(all);
         let timeout = self.detections().next().map(|it| it.first);
@@ -261,7 +260,7 @@ impl Plot<'_> {
         let is_left_out = |it: &NodeId| decides(self.calm, it) && !decides(self.run, it);
         Some(if late <= self.delay.times(LATE_DELAYS) {
             Ending::OnTime
-        } else if state.working.iter().any(is_left_out) {
+        } else if state.running.iter().any(is_left_out) {
             Ending::Idle
         } else {
             Ending::Late(late)
@@ -387,7 +386,7 @@ impl Plot<'_> {
             .iter()
             .filter(|wave| wave.is_reaction())
             .filter(|wave| wave.first.at <= finale.done || wave.cue.role == Role::Detection);
-        let mut others = state.working.iter().copied().filter(is_other);
+        let mut others = state.running.iter().copied().filter(is_other);
         finale.ending == Some(Ending::OnTime)
             && !self.is_repair()
             && !self.is_violated_by(Time::NEVER)

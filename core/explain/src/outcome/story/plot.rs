@@ -405,7 +405,7 @@ impl<'a> Plot<'a> {
         };
         let change = self.onset.changes.iter().find(|it| !it.is_repair)?;
         let action = &self.scenario().script[change.action?];
-        (state.working.contains(&node) && told.iter().any(blames))
+        (state.running.contains(&node) && told.iter().any(blames))
             .then(|| words::was_alive(self.scenario(), action, node))?
     }
 }

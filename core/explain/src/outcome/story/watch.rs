@@ -1,11 +1,12 @@
 //! Replays a run, and notes the few events that a story can tell.
 
-use crate::outcome::explainer::{Explainer, Leadership, claimed_leadership, is_working};
+use crate::outcome::explainer::{Explainer, Leadership, claimed_leadership};
 use crate::outcome::replay::{replay_from_start, until};
 use crate::outcome::trials;
 use quorumscope_engine::analysis::staleness;
 use quorumscope_engine::base::rng::mix;
 use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::check::condition::Condition;
 use quorumscope_engine::declarations::cue::{Cue, Role, Sign};
 use quorumscope_engine::fault::FaultInjection;
 use quorumscope_engine::model::protocol::{Claim, Label, NodeId};
@@ -258,7 +259,8 @@ impl Watcher<'_> {
             let mut returned = fault
                 .map_or(vec![node], FaultInjection::subjects)
                 .into_iter();
-            let laggard = returned.find(|it| is_working(past, *it) && lags(past, *it));
+            let laggard =
+                returned.find(|it| Condition::of(past, *it).is_correct() && lags(past, *it));
             onset.laggard = onset.laggard.or(laggard.map(|it| (it, None)));
         }
         // New faults come before repairs, since the story is theirs.
@@ -389,7 +391,7 @@ impl Watcher<'_> {
             let own = past.sketch(leader);
             own.round < round || !own.leads
         };
-        (is_new && is_working(past, leader)).then_some(())?;
+        (is_new && Condition::of(past, leader).is_correct()).then_some(())?;
         self.seeks_leader = false;
         Some((round, leader))
     }
@@ -408,7 +410,7 @@ impl Watcher<'_> {
         let runs = |peer: &NodeId| {
             let mut timers = self.timers[peer.index()].iter();
             timers.any(|(name, since)| *name == timer && *since <= latest)
-                && is_working(past, *peer)
+                && Condition::of(past, *peer).is_correct()
         };
         Vec::from_iter(peers.map(NodeId).filter(|it| *it == node || runs(it)))
     }

@@ -8,9 +8,10 @@ use crate::stage::EMPTY;
 use quorumscope_bft::outcome::contest::{self, Contests, Wording};
 use quorumscope_bft::outcome::guards;
 use quorumscope_bft::outcome::{Defence, Premise, argue};
+use quorumscope_engine::check::condition::Condition;
 use quorumscope_engine::fault::Family;
 use quorumscope_engine::model::protocol::{Claim, Label, NodeId};
-use quorumscope_engine::outcome::explainer::{Reason, fields, is_working};
+use quorumscope_engine::outcome::explainer::{Reason, fields};
 use quorumscope_engine::outcome::replay::{replay, until};
 use quorumscope_engine::t;
 use quorumscope_engine::trace::{Event, EventKind};
@@ -118,7 +119,8 @@ impl Reader {
                 self.orphaning = self.orphaning.or(forked);
             }
             EventKind::Claimed(Claim::Entered { round, leader })
-                if leader != self.suspected && leader.is_some_and(|it| is_working(past, it)) =>
+                if leader != self.suspected
+                    && leader.is_some_and(|it| Condition::of(past, it).is_correct()) =>
             {
                 let failover = self.suspected.take().map(|leader| (round, leader));
                 self.failover = self.failover.or(failover);
@@ -142,7 +144,7 @@ impl Reader {
             let leader = replica.leader_of(label.view);
             self.suspected = self
                 .suspected
-                .or(Some(leader).filter(|it| !is_working(past, *it)));
+                .or(Some(leader).filter(|it| !Condition::of(past, *it).is_correct()));
         }
     }
 }

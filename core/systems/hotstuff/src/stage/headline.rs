@@ -3,7 +3,8 @@
 use super::Run;
 use crate::Node;
 use crate::replica::Replica;
-use quorumscope_engine::analysis::voters::{may_vote, no_quorum};
+use quorumscope_engine::analysis::voters::no_quorum;
+use quorumscope_engine::check::condition::Condition;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::{Figure, Headline, Text};
 use quorumscope_engine::shared::stage::{Connectivity, followed};
@@ -47,7 +48,7 @@ fn stall(run: &Run<'_>, foremost: &Replica) -> Option<String> {
     if !clients.any(|client| world.sketch(client).phase != "idle") {
         return None;
     }
-    let answers = |node| may_vote(world, node);
+    let answers = |node| Condition::of(world, node).takes_part();
     let (leader, pacemaker) = (foremost.leader(), &foremost.pacemaker);
     let name = membership.short(leader);
     if !foremost.is_busy() {

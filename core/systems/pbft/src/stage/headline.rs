@@ -4,6 +4,7 @@ use super::Run;
 use crate::Pbft;
 use crate::replica::{Replica, primary};
 use quorumscope_engine::analysis::voters::no_quorum;
+use quorumscope_engine::check::condition::Condition;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::{Figure, Headline, Text, Tone};
 use quorumscope_engine::shared::stage::{Connectivity, followed};
@@ -85,7 +86,7 @@ fn stall(run: &Run<'_>, primary: &Replica, next: Option<u32>) -> Option<Text> {
     let name = membership.short(id);
     let correct = || {
         let statuses = replicas.iter().map(|node| world.node_status(*node));
-        statuses.filter(|it| it.up && it.honest).count()
+        statuses.filter(Condition::runs_program).count()
     };
     let full = if waiting == 0 {
         return None;
