@@ -24,7 +24,7 @@ pub use deciding::deciding_event;
 use explainer::{Backlog, Explainer, Reason};
 use figure::Figure;
 #[doc(hidden)]
-pub use grade::{Grade, Judgement, judge};
+pub use grade::{Baseline, Grade, Judgement, Progress, Standing, judge};
 use quorumscope_engine::analysis::situation::Violation;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::overview::Bound;
@@ -110,7 +110,7 @@ impl OutcomeKind {
     #[must_use]
     pub const fn title(self) -> &'static str {
         match self {
-            Self::Violated => text!("Safety violated"),
+            Self::Violated => text!("Property violated"),
             Self::NoQuorum => text!("No quorum"),
             Self::TimeoutTooShort => text!("Timeout too short"),
             Self::OutOfTime => text!("Out of time"),
@@ -129,7 +129,7 @@ impl OutcomeKind {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Outcome {
     kind: OutcomeKind,
-    title: &'static str,
+    title: String,
     reason: Reason,
     brief: String,
     causes: Vec<Cause>,
@@ -142,7 +142,8 @@ pub struct Outcome {
 
 impl Outcome {
     /// The faults and settings without which the failure that is told is gone or smaller. If no
-    /// single fault explains it, they are all faults that acted.
+    /// single fault explains it, they are all faults that acted and
+    /// had a part in it.
     #[must_use]
     pub fn causes(&self) -> &[Cause] {
         &self.causes
@@ -168,21 +169,21 @@ impl Outcome {
         self.property
     }
 
-    /// The inputs [`without`] which the first replay of its reason was made.
+    /// The inputs [`without`] which the replay that its reason tells was made.
     #[doc(hidden)]
     #[must_use]
     pub fn remedy(&self) -> &[Cause] {
         &self.remedy
     }
 
-    /// Its title, in English. Outside consensus, a violated property may be one of liveness.
+    /// Its title, translated. That of a violation names the property.
     #[doc(hidden)]
     #[must_use]
-    pub const fn title(&self) -> &'static str {
-        self.title
+    pub fn title(&self) -> &str {
+        &self.title
     }
 
-    /// The first two sentences, for a small frame.
+    /// What happened and why, for a small frame.
     #[doc(hidden)]
     #[must_use]
     pub fn brief(&self) -> &str {
@@ -195,7 +196,7 @@ impl Outcome {
         self.kind
     }
 
-    /// What happened and why, in a few sentences.
+    /// What happened and why, in at most three sentences.
     #[must_use]
     pub fn says(&self) -> String {
         word::joined(&self.sentences())

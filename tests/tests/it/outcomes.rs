@@ -3,8 +3,9 @@
 mod causes;
 mod evidence;
 mod faulty;
-mod oracle;
-mod replays;
+mod first_cause;
+pub(crate) mod oracle;
+pub(crate) mod replays;
 mod subjects;
 mod twins;
 mod votes;
@@ -228,7 +229,7 @@ fn the_other_systems_have_their_own_reasons() {
         (
             paxos(json!({ "retry_ms": 0 }), loss),
             "stuck",
-            "no message or timer is pending",
+            "does not try again",
         ),
         (
             paxos(json!({ "retry_ms": 70 }), json!([])),

@@ -19,6 +19,7 @@ pub use verdict::Cell;
 use crate::edit::variation::{Variation, apply_variation};
 use hearing::Run;
 use plan::Plan;
+use quorumscope_core::analysis::outcome::Baseline;
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::scenario::Scenario;
@@ -38,7 +39,8 @@ pub struct Question {
 }
 
 impl Question {
-    /// The table for a scenario without its faults. By default the leader fails.
+    /// The table for a scenario without its faults. By default the node fails that
+    /// its demo is about, or else the leader.
     #[must_use]
     pub fn new(scenario: &Scenario, node: Option<NodeId>, beside: Option<&Variation>) -> Self {
         // A run without one of its faults is the first row again.
@@ -65,9 +67,14 @@ impl Question {
             bases.push(varied.scenario);
         }
         let plan = Plan::new(self, &bases).await.ok_or_else(words::too_long)?;
+        let mut baselines = Vec::new();
+        for base in &bases {
+            let run = Run::of(base, None).await.ok_or_else(words::too_long)?;
+            baselines.push(Baseline::new(run.world).await);
+        }
         let mut rows = Vec::new();
         for class in Class::ALL {
-            rows.push(self.row(class, &plan, &bases).await);
+            rows.push(self.row(class, &plan, &baselines).await);
         }
         Ok(Table {
             columns: words::columns(&bases, &self.beside),
@@ -82,7 +89,7 @@ impl Question {
         })
     }
 
-    async fn row(&self, class: Class, plan: &Plan, bases: &[Scenario]) -> Row {
+    async fn row(&self, class: Class, plan: &Plan, bases: &[Baseline]) -> Row {
         let mut row = Row {
             class,
             fault: String::new(),
@@ -101,7 +108,8 @@ impl Question {
             }
         };
         let scenario = Rc::new(run.world.scenario().clone());
-        row.cells.push(verdict::of(class, &*run.world).await);
+        row.cells
+            .push(verdict::of(class, &*run.world, &bases[0]).await);
         for (variation, base) in self.beside.iter().zip(&bases[1..]) {
             let cell = beside(class, &scenario, variation, base).await;
             row.cells.push(cell);
@@ -112,7 +120,13 @@ impl Question {
 }
 
 /// The cell of a further column: the very run that the page shows beside the row's.
-async fn beside(class: Class, first: &Scenario, variation: &Variation, base: &Scenario) -> Cell {
+async fn beside(
+    class: Class,
+    first: &Scenario,
+    variation: &Variation,
+    baseline: &Baseline,
+) -> Cell {
+    let base = baseline.world().scenario();
     let varied = match apply_variation(first, variation) {
         Ok(varied) => varied,
         Err(problem) => return Cell::impossible(format!("{}.", capital(&problem.to_string()))),
@@ -125,7 +139,7 @@ async fn beside(class: Class, first: &Scenario, variation: &Variation, base: &Sc
         return Cell::impossible(format!("{}.", capital(why)));
     }
     match Run::of(&varied.scenario, None).await {
-        Some(run) => verdict::of(class, &*run.world).await,
+        Some(run) => verdict::of(class, &*run.world, baseline).await,
         None => Cell::too_long(),
     }
 }

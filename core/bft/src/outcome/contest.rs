@@ -68,7 +68,7 @@ impl Contests {
 
 /// A protocol's sentences about a contest. Each can use the fields `first` and `second` (the values,
 /// the one with more votes first), `more` and `fewer` (their votes), `who` (those that voted for
-/// both), `quorum`, `n`, `overlap` and `traitors`.
+/// both), `quorum`, `n` and `overlap`.
 #[derive(Clone, Copy, Debug)]
 pub struct Wording {
     /// One value got a quorum.
@@ -92,9 +92,8 @@ impl Wording {
             replicas executed different ones.",
         neither: "{First} got {more:# vote|# votes} and {second} got {fewer}, so neither reached a \
             quorum of {quorum} in that view.",
-        cause: "Any two quorums of {quorum} among {n} replicas share at least {overlap}\
-            [, and there {traitors:is only one traitor|are only # traitors}], so a correct replica \
-            would have to vote for both values, which it never does.",
+        cause: "Two quorums of {quorum} among {n} replicas share at least {overlap}, hence a \
+            correct one, which never votes for both values.",
         shown: |name| match name {
             "?" => t!("a made-up digest").into(),
             "null" => t!("a null request").into(),
@@ -126,8 +125,7 @@ pub fn reason(past: &dyn World, heading: String, both: &[Side; 2], wording: &Wor
         (true, true) => wording.both,
         (false, _) => wording.neither,
     };
-    let traitors = table.traitors.len() as u64;
-    let mut fields = (fields(past).nodes("who", &table.marked))
+    let fields = (fields(past).nodes("who", &table.marked))
         .text("first", (wording.shown)(&more.name))
         .text("second", (wording.shown)(&fewer.name))
         .number("more", more.voters.len() as u64)
@@ -135,9 +133,6 @@ pub fn reason(past: &dyn World, heading: String, both: &[Side; 2], wording: &Wor
         .number("quorum", sizes.quorum)
         .number("n", sizes.n)
         .number("overlap", sizes.overlap().max(0).unsigned_abs());
-    if traitors > 0 {
-        fields = fields.number("traitors", traitors);
-    }
     let mut correct = table.marked.clone();
     correct.retain(|node| !table.traitors.contains(node));
     let (cause, premise) = if correct.is_empty() {

@@ -30,7 +30,7 @@ pub enum Presence {
     Traitor,
     /// It has crashed.
     Down,
-    /// It is silenced or cut off.
+    /// It is silenced or cut off, or all its messages are corrupted.
     Unreachable,
 }
 
@@ -75,9 +75,13 @@ const MAX_COLLECTORS: usize = 16;
 #[must_use]
 pub fn roll(world: &dyn World, collector: NodeId, group: &Electorate) -> Roll {
     let network = Connectivity::of(world);
+    let garbled = garbled_senders(world);
+    let is_understood = |node: NodeId| {
+        node == collector || !garbled.contains(&node) && !garbled.contains(&collector)
+    };
     let presence = |node: NodeId| match world.node_status(node) {
         status if !status.up => Presence::Down,
-        _ if !network.connected(collector, node) => Presence::Unreachable,
+        _ if !network.connected(collector, node) || !is_understood(node) => Presence::Unreachable,
         status if !status.honest => Presence::Traitor,
         _ => Presence::Correct,
     };
@@ -89,6 +93,23 @@ pub fn roll(world: &dyn World, collector: NodeId, group: &Electorate) -> Roll {
             .collect(),
         needed: group.1,
     }
+}
+
+/// The nodes all of whose messages arrive corrupted, so that none of their votes counts.
+fn garbled_senders(world: &dyn World) -> Vec<NodeId> {
+    let begun = world.begun_actions();
+    let lasting = begun.iter().filter(|begun| begun.ended.is_none());
+    let total = lasting.map(|begun| begun.action).filter(|action| {
+        let args = &action.args;
+        action.delivers_corruption(world.scenario().spec)
+            && args.name("direction") != Some("receive")
+            && args.number("per_mille").is_none_or(|share| share >= 1000)
+            && args.node("peer").is_none()
+            && args.names("kinds").is_empty()
+    });
+    total
+        .filter_map(|action| action.args.node("node"))
+        .collect()
 }
 
 /// The rolls of the collectors. Of too many, those come first that no earlier one has reached.
@@ -115,6 +136,17 @@ pub fn best_roll(
     asker: Option<NodeId>,
     asker_collects: bool,
 ) -> Option<Roll> {
+    best_roll_by(world, groups, (asker, asker_collects), &Roll::answering)
+}
+
+/// [`best_roll`], by another count of a roll's voters, such as [`Roll::votes`].
+#[must_use]
+pub fn best_roll_by(
+    world: &dyn World,
+    groups: Vec<Electorate>,
+    (asker, asker_collects): (Option<NodeId>, bool),
+    count: &dyn Fn(&Roll) -> usize,
+) -> Option<Roll> {
     let network = Connectivity::of(world);
     let best = |group: Electorate| {
         let mut collectors = group.0.clone();
@@ -122,10 +154,10 @@ pub fn best_roll(
         if asker_collects && asker.is_some() || collectors.is_empty() {
             collectors = vec![asker.unwrap_or_default()];
         }
-        rolls(world, collectors, &group).max_by_key(Roll::answering)
+        rolls(world, collectors, &group).max_by_key(count)
     };
     let rolls = groups.into_iter().filter_map(best);
-    rolls.min_by_key(|it| it.answering() as i64 - it.needed as i64)
+    rolls.min_by_key(|roll| count(roll) as i64 - roll.needed as i64)
 }
 
 /// Whether a node is a client that reaches no server. That says nothing about their quorum.

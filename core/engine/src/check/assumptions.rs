@@ -402,8 +402,7 @@ impl FaultAssumptions {
         let template = match self.progress() {
             LivenessExpectation::Promised => return None,
             LivenessExpectation::NotWhileCut => {
-                "The network is partitioned: no quorum of {quorum} is fully connected. Liveness is not \
-                    guaranteed until it heals."
+                "No quorum of {quorum} is fully connected, so liveness is not guaranteed."
             }
             LivenessExpectation::None if self.left == 0 => {
                 "No correct {one} is available, and a quorum needs {quorum}: nothing can be committed."

@@ -167,7 +167,7 @@ pub struct Reason {
     pub fact: String,
     /// Why; empty if there is nothing to explain.
     pub cause: String,
-    /// Further sentences, which a small frame leaves out.
+    /// A further sentence, which is told if there is room.
     pub details: String,
     /// The picture.
     pub figure: Option<Figure>,
@@ -214,9 +214,9 @@ impl Reason {
         let template = if table.marked.is_empty() {
             "The two quorums share no {one}, so nobody had to choose between {first} and {second}."
         } else if correct.is_empty() && is_sized {
-            "Any two quorums of {quorum} among {n} {many} share at least {overlap}, but here \
+            "Two quorums of {quorum} among {n} {many} share at least {overlap}, but here \
                 {shared:only a traitor is|only traitors are} in both, so no correct {one} had to \
-                choose between {first} and {second}."
+                choose."
         } else if correct.is_empty() {
             "{shared:Only a traitor is|Only traitors are} in both quorums, so no correct {one} had \
                 to choose between {first} and {second}."

@@ -25,19 +25,26 @@ pub fn ring(membership: &Membership, server: u16, client: u16) -> Arrangement {
 /// Which nodes can currently communicate.
 pub struct Connectivity<'a> {
     world: &'a dyn World,
-    /// Whether a link failure blocks only some message kinds. [`World::severed`] cannot tell it
-    /// from a total one, so all links count as working meanwhile.
-    selective: bool,
+    /// The ends of the links that fail only for some kinds of message; `None` stands for any node.
+    /// [`World::severed`] cannot tell that from a total failure, so they count as working meanwhile.
+    selective: Vec<[Option<NodeId>; 2]>,
 }
 
 impl<'a> Connectivity<'a> {
     pub fn of(world: &'a dyn World) -> Self {
-        let selective = world.begun_actions().iter().any(|it| {
-            it.ended.is_none()
-                && it.action.is_resolved()
-                && it.action.fault.name == "cut"
-                && !it.action.args.names("kinds").is_empty()
-        });
+        let mut selective = Vec::new();
+        for begun in world.begun_actions() {
+            let args = &begun.action.args;
+            if begun.ended.is_none()
+                && begun.action.is_resolved()
+                && begun.action.fault.name == "cut"
+                && !args.names("kinds").is_empty()
+            {
+                let [from, to] = ["from", "to"].map(|end| args.node(end));
+                selective.push([from, to]);
+                selective.extend(args.flag("both").then_some([to, from]));
+            }
+        }
         Self { world, selective }
     }
 
@@ -46,10 +53,19 @@ impl<'a> Connectivity<'a> {
         let world = self.world;
         let sends = |from, to| {
             let status = world.node_status(from);
-            let open = from == to || self.selective || !world.severed(from, to);
+            let open = from == to || !world.severed(from, to) || self.is_selective(from, to);
             status.up && !status.silent && open
         };
         sends(one, other) && sends(other, one)
+    }
+
+    /// Whether a link that fails still carries some kinds of message. None crosses a partition.
+    fn is_selective(&self, from: NodeId, to: NodeId) -> bool {
+        let covers = |[sender, recipient]: &[Option<NodeId>; 2]| {
+            sender.is_none_or(|node| node == from) && recipient.is_none_or(|node| node == to)
+        };
+        let side = |node| self.world.node_status(node).side;
+        self.selective.iter().any(covers) && side(from) == side(to)
     }
 
     #[doc(hidden)]

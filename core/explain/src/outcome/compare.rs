@@ -4,6 +4,7 @@ pub(super) mod bottleneck;
 pub(super) mod causes;
 pub(super) mod diagnosis;
 pub(super) mod factors;
+mod first_cause;
 mod patience;
 pub(super) mod sequel;
 
@@ -15,7 +16,6 @@ use bottleneck::Bottleneck;
 use causes::{Contrast, Inquiry};
 use diagnosis::Finding;
 use quorumscope_engine::analysis::operations::Operations;
-use quorumscope_engine::analysis::requests::Requests;
 use quorumscope_engine::analysis::situation::Violation;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::check::property::{Property, Witness};
@@ -46,14 +46,16 @@ pub(crate) struct Seen {
     /// A round trip, and the name of the timeout that is shorter.
     pub(super) short_timeout: Option<(Span, &'static str)>,
     pub(super) bottleneck: Option<Bottleneck>,
-    /// The gravest property that the whole run keeps, if that outranks what it violates.
+    /// The gravest property, if a staged run keeps it.
     pub(super) kept: Option<&'static Property>,
     /// The violated property that the run gives up by design.
     pub(super) given_up: Option<&'static Property>,
     /// Whether the script alone times the run, to show one schedule.
     pub(super) is_staged: bool,
-    /// After a violation, the requests of the whole run.
-    pub(super) aftermath: Option<Requests>,
+    /// The run without faults, if faults acted and it fails too.
+    pub(super) failing_baseline: Option<Record>,
+    /// The property that is violated with or without the action which the reason is about.
+    pub(super) old_violation: Option<&'static Property>,
 }
 
 impl Evidence {
@@ -61,7 +63,7 @@ impl Evidence {
         world: &dyn World,
         run: Record,
         finding: Finding,
-        seen: Seen,
+        mut seen: Seen,
         trials: &Trials,
     ) -> Self {
         let (scenario, explainer) = (world.scenario(), explainer(world.scenario()));
@@ -79,7 +81,11 @@ impl Evidence {
                 &spare
             },
         };
-        let contrasts = inquiry.contrasts().await;
+        let mut contrasts = inquiry.contrasts().await;
+        if let Some((calm, found)) = first_cause::of(&inquiry, &contrasts).await {
+            seen.failing_baseline = Some(calm);
+            contrasts.extend(found);
+        }
         Self {
             explainer,
             run,
@@ -113,26 +119,12 @@ impl Evidence {
         if trials.afford(world) {
             seen.own = (explainer.violated)(world, property, witness).await;
         }
-        let has_failures = !explainer.is_consensus && run.requests.asked > 0;
-        let has_graver = run
-            .properties
-            .iter()
-            .any(|it| it.promise.gravity > property.gravity);
-        let has_sequel = has_failures || has_graver && !scenario.spec.is_programmable();
         let may_heal = scenario
             .script
             .iter()
             .any(|action| action.until.is_some() || action.kind() == ActionKind::Repair);
-        let whole = match has_sequel || may_heal {
-            true => Trials::of_one_run().run(scenario).await,
-            false => None,
-        };
-        if let Some(whole) = whole.as_deref().filter(|_| has_sequel) {
-            seen.aftermath = Some(work::requests(whole));
-            seen.kept = kept(whole);
-        }
         let mut evidence = Self::new(world, run, Finding::Violated(property), seen, &trials).await;
-        if let Some(whole) = whole {
+        if may_heal && let Some(whole) = Trials::of_one_run().run(scenario).await {
             evidence.run.add_later_ends(&*whole);
         }
         evidence
@@ -150,13 +142,16 @@ impl Evidence {
         seen.is_staged = kind == OutcomeKind::OutOfTime
             && timeouts::are_off(scenario, explainer.timeouts)
             && run.acted().any(|it| it.action.fault.name == "time-out");
-        if seen.is_staged || incidental.is_some() && !kind.is_failure() {
+        if seen.is_staged {
             seen.kept = kept(world);
         }
         seen.bottleneck = bottleneck::of(world, &run).await;
         if let (Finding::RequestsFailed, Some(first)) = (&finding, run.requests.first_failure) {
+            // Of several faults, the one that shows at that instant may not be the cause.
             let past = trials.run_until(scenario, Time(first.0.saturating_sub(1)), &|_| false);
-            seen.awaited = past.await.and_then(|it| work::alert(&*it));
+            if run.acted().count() <= 1 {
+                seen.awaited = past.await.and_then(|past| work::alert(&*past));
+            }
         } else if run.is_unfinished {
             seen.awaited = (explainer.awaited)(world);
             seen.witness = work::late_response(world).map(|it| told(world, it));
@@ -174,20 +169,28 @@ impl Evidence {
         if explainer.timeouts.is_empty()
             && matches!(kind, OutcomeKind::RequestsFailed | OutcomeKind::Stuck)
         {
+            let calm = scenario.baseline();
+            let failing = if all.seen.failing_baseline.is_some() {
+                &calm
+            } else {
+                scenario
+            };
             all.seen.short_timeout =
-                patience::short_timeout(world, explainer, &all.contrasts).await;
+                patience::short_timeout(failing, explainer, &Trials::of(world)).await;
         }
         all
     }
 }
 
-/// The gravest property that holds, if it is graver than all that are violated. The properties of
-/// services and stores are about different things, so one says nothing of another.
+/// The gravest of the checked properties, if it holds.
 fn kept(world: &dyn World) -> Option<&'static Property> {
-    let checked = world.properties().iter().rev().filter(|it| it.judged);
-    let gravest = checked.max_by_key(|it| (it.promise.gravity, !it.holds()))?;
-    let is_related = explainer(world.scenario()).is_consensus || world.scenario().clients() == 0;
-    (is_related && gravest.holds()).then_some(gravest.promise)
+    let checked = world
+        .properties()
+        .iter()
+        .rev()
+        .filter(|status| status.judged);
+    let gravest = checked.max_by_key(|status| (status.promise.gravity, !status.holds()))?;
+    gravest.holds().then_some(gravest.promise)
 }
 
 pub(super) fn told(world: &dyn World, witness: &Witness) -> String {

@@ -9,15 +9,15 @@ use super::measure::violated_at;
 use super::replay::{replay, until};
 use super::story::{Beat, Part, Story};
 use super::trials::Trials;
-use super::word::{self, clause, joined};
+use super::word::{self, clause};
 use super::{Grade, Outcome, OutcomeKind, explainer, subject};
 use quorumscope_engine::analysis::situation::Violation;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::fault::Family;
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::t;
 use quorumscope_engine::trace::{Event, EventKind};
 use quorumscope_engine::world::{World, issued_requests};
-use quorumscope_engine::{t, text};
 
 /// The events that a run, and the one without the last action, may take together.
 const BUDGET: u64 = 1_000_000;
@@ -134,15 +134,12 @@ fn outcome_at(
     } else if evidence.run.requests.last_response > Some(at) {
         evidence.run.achieved = t!("In the whole run, {what}", what);
     }
+    evidence.seen.old_violation = old.map(|old| old.property);
     let mut outcome = word::outcome(&evidence);
-    if let Some(old) = old {
-        let title = evidence.run.setup.spec.property_title(old.property.name);
-        let also = t!("“{title}” is violated with or without this action.", title);
-        outcome.reason.cause = joined(&[&outcome.reason.cause, &also]);
-        if old.witness.at <= at && !outcome.kind.is_failure() {
-            (outcome.property, outcome.grade) = (Some(old.index), Grade::Violated);
-            outcome.title = text!("Property violated");
-        }
+    if let Some(old) = old.filter(|old| old.witness.at <= at && !outcome.kind.is_failure()) {
+        outcome.property = Some(old.index);
+        outcome.grade = Grade::Violated;
+        outcome.title = word::violation(&evidence, old.property);
     }
     outcome
 }

@@ -1,9 +1,13 @@
 //! The one judgement of a run, from which every view takes its colour and its sign.
+//!
+//! [`Grade::of`] grades an ended run. [`Standing`] is the grade so far, which the page shows during
+//! playback. [`Baseline`] grades a fault against the run without it, as a row of a table does.
 
 use super::compare::diagnosis::{Finding, diagnose};
-use super::measure::Record;
+use super::measure::{Record, work};
 use super::trials::Trials;
-use super::{OutcomeKind, explainer, subject};
+use super::{Outcome, OutcomeKind, explainer, subject};
+use quorumscope_engine::analysis::situation::Violation;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::world::World;
@@ -37,8 +41,85 @@ impl Grade {
             }
             Finding::NotAttacked(..) | Finding::TooLate => Self::Untested,
             Finding::Tolerated if run.has_timed_out || run.deposed().is_some() => Self::Doubtful,
+            Finding::Tolerated if run.leaders.is_unstable() => Self::Doubtful,
             Finding::Tolerated | Finding::Normal => Self::Good,
             _ => Self::Doubtful,
+        }
+    }
+}
+
+/// What is known of a run at an instant at which it has no violation to tell.
+#[derive(Clone, Copy, Debug)]
+pub struct Progress<'a> {
+    /// Its outcome, once that is known and may be shown.
+    pub outcome: Option<&'a Outcome>,
+    /// Whether it is over, and was meant to show an attack that did not take place.
+    pub is_unattacked: bool,
+    /// Whether its work is blocked now.
+    pub is_stalled: bool,
+    /// Whether a client has given up.
+    pub has_failed_request: bool,
+    /// Whether it is about agreement, and no correct node has decided.
+    pub lacks_decision: bool,
+    /// Whether it has ended.
+    pub has_ended: bool,
+    /// Whether any property has been checked.
+    pub is_checked: bool,
+    /// Whether it has more traitors than its system tolerates.
+    pub is_beyond_bound: bool,
+}
+
+/// How a run stands so far.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum Standing<'a> {
+    /// The attack that it was meant to show did not take place.
+    Unattacked,
+    /// Its outcome has something to object to.
+    Judged(&'a Outcome),
+    /// Its work is blocked.
+    Stalled,
+    /// A client has given up.
+    RequestsFailed,
+    /// It has not come to a decision yet.
+    Undecided,
+    /// It has ended without one.
+    NeverDecided,
+    /// No property has been checked.
+    Unchecked,
+    /// Its properties hold without a guarantee.
+    Unguaranteed,
+    /// Its properties hold.
+    Holds,
+}
+
+impl<'a> Standing<'a> {
+    /// An outcome overrules what the present instant suggests.
+    #[must_use]
+    pub fn of(progress: Progress<'a>) -> Self {
+        let has_failed = (progress.outcome).is_some_and(|outcome| outcome.kind().is_failure());
+        match progress.outcome {
+            _ if progress.is_unattacked && !has_failed => Self::Unattacked,
+            Some(outcome) if outcome.grade() != Grade::Good => Self::Judged(outcome),
+            None if progress.is_stalled => Self::Stalled,
+            None if progress.has_failed_request => Self::RequestsFailed,
+            None if progress.lacks_decision && progress.has_ended => Self::NeverDecided,
+            _ if progress.lacks_decision => Self::Undecided,
+            _ if !progress.is_checked => Self::Unchecked,
+            None if progress.is_beyond_bound => Self::Unguaranteed,
+            _ => Self::Holds,
+        }
+    }
+
+    /// The grade so far.
+    #[must_use]
+    pub const fn grade(self) -> Grade {
+        match self {
+            Self::Unattacked => Grade::Untested,
+            Self::Judged(outcome) => outcome.grade(),
+            Self::Stalled | Self::RequestsFailed | Self::NeverDecided => Grade::Failed,
+            Self::Undecided | Self::Unchecked => Grade::Unchecked,
+            Self::Unguaranteed => Grade::Doubtful,
+            Self::Holds => Grade::Good,
         }
     }
 }
@@ -55,16 +136,27 @@ pub struct Judgement {
     pub property: Option<usize>,
     /// The leaders that were replaced while they worked, and when.
     pub deposed: Vec<(NodeId, Time)>,
+    /// How many more requests fail than in its [`Baseline`], if some fail in both.
+    pub added_failures: Option<usize>,
 }
 
 /// Judges an ended run, in [`slices`](super::slices).
 pub async fn judge(world: &dyn World, trials: &Trials) -> Judgement {
-    if let Some(violation) = subject::of(world).await {
+    judge_given(world, subject::of(world).await, trials).await
+}
+
+async fn judge_given(
+    world: &dyn World,
+    subject: Option<Violation<'_>>,
+    trials: &Trials,
+) -> Judgement {
+    if let Some(violation) = subject {
         return Judgement {
             kind: OutcomeKind::Violated,
             grade: Grade::Violated,
             property: Some(violation.index),
             deposed: Vec::new(),
+            added_failures: None,
         };
     }
     let (run, finding) = diagnose(world, explainer(world.scenario()), trials).await;
@@ -73,5 +165,56 @@ pub async fn judge(world: &dyn World, trials: &Trials) -> Judgement {
         grade: Grade::of(&finding, &run),
         property: finding.property(&run),
         deposed: run.leaders.deposed,
+        added_failures: None,
+    }
+}
+
+/// An ended run without faults, against which runs with one are graded.
+///
+/// What it gives up by design counts against none of them, and the requests that it loses are a
+/// price of all. No fault gets a better grade than its absence.
+pub struct Baseline {
+    world: Box<dyn World>,
+    grade: Grade,
+}
+
+impl Baseline {
+    /// Grades the run against itself.
+    pub async fn new(world: Box<dyn World>) -> Self {
+        let mut baseline = Self {
+            world,
+            grade: Grade::Good,
+        };
+        baseline.grade = baseline.judge(&*baseline.world, true).await.grade;
+        baseline
+    }
+
+    /// Its run.
+    #[must_use]
+    pub fn world(&self) -> &dyn World {
+        &*self.world
+    }
+
+    /// Judges the same run with a fault, which `has_acted` if it did what it was meant to show.
+    pub async fn judge(&self, world: &dyn World, has_acted: bool) -> Judgement {
+        let subject = subject::added(world, self.world());
+        let mut judgement = judge_given(world, subject, &Trials::of(world)).await;
+        let usual = work::requests(self.world()).failed;
+        if judgement.kind == OutcomeKind::RequestsFailed && usual > 0 {
+            judgement.added_failures = Some(work::requests(world).failed.saturating_sub(usual));
+        }
+        let own = match judgement.added_failures {
+            Some(0) => Grade::Doubtful,
+            _ => judgement.grade,
+        };
+        judgement.grade = match own {
+            Grade::Violated | Grade::Failed => own,
+            // It is luck if a fault spares a run the failure that it has anyway.
+            _ if own == Grade::Untested || !has_acted || self.grade <= Grade::Failed => {
+                Grade::Untested
+            }
+            _ => own.min(self.grade),
+        };
+        judgement
     }
 }

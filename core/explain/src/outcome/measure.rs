@@ -40,6 +40,8 @@ pub(crate) struct Record {
     pub(super) faults: Vec<Fault>,
     /// The voters at the end, as a waiting node sees them.
     pub(super) roll: Option<Roll>,
+    /// Whether they can form a quorum with the votes of traitors.
+    pub(super) has_votes: bool,
     /// That node, if it lacks a quorum that other nodes have.
     pub(super) cut_off: Option<NodeId>,
     pub(super) broken_client: Option<BrokenClient>,
@@ -92,6 +94,7 @@ impl Record {
             assumptions: FaultAssumptions::of(world),
             bound: super::bound(world),
             faults: faults(world),
+            has_votes: voters::shortage(world, explainer, &waiting).is_none(),
             roll: voters::roll_for(world, explainer, &waiting),
             cut_off: voters::cut_off(world, explainer, &waiting),
             broken_client: BrokenClient::of(world, &waiting),
@@ -124,6 +127,22 @@ impl Record {
     /// The faults that had an effect.
     pub(super) fn acted(&self) -> impl Iterator<Item = &Fault> {
         self.faults.iter().filter(|it| it.has_acted)
+    }
+
+    /// Whether no fault has acted that the run without faults would lack.
+    pub(super) fn is_calm(&self) -> bool {
+        self.acted().all(|fault| fault.action.is_in_baseline())
+    }
+
+    /// The bound, if it says that the machines are too few for the load. Only such a bound is on the
+    /// size of a role and does not count votes.
+    pub(super) fn overload(&self) -> Option<&Bound> {
+        let mut roles = self.setup.spec.roles.iter();
+        self.exceeded_bound().filter(|bound| {
+            self.roll.is_none()
+                && self.requests.failed > 0
+                && roles.any(|role| role.plural == bound.setting)
+        })
     }
 
     /// Whether a fault acted and its counterpart in a replay did not. The replay has the same script.

@@ -26,7 +26,7 @@ use quorumscope_engine::registry::deferred;
 use quorumscope_engine::registry::linked::registry;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::text::template::capital;
-use quorumscope_engine::world::open;
+use quorumscope_engine::world::{World, issued_requests, open};
 use quorumscope_engine::{t, text};
 use std::ops::Range;
 
@@ -141,6 +141,8 @@ pub struct Story {
     pub is_masked: bool,
     /// The new leader that its recovery brings, in the system's words and in English.
     pub means: Option<&'static str>,
+    /// When another node first noticed the fault.
+    pub noticed: Option<Time>,
     /// Whether a timeout blamed a node that was still running.
     pub has_false_suspicion: bool,
 }
@@ -190,6 +192,19 @@ pub async fn of(scenario: &Scenario) -> Vec<Story> {
         pause().await;
     }
     stories
+}
+
+/// By how much each late response of an ended run is late, against the run without faults. A story
+/// follows only one of them.
+#[must_use]
+pub fn delays(run: &dyn World, calm: &dyn World) -> Vec<Span> {
+    let answered = issued_requests(run).filter(|request| request.answered.is_some());
+    // The requests of a program include probes, which differ from run to run.
+    let counted = answered.filter(|_| !run.scenario().spec.is_programmable());
+    let delay = watch::delay(run.scenario());
+    Vec::from_iter(
+        counted.filter_map(|request| ending::lateness(request, Time::NEVER, calm, delay)),
+    )
 }
 
 /// The words of a scenario's system.

@@ -64,6 +64,15 @@ pub(super) fn beside<'a>(world: &'a dyn World, baseline: &dyn World) -> Option<V
     })
 }
 
+/// The violation that a run is about, if what its baseline gives up by design never counts.
+pub(super) fn added<'a>(world: &'a dyn World, baseline: &dyn World) -> Option<Violation<'a>> {
+    let scenario = world.scenario();
+    Violation::gravest(world.properties(), &|violation| {
+        let is_usual = violated_at(baseline.properties(), violation.property).is_some();
+        violation.may_lead(scenario) && !(is_usual && may_yield(scenario, violation.property))
+    })
+}
+
 /// Whether a node has failed, or a fault of the network has met a message.
 fn has_failure(world: &dyn World) -> bool {
     world.begun_actions().iter().any(|it| {

@@ -39,7 +39,11 @@ impl Search<'_> {
             };
             let limit = trial.scenario().until;
             if (self.is_finished)(&*trial) {
-                return Sequel::Finishes(limit);
+                let all = requests(&*trial);
+                return match all.failed > 0 && all.last_response <= Some(scenario.until) {
+                    true => Sequel::GivesUp(limit),
+                    false => Sequel::Finishes(limit),
+                };
             }
             sequel = if requests(&*trial).last_response > Some(before) && is_cut(&*trial) {
                 Sequel::Advances(limit)

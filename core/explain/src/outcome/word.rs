@@ -1,88 +1,79 @@
-//! Words a reason: the measured result, what was seen, and what replays did without each cause.
+//! Words a reason, in at most three sentences: what happened, why, and what it cost.
 //!
-//! It gets only records, and neither a simulation nor the script.
+//! Each kind of outcome offers its sentences in the order of their worth, and the first that apply
+//! are told. It gets only records, and neither a simulation nor the script.
+//!
+//! A sentence that infers something needs a law in `tests/tests/it/laws/`.
 
 mod bottleneck;
 mod contrasts;
 mod failures;
+mod figures;
 mod held;
 mod naming;
 
 use super::compare::Evidence;
 use super::compare::diagnosis::Finding;
-use super::compare::factors::{self, Cause};
+use super::compare::factors::Cause;
+use super::explainer::Reason;
 pub(super) use super::explainer::scenario_fields as fields;
 use super::figure::Roll;
 use super::measure::Record;
-use super::measure::voters::BrokenClient;
 use super::{Grade, Outcome, OutcomeKind};
 pub(super) use contrasts::clause;
 use quorumscope_engine::check::property::Property;
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::t;
 use quorumscope_engine::text::template::{Fields, say};
-use quorumscope_engine::{t, text};
 use serde_json::json;
 
+/// How many sentences may follow the first.
+const MAX_FURTHER: usize = 2;
+
+/// A reason before its sentences are chosen.
+struct Draft {
+    /// What happened, and the picture.
+    lead: Reason,
+    /// What may follow, the most telling first.
+    offers: Vec<Option<String>>,
+}
+
 pub(super) fn outcome(evidence: &Evidence) -> Outcome {
-    let Evidence {
-        run, finding, seen, ..
-    } = evidence;
+    let Evidence { run, finding, .. } = evidence;
     let kind = finding.kind();
-    let mut reason = failures::reason(evidence).unwrap_or_else(|| held::reason(evidence));
-    let mut rest = vec![reason.cause, std::mem::take(&mut reason.details)];
-    rest.extend(contrasts::sentences(evidence));
-    rest.extend(seen.aftermath.as_ref().and_then(failures::failed_requests));
-    let name = |property: &Property| run.setup.spec.property_title(property.name);
-    match seen
-        .kept
-        .map(|it| t!("“{title}” holds in the whole run.", title = name(it)))
-    {
-        Some(kept) if seen.is_staged => {
-            rest = vec![
-                t!("The script sets the schedule, and no timer expires by itself.").into(),
-                std::mem::replace(&mut reason.fact, kept),
-            ];
+    let Draft { mut lead, offers } =
+        failures::draft(evidence).unwrap_or_else(|| held::draft(evidence));
+    let mut further = Vec::from_iter(offers.into_iter().flatten());
+    further.retain(|sentence| !sentence.is_empty());
+    // These two warn the reader, so they displace the last sentence.
+    if let Some(caveat) = old_violation(evidence).or_else(|| unconfirmed(evidence)) {
+        further.insert(further.len().min(MAX_FURTHER - 1), caveat);
+    }
+    further.truncate(MAX_FURTHER);
+    lead.cause = further.join(" ");
+    // These name a property in one sentence, and say why in the next.
+    let brief = match finding {
+        Finding::Unchecked(Some(_)) | Finding::Unguaranteed(Some(_))
+            if !evidence.explainer.is_consensus =>
+        {
+            &lead.cause
         }
-        kept => rest.extend(kept),
-    }
-    rest.extend(seen.given_up.map(|it| {
-        t!(
-            "“{title}” is violated, which this design accepts.",
-            title = name(it)
-        )
-    }));
-    let bottleneck = seen.bottleneck.as_ref().map(|found| {
+        _ => further.first().map_or("", |why| why),
+    };
+    let brief = joined(&[&lead.fact, brief]);
+    let remedy = contrasts::chosen(evidence).filter(|_| kind.is_failure());
+    let bottleneck = evidence.seen.bottleneck.as_ref().map(|found| {
         let (name, says) = bottleneck::told(&run.setup, found);
-        let entry = json!({ "kind": name, "node": found.node, "says": says });
-        // A saturated server that has left work undone is the main reason.
-        let leads =
-            found.node.is_some() && matches!(kind, OutcomeKind::OutOfTime | OutcomeKind::Stuck);
-        rest.insert(if leads { 0 } else { rest.len() }, says);
-        entry
+        let says = joined(&[&says, found.overload.as_deref().unwrap_or_default()]);
+        json!({ "kind": name, "node": found.node, "says": says })
     });
-    rest.retain(|it| !it.is_empty());
-    reason.cause = rest.join(" ");
-    let causes = evidence.contrasts.iter().filter(|_| kind.is_failure());
-    let mut causes = Vec::from_iter(causes.flat_map(|it| it.removed.clone()));
-    let acted = factors::actions(run.acted());
-    causes.retain(|cause| matches!(cause, Cause::Setting(_)) || acted.contains(cause));
-    // A restart with an intact disk ends a stall, and is no cause of it.
-    for fault in run
-        .faults
-        .iter()
-        .filter(|it| !it.has_lost_state && !it.is_traitor() && kind != OutcomeKind::Violated)
-    {
-        causes
-            .retain(|it| !matches!(it, Cause::Action(index) if fault.indices[1..].contains(index)));
-    }
-    let remedy = evidence.contrasts.first().filter(|_| kind.is_failure());
     Outcome {
         kind,
         title: title(evidence),
-        brief: joined(&[&reason.fact, rest.first().map_or("", |it| it)]),
-        reason,
-        causes,
-        remedy: remedy.map_or(Vec::new(), |it| it.removed.clone()),
+        brief,
+        reason: lead,
+        causes: causes(evidence),
+        remedy: remedy.map_or(Vec::new(), |contrast| contrast.removed.clone()),
         grade: Grade::of(finding, run),
         property: finding.property(run),
         is_confirmed: evidence.is_confirmed,
@@ -90,55 +81,108 @@ pub(super) fn outcome(evidence: &Evidence) -> Outcome {
     }
 }
 
-fn title(
-    Evidence {
-        run,
-        finding,
-        seen,
-        explainer,
-        ..
-    }: &Evidence,
-) -> &'static str {
-    match finding {
-        Finding::Violated(_) if !explainer.is_consensus => text!("Property violated"),
+fn causes(evidence: &Evidence) -> Vec<Cause> {
+    let kind = evidence.finding.kind();
+    let contrasts = evidence.contrasts.iter().filter(|_| kind.is_failure());
+    let mut causes = Vec::from_iter(contrasts.flat_map(|contrast| contrast.blamed.clone()));
+    causes.retain(|cause| {
+        let Cause::Action(index) = cause else {
+            return true;
+        };
+        evidence.run.acted().any(|fault| {
+            // A restart with an intact disk ends a stall, and is no cause of it.
+            let is_repaired =
+                !fault.has_lost_state && !fault.is_traitor() && kind != OutcomeKind::Violated;
+            match is_repaired {
+                true => fault.indices[0] == *index,
+                false => fault.indices.contains(index),
+            }
+        })
+    });
+    causes
+}
+
+fn title(evidence: &Evidence) -> String {
+    let Evidence { run, finding, .. } = evidence;
+    let title = match finding {
+        Finding::Violated(property) => return violation(evidence, property),
         Finding::Stuck(_) | Finding::OutOfTime(_) if finding.property(run).is_some() => {
-            text!("Liveness violated")
+            t!("Liveness violated")
         }
-        Finding::Stuck(_) if run.broken_client.is_some() => text!("Client failed"),
+        Finding::Stuck(_) if run.broken_client.is_some() => t!("Client failed"),
         Finding::RequestsFailed if run.requests.failed == run.requests.degraded => {
-            text!("Fallbacks served")
+            t!("Fallbacks served")
         }
-        Finding::Tolerated if run.deposed().is_some() => text!("Running leader replaced"),
-        Finding::Tolerated if run.has_timed_out => text!("Requests timed out"),
-        Finding::Unchecked(_) => text!("Not checked"),
-        _ if seen.is_staged => text!("Safe, with requests open"),
-        _ => finding.kind().title(),
+        Finding::Tolerated if run.leaders.is_unstable() => t!("No stable leader"),
+        Finding::Tolerated if run.deposed().is_some() => t!("Running leader replaced"),
+        Finding::Tolerated if run.has_timed_out => t!("Requests timed out"),
+        Finding::Unchecked(_) => t!("Not checked"),
+        _ if evidence.seen.is_staged => t!("Safe, with requests open"),
+        _ => t(finding.kind().title()),
+    };
+    title.into()
+}
+
+/// The title for a violated property. A consensus protocol's gravest one is that decisions agree.
+pub(super) fn violation(evidence: &Evidence, property: &Property) -> String {
+    let spec = evidence.run.setup.spec;
+    let mut all = spec.promises.iter();
+    if evidence.explainer.is_consensus && all.all(|other| other.gravity <= property.gravity) {
+        return t!("Safety violated").into();
     }
+    t!(
+        "“{title}” violated",
+        title = spec.property_title(property.name)
+    )
+}
+
+fn unconfirmed(evidence: &Evidence) -> Option<String> {
+    (!evidence.is_confirmed)
+        .then(|| t!("The run is too long for the replays that would confirm a reason.").into())
+}
+
+fn old_violation(Evidence { run, seen, .. }: &Evidence) -> Option<String> {
+    let title = run.setup.spec.property_title(seen.old_violation?.name);
+    Some(t!(
+        "“{title}” is violated with or without this action.",
+        title
+    ))
+}
+
+fn given_up(Evidence { run, seen, .. }: &Evidence) -> Option<String> {
+    let title = run.setup.spec.property_title(seen.given_up?.name);
+    Some(t!(
+        "“{title}” is violated, which this design accepts.",
+        title
+    ))
+}
+
+/// What limits the throughput, in one sentence.
+fn limit(Evidence { run, seen, .. }: &Evidence) -> Option<String> {
+    let found = seen.bottleneck.as_ref()?;
+    let (_, says) = bottleneck::told(&run.setup, found);
+    Some(says)
+        .filter(|says| !says.is_empty())
+        .or_else(|| found.overload.clone())
 }
 
 /// The sentences that are not empty, as one text.
 pub(super) fn joined(sentences: &[&str]) -> String {
     let mut sentences = sentences.to_vec();
-    sentences.retain(|it| !it.is_empty());
+    sentences.retain(|sentence| !sentence.is_empty());
     sentences.join(" ")
 }
 
-/// Says that a client has failed, and that the voters have not, if there are any.
+/// Says that a client has failed.
 pub(super) fn broken_client(
     scenario: &Scenario,
-    client: BrokenClient,
-    roll: Option<&Roll>,
+    client: super::measure::voters::BrokenClient,
 ) -> String {
-    let fields = fields(scenario).node("client", client.node);
-    let fact = match client.is_down {
+    let template = match client.is_down {
         true => "{Client} is down, so it sends and receives nothing.",
         false => "{Client} is cut off, so it gets no response.",
     };
-    let rest = match roll {
-        Some(roll) if !roll.is_short() => "The {many} still have a quorum.",
-        _ => "",
-    };
-    joined(&[&say(fact, &fields).text, &say(rest, &fields).text])
+    say(template, &fields(scenario).node("client", client.node)).text
 }
 
 fn roll_fields<'a>(run: &'a Record, roll: &Roll) -> Fields<'a> {
@@ -149,11 +193,6 @@ fn roll_fields<'a>(run: &'a Record, roll: &Roll) -> Fields<'a> {
 }
 
 /// Which assumption of a property this run breaks, if any.
-fn not_guaranteed(run: &Record, property: &Property) -> Option<String> {
-    let some = run.setup.spec.property_title(property.name);
-    let lead = t!("“{some}” is not guaranteed here.", some);
-    Some(joined(&[
-        &lead,
-        run.assumptions.guarantee(property).why_not()?,
-    ]))
+fn broken_assumption(run: &Record, property: &Property) -> Option<String> {
+    Some(run.assumptions.guarantee(property).why_not()?.into())
 }

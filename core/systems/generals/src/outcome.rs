@@ -137,16 +137,16 @@ async fn held(world: &dyn World) -> Option<Reason> {
     let first = counts.all.first()?;
     let shown = Vec::from_iter([first].into_iter().chain(counts.partner(first)));
     let cause = why_they_agree(world, settings.algorithm, &counts, &shown, commander);
-    let (examples, order) = (decisions(world, &shown), first.decision);
+    let order = first.decision;
     let is_unanimous = counts.all.iter().all(|it| it.decision == order);
     // The table shows two generals, but the first sentence must not leave out the others.
     let reason = if is_unanimous && counts.all.len() > shown.len() {
         let all = Vec::from_iter(counts.all.iter().map(|it| it.general));
         let fields = fields(world).nodes("who", &all).text("order", order.name());
         let fact = say("{Who} obey {order}.", &fields).text;
-        Reason::new(fact, format!("{examples} {cause}").trim_end().into())
+        Reason::new(fact, cause.into())
     } else {
-        Reason::new(examples, cause.into())
+        Reason::new(decisions(world, &shown), cause.into())
     };
     Some(Reason {
         details: excused(world),

@@ -65,6 +65,6 @@ pub(crate) const CUES: &[Cue] = &[
     ),
     Cue::blocked(
         NAMENODES,
-        "No task is scheduled and no block is found while the NameNode is unreachable.",
+        "The job cannot finish without an active NameNode.",
     ),
 ];

@@ -13,9 +13,8 @@ use quorumscope_engine::outcome::explainer::{
     Explainer, Leadership, Slots, claimed_leadership, fields,
 };
 use quorumscope_engine::outcome::timeouts::Timeout;
-use quorumscope_engine::t;
 use quorumscope_engine::text::template::say;
-use quorumscope_engine::trace::{DropReason, Event, EventKind};
+use quorumscope_engine::trace::{Event, EventKind};
 use quorumscope_engine::world::World;
 
 pub(crate) const EXPLAINER: Explainer = Explainer {
@@ -70,31 +69,8 @@ fn named(recorded: &dyn World, digest: u64) -> (u64, String) {
     (rank, name.full)
 }
 
-/// What the busy replicas wait for, and why timeouts follow if working links have lost messages.
-fn awaited(world: &dyn World) -> Option<String> {
-    use DropReason::{Chosen, Corruption, ReceiveBufferOverflow, RouterQueueOverflow};
-    let losses = [
-        RouterQueueOverflow,
-        Corruption,
-        ReceiveBufferOverflow,
-        Chosen,
-    ];
-    let has_lost = losses
-        .iter()
-        .any(|it| world.stats().dropped[*it as usize] > 0);
-    let mut text = awaited_leader(world)?;
-    if has_lost {
-        text.push(' ');
-        text.push_str(t!(
-            "HotStuff assumes reliable links, such as TCP: it never repeats a proposal or a vote, \
-                so one lost message can end a leader's turn."
-        ));
-    }
-    Some(text)
-}
-
 /// What the busy replicas wait for, if a faulty leader or a doubled timeout explains it.
-fn awaited_leader(world: &dyn World) -> Option<String> {
+fn awaited(world: &dyn World) -> Option<String> {
     let busy =
         replicas(world).filter(|it| Condition::of(world, it.id()).is_correct() && it.is_busy());
     let foremost = busy.max_by_key(|it| it.view)?;

@@ -42,7 +42,7 @@ fn named(recorded: &dyn World, digest: u64) -> (u64, String) {
     (rank, name.full)
 }
 
-/// The view change in which a quorum is waiting, if there is one.
+/// The view change in which most correct replicas are waiting, if there is one.
 fn awaited(world: &dyn World) -> Option<String> {
     let working = world
         .node_states::<Pbft>()?
@@ -54,11 +54,13 @@ fn awaited(world: &dyn World) -> Option<String> {
             Pbft::Client(_) => None,
         });
     let sizes = world.scenario().votes();
-    let (changing, active): (Vec<&Replica>, Vec<_>) = working.partition(|it| !it.active);
-    let replica = changing.iter().min_by_key(|it| it.view)?;
-    if active.len() >= changing.len() {
-        return None;
-    }
+    let (changing, active): (Vec<&Replica>, Vec<_>) = working.partition(|replica| !replica.active);
+    // A replica that is behind, or has given up alone, does not speak for the others.
+    let is_of_majority = |replica: &&&Replica| {
+        let peers = changing.iter().filter(|peer| peer.view == replica.view);
+        2 * peers.count() > changing.len() + active.len()
+    };
+    let replica = changing.iter().find(is_of_majority)?;
     let next: NodeId = primary(replica.view, sizes.n);
     let has_doubled = replica.view_timeout() > replica.context.settings.view_timeout;
     let template = match world.node_status(next) {

@@ -44,7 +44,7 @@ fn liveness_is_not_guaranteed_without_a_connected_quorum() {
         (during.progress(), during.together),
         (LivenessExpectation::NotWhileCut, 2)
     );
-    assert!(warnings(&during).contains("no quorum of 3 is fully connected"));
+    assert!(warnings(&during).contains("No quorum of 3 is fully connected"));
     assert_eq!(
         assumptions(&cut, 200).progress(),
         LivenessExpectation::Promised

@@ -41,7 +41,7 @@ fn a_crash_can_cost_the_quorum_and_an_omission_is_an_effect() {
         &document,
         "no-quorum",
         &json!([0, 1]),
-        "A replay of 21 min did not finish",
+        "and the crash of replica 1. Without any fault",
     );
     assert_eq!(report_on(&document)["no_effect"], json!([]));
     let holds = |it: &Value| outcome::bound(&*run(&read(it))).unwrap().holds;
@@ -59,7 +59,7 @@ fn no_cure_is_claimed_that_another_fault_would_spoil() {
         &json!({ "script": script }),
         "no-quorum",
         &json!([1, 2]),
-        "and the cut-off of client 4. Without any fault",
+        "Without any fault",
     );
     let three = json!({ "script": [crash(0, 0), crash(1, 0), crash(2, 0)] });
     assert_outcome(
@@ -178,8 +178,7 @@ fn a_link_failure_that_met_no_message_voids_no_guarantee() {
 #[test]
 fn a_tolerated_fault_states_its_cost_and_a_plain_run_only_its_result() {
     let script = json!([crash(0, 741), { "do": "restart", "node": 0, "at_ms": 2166 }]);
-    let cost = "took 1.2 s. Without the crash of \
-        replica 0 (741 ms to 2.2 s), the slowest request takes 191 ms.";
+    let cost = "took 1.2 s, against 191 ms without the crash of replica 0 (741 ms to 2.2 s).";
     assert_outcome(&json!({ "script": script }), "tolerated", &json!([]), cost);
     assert_eq!(
         report_on(&json!({}))["outcome"]["says"],

@@ -169,13 +169,7 @@ fn an_outage_must_delay_a_request() {
 fn no_single_fault_is_blamed_for_an_outage_that_needs_two() {
     let query = "?preset=raft-failover&n=4&loss=30&seed=329";
     let crash = [at(987, "crash", 2)];
-    check(
-        query,
-        &crash,
-        "recovered",
-        "server 2 at 987 ms. Without any fault",
-        &[],
-    );
+    check(query, &crash, "recovered", "109 ms without any fault", &[]);
 }
 
 #[test]
@@ -192,7 +186,7 @@ fn no_bystander_is_blamed_and_no_fault_is_hidden() {
         "?n=7",
         &[at(0, "crash", 0), at(0, "crash", 5)],
         "tolerated",
-        "Without the crash of replica 0,",
+        "without the crash of replica 0.",
         &[],
     );
     check(
@@ -217,7 +211,7 @@ fn a_replay_that_is_worse_or_only_differs_is_not_told() {
         "?preset=hotstuff-phases&n=3&f=2&attack=two-faced",
         &[],
         "no-quorum",
-        "n = 7",
+        "1 of 3 replicas",
         &["With 4"],
     );
     check(
@@ -232,7 +226,7 @@ fn a_replay_that_is_worse_or_only_differs_is_not_told() {
         "?preset=four-slow-links&latency=5&seed=395",
         &[loss],
         "tolerated",
-        "loss",
+        "5 faults",
         &["Without"],
     );
     check(
@@ -264,14 +258,14 @@ fn theory_beyond_the_bound_fits_the_traitors() {
         "?n=4&f=2&attack=corrupt-reply&latency=40",
         &[],
         "unguaranteed",
-        "came first",
+        "could fool it",
         &["quorums"],
     );
     check(
         "?preset=hotstuff-phases&n=4&f=3&attack=delay&latency=120",
         &[],
         "timeout-too-short",
-        "n = 10",
+        "was replaced",
         &[],
     );
 }
@@ -336,7 +330,7 @@ fn names_and_times_are_those_of_the_run() {
         "?preset=mutex-contention",
         &late,
         "stuck",
-        "is pending",
+        "no message or timer is left",
         &["5 s"],
     );
     check(

@@ -19,13 +19,13 @@ fn ensure(holds: bool, what: impl Into<String>) -> Checked {
     holds.then_some(()).ok_or_else(|| what.into())
 }
 
-pub(super) struct Trace<'a> {
+pub(crate) struct Trace<'a> {
     world: &'a dyn World,
     events: &'a [Event],
 }
 
 impl<'a> Trace<'a> {
-    pub(super) fn of(world: &'a dyn World) -> Self {
+    pub(crate) fn of(world: &'a dyn World) -> Self {
         let events = &world.event_log().events;
         Self { world, events }
     }
@@ -45,10 +45,16 @@ impl<'a> Trace<'a> {
     }
 
     fn check_sentence(&self, outcome: &Outcome, says: &str) -> Checked {
-        // These tell of other runs, and `replays.rs` checks them.
-        let is_replayed = ["Without ", "A replay of", "With "]
-            .iter()
-            .any(|it| says.starts_with(it));
+        // These tell of other runs or of the script, and `laws.rs` checks them.
+        let is_replayed = [
+            "Without ",
+            "A replay of",
+            "With ",
+            "The slowest request",
+            "The run had",
+        ]
+        .iter()
+        .any(|it| says.starts_with(it));
         if is_replayed || self.is_quoted(says) {
             return Ok(());
         }
@@ -134,7 +140,7 @@ impl<'a> Trace<'a> {
         all.into_values().collect()
     }
 
-    fn check_votes(&self, table: &VoteTable) -> Checked {
+    pub(crate) fn check_votes(&self, table: &VoteTable) -> Checked {
         let traitors = Vec::from_iter(self.voters().filter(|it| !self.is_correct(*it)));
         ensure(table.traitors == traitors, "the traitors")?;
         let kinds = self.world.kinds();
@@ -242,11 +248,6 @@ impl<'a> Trace<'a> {
         let (before, after) = (words[..at].join(" "), words[at + 1..].join(" ") + " ");
         if let Some(unit @ ("ms" | "s" | "min" | "h")) = words.get(at + 1).copied() {
             let time = format!("{word} {unit}");
-            if before == "the slowest request took" {
-                let all =
-                    issued_requests(self.world).filter_map(|it| Some(it.answered?.0.since(it.at)));
-                return ensure(all.max().map(duration).as_ref() == Some(&time), time);
-            }
             return ensure(self.durations().contains(&time), time);
         }
         let number: u64 = word.parse().map_err(|_| word)?;
@@ -298,12 +299,6 @@ impl<'a> Trace<'a> {
             return vec![2 * quorum - n];
         } else if starts(&["replicas that agree", "nodes that agree", "replicas ask"]) {
             return vec![(n - 1) / 3 + 1];
-        } else if starts(&["others"])
-            && ["the run had", "the run also"]
-                .iter()
-                .any(|it| before.starts_with(it))
-        {
-            return Vec::from_iter(2..self.world.scenario().script.len() as u64 - 1);
         } else if starts(&["traitor", "silent traitors"]) {
             return vec![traitors];
         } else if starts(&["request ", "requests got"]) {
@@ -311,7 +306,8 @@ impl<'a> Trace<'a> {
             let planned = scenario.workload.number("requests").unwrap_or(0) as u64
                 * u64::from(scenario.clients());
             return vec![planned.max(asked().count() as u64)];
-        } else if after.contains("got a response") && before.is_empty() {
+        } else if after.contains("got a response") && (before.is_empty() || before.ends_with("and"))
+        {
             return vec![asked().filter(|it| it.answered.is_some()).count() as u64];
         } else if ends(&["among", "out of"]) && !starts(&["vote"])
             || [" answer", " are", " is", " were", " was", " could vote"]

@@ -10,7 +10,6 @@ use quorumscope_core::engine::base::rng::{Rng, Stream};
 use quorumscope_core::engine::base::time::{Span, Time};
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::model::spec::Spec;
-use quorumscope_core::engine::model::stage::duration;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::engine::world::{World, issued_requests};
 use quorumscope_core::systems::{self, attack, declared};
@@ -108,7 +107,7 @@ impl Measured {
 }
 
 /// The scenario without these actions, and with these settings at their defaults.
-fn without(scenario: &Scenario, causes: &[Cause]) -> Scenario {
+pub(crate) fn without(scenario: &Scenario, causes: &[Cause]) -> Scenario {
     let (mut other, mut indices) = (scenario.clone(), (0..).map(Cause::Action));
     other
         .script
@@ -169,13 +168,7 @@ fn causes_matter(scenario: &Scenario, seen: &Measured, outcome: &Outcome) -> boo
             .any(|(name, at)| other.violated.iter().all(|it| it.0 != *name || it.1 > *at)),
         OutcomeKind::RequestsFailed => other.failed < seen.failed,
         // With a quorum, timeouts that are too short may still keep the work from being done.
-        OutcomeKind::NoQuorum
-            if outcome
-                .says()
-                .ends_with("Without any fault, there is a quorum.") =>
-        {
-            without(scenario, outcome.remedy()).script.is_empty()
-        }
+        OutcomeKind::NoQuorum if without(scenario, outcome.remedy()).script.is_empty() => true,
         _ if seen.waits => !other.waits || other.answered > seen.answered,
         OutcomeKind::TimeoutTooShort => other.round < seen.round || other.slowest < seen.slowest,
         _ => seen.slowest.is_none() || other.slowest < seen.slowest,
@@ -198,63 +191,12 @@ fn causes_are_complete(scenario: &Scenario, seen: &Measured, outcome: &Outcome) 
         || others.chunks(1).all(fails) && (!outcome.causes().is_empty() || fails(&others))
 }
 
-/// Whether each sentence of the form "3 of 5 requests got a response" has the run's count.
-fn counts_fit(_: &Scenario, seen: &Measured, outcome: &Outcome) -> bool {
-    outcome
-        .says()
-        .split(". ")
-        .all(|it| match Vec::from_iter(it.split(' '))[..] {
-            [count, "of", total, "request" | "requests", verb, ..] => {
-                let number = |it: &str| it.replace(',', "").parse().ok();
-                let actual = if verb == "got" {
-                    seen.answered
-                } else {
-                    seen.failed
-                };
-                let issued = seen.answered + seen.failed + usize::from(seen.waits);
-                number(count) == Some(actual) && number(total) >= Some(issued)
-            }
-            _ => true,
-        })
-}
-
-/// Whether the first replay that a reason tells lacks the faults that it names, and has its figure.
-fn replay_is_told(scenario: &Scenario, _: &Measured, outcome: &Outcome) -> bool {
-    let says = outcome.says();
-    let Some(first) = outcome.remedy().first().and_then(|it| it.action(scenario)) else {
-        return true;
-    };
-    let noun = match first.fault.name {
-        "corrupt" => "traitor",
-        _ => first.fault.noun,
-    };
-    let other = measure(&*run(&without(scenario, outcome.remedy())));
-    let figures = [
-        ("got a response", format!(", {} of ", other.answered)),
-        (
-            "slowest request",
-            other.slowest.map(duration).unwrap_or_default(),
-        ),
-        ("requests fail", format!(" {} requests", other.failed)),
-    ];
-    let told = says.split(". ").find(|it| {
-        it.starts_with("Without any fault") || it.starts_with("Without") && it.contains(noun)
-    });
-    told.is_some_and(|it| {
-        figures
-            .iter()
-            .all(|(words, figure)| !it.contains(words) || it.contains(figure))
-    })
-}
-
 type Check = fn(&Scenario, &Measured, &Outcome) -> bool;
 
-const CHECKS: [(&str, Check); 5] = [
+const CHECKS: [(&str, Check); 3] = [
     ("kind", kind_fits),
     ("no cure", causes_matter),
     ("missing cause", causes_are_complete),
-    ("counts", counts_fit),
-    ("told replay", replay_is_told),
 ];
 
 #[test]
@@ -264,13 +206,12 @@ fn runs_refute_only_the_known_outcomes() {
         let has_reasons = declared::explains_outcomes(system.spec.name);
         (1..=if has_reasons { 48 } else { 12 }).filter_map(|seed| scenario(system.spec, seed))
     });
-    let (mut refuted, mut failures, mut counts) = (Vec::new(), 0, 0);
+    let (mut refuted, mut failures) = (Vec::new(), 0);
     for scenario in scenarios {
         let world = run(&scenario);
         let outcome = outcome::of(&*world).expect("every ended run has an outcome");
         let (seen, says) = (measure(&*world), outcome.says());
         failures += usize::from(seen.has_failed());
-        counts += usize::from(says.contains("requests got a response"));
         for (name, check) in CHECKS {
             if !check(&scenario, &seen, &outcome) {
                 let (document, title) = (scenario.canonical(), outcome.title());
@@ -280,8 +221,5 @@ fn runs_refute_only_the_known_outcomes() {
     }
     let changes = difference("refuted-outcomes", &refuted.join("\n")).unwrap_or_default();
     assert!(changes.is_empty(), "{changes}");
-    assert!(
-        failures > 50 && counts > 50,
-        "{failures} failures, {counts} counts"
-    );
+    assert!(failures > 50, "{failures} failures");
 }

@@ -14,7 +14,7 @@ fn what_is_given_up_by_design_hides_no_fault_and_no_failed_request() {
         "the crash",
         &[],
     );
-    check(cache, &[], "violated", "No stale reads", &[]);
+    check(cache, &[], "violated", "older versions", &[]);
     check(
         cache,
         &[at(700, "crash", 0)],
@@ -58,7 +58,7 @@ fn a_sentence_takes_no_default_for_a_fact() {
         &[],
         "unguaranteed",
         "",
-        &["came first", "from 2"],
+        &["could fool it", "from 2"],
     );
     let withhold = json!({ "do": "corrupt", "node": 0, "behaviour": "withhold", "to": [2, 3] });
     check(

@@ -134,7 +134,7 @@ fn the_generals_reasons_fit_their_runs() {
         ),
         (
             "faults: {at_ms: 119, do: crash, node: 0, until_ms: 188}",
-            "counts as faulty",
+            "counts as a traitor",
             "missed",
         ),
     ] {

@@ -3,6 +3,7 @@
 use super::hearing::{self, Run};
 use super::{Class, Question};
 use crate::edit::variation::apply_variation;
+use quorumscope_core::analysis::demo;
 use quorumscope_core::analysis::outcome::story::{self, Ending, Part};
 use quorumscope_core::engine::base::time::{Span, Time};
 use quorumscope_core::engine::model::knob::Value;
@@ -90,7 +91,11 @@ impl Plan {
             Some(at) => leading(&*hearing::until(base, at).await?),
             None => leading(&*calm.world),
         };
-        let node = question.node.or(leader).unwrap_or(NodeId(0));
+        let node = question
+            .node
+            .or_else(|| subject(base))
+            .or(leader)
+            .unwrap_or(NodeId(0));
         let traffic = Traffic::of(&*calm.world, node).await;
         let at = by_work.filter(|at| traffic.bursts.last() >= Some(at));
         let at = at.unwrap_or_else(|| traffic.instant(base));
@@ -117,6 +122,17 @@ impl Plan {
         let lead = self.at.0.min(self.long.0 / 2);
         Time(self.at.0 - lead)..self.at + self.long.times(2)
     }
+}
+
+/// The node that a demo is about: one of those that its first slider adds.
+fn subject(base: &Scenario) -> Option<NodeId> {
+    let cure = demo::of(base)?.sliders[0].name;
+    let role = base
+        .spec
+        .roles
+        .iter()
+        .position(|role| role.plural == cure)?;
+    base.cast.nodes_of(role).next().map(NodeId)
 }
 
 /// When a system has dealt with a fault: its last timeout, the repair that follows, or the response

@@ -4,13 +4,11 @@ use super::Class;
 use super::hearing::until;
 use crate::scene::look::Look;
 use quorumscope_core::analysis::outcome::story::{self, Beat, Ending, Part, Story};
-use quorumscope_core::analysis::outcome::trials::Trials;
-use quorumscope_core::analysis::outcome::{self, Grade, Judgement, OutcomeKind};
+use quorumscope_core::analysis::outcome::{Baseline, Grade, Judgement, OutcomeKind};
 use quorumscope_core::analysis::requests::Requests;
-use quorumscope_core::analysis::situation::obstacle;
+use quorumscope_core::analysis::situation::{Violation, obstacle};
 use quorumscope_core::analysis::staleness;
-use quorumscope_core::engine::base::time::{Span, Time};
-use quorumscope_core::engine::check::property::PropertyStatus;
+use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::model::stage::duration;
 use quorumscope_core::engine::text::template::capital;
@@ -79,57 +77,72 @@ impl Cell {
     }
 }
 
-pub(super) async fn of(class: Class, world: &dyn World) -> Cell {
+pub(super) async fn of(class: Class, world: &dyn World, baseline: &Baseline) -> Cell {
     let scenario = world.scenario();
-    let judgement = outcome::judge(world, &Trials::of(world)).await;
+    let has_acted = class.acts(world);
+    let judgement = baseline.judge(world, has_acted).await;
     // A program has no words for a story, and its replays are slow.
     let stories = if scenario.spec.is_programmable() {
         Vec::new()
     } else {
         story::of(scenario).await
     };
-    let added = match (class, judgement.kind) {
-        (Class::None, _) => None,
-        (_, OutcomeKind::RequestsFailed) => added_failures(world).await,
-        _ => None,
+    let has_failed = judgement.grade <= Grade::Failed;
+    let is_idle = !has_acted || judgement.kind == OutcomeKind::NotAttacked;
+    let words = match judgement.added_failures {
+        Some(_) if class == Class::None => failure(world, &judgement),
+        _ if is_idle && !has_failed => idle(class).into(),
+        Some(0) => t!("no further request fails").into(),
+        Some(count) => t!("{count:# more request fails|# more requests fail}", count),
+        None if has_failed => failure(world, &judgement),
+        None if class == Class::None => joined(&[Some(&usual(world)), doubt(&judgement)]),
+        None => survival(world, baseline.world(), judgement.clone(), &stories).await,
     };
-    let (grade, words) = match judgement.grade {
-        _ if added == Some(0) && !class.acts(world) => (Grade::Untested, idle(class).into()),
-        _ if added == Some(0) => (Grade::Doubtful, t!("no further request fails").into()),
-        grade if added.is_some() => (
-            grade,
-            t!(
-                "{count:# more request fails|# more requests fail}",
-                count = added.unwrap_or(0)
-            ),
-        ),
-        grade @ (Grade::Violated | Grade::Failed) => (grade, failure(world, &judgement)),
-        grade if class == Class::None => (grade, joined(&[Some(&usual(world)), doubt(&judgement)])),
-        // A queue that is never full delays messages, but omits none.
-        grade if grade == Grade::Untested || !class.acts(world) => {
-            (Grade::Untested, idle(class).into())
-        }
-        grade => (grade, survival(world, judgement.clone(), &stories).await),
-    };
-    let beats = stories.iter().flat_map(|it| &it.beats).map(Beat::caption);
-    let untold = judgement
-        .property
-        .filter(|_| !stories.iter().any(|it| it.has(Part::Violation)));
-    let witness =
-        untold.map(|index| format!("{}.", capital(&world.properties()[index].witnesses[0].says)));
     Cell {
-        grade,
+        grade: judgement.grade,
         words: capital(&words),
-        story: Vec::from_iter(beats.chain(witness)).join(" "),
+        story: told(world, &judgement, &stories),
         kind: Some(judgement.kind),
     }
 }
 
-/// How many more requests fail than without the fault, if some fail even then.
-async fn added_failures(world: &dyn World) -> Option<usize> {
-    let calm = Trials::of(world).run(&world.scenario().baseline()).await?;
-    let usual = Requests::of(&*calm).failed;
-    (usual > 0).then(|| Requests::of(world).failed.saturating_sub(usual))
+/// The stories of a run in full. They end on its violation, and omit no change of a working leader.
+fn told(world: &dyn World, judgement: &Judgement, stories: &[Story]) -> String {
+    let mut beats = Vec::from_iter(stories.iter().flat_map(|story| &story.beats));
+    let violation = beats.iter().position(|beat| beat.part == Part::Violation);
+    if let Some(index) = violation {
+        beats.truncate(index + 1);
+    }
+    let mut sentences = Vec::from_iter(beats.into_iter().map(Beat::caption));
+    if let Some(index) = judgement.property.filter(|_| violation.is_none()) {
+        let witness = &world.properties()[index].witnesses[0];
+        sentences.push(format!("{}.", capital(&witness.says)));
+    } else if let Some((old, at)) = judgement.deposed.first()
+        && !stories.is_empty()
+        && stories.iter().all(|story| story.means.is_none())
+    {
+        sentences.push(t!(
+            "At {time}, {node} is replaced while it is running.",
+            time = duration(at.since(Time::ZERO)),
+            node = world.scenario().cast.name(*old)
+        ));
+    }
+    sentences.join(" ")
+}
+
+/// The property that a run gives up, if it has done its work.
+fn given_up(world: &dyn World) -> Option<String> {
+    let violation = Violation::gravest(world.properties(), &|_| true)?;
+    let property = world
+        .scenario()
+        .spec
+        .property_title(violation.property.name);
+    Some(t!("violates “{property}” by design", property))
+}
+
+/// The words for a run of which there is nothing else to tell.
+fn plain(world: &dyn World) -> String {
+    given_up(world).unwrap_or_else(|| t!("properties hold").into())
 }
 
 /// What went wrong.
@@ -168,14 +181,17 @@ fn usual(world: &dyn World) -> String {
     let mut latencies = Vec::from_iter(latencies);
     latencies.sort_unstable();
     match latencies.get(latencies.len() / 2) {
-        Some(median) => t!("answers in {time}", time = duration(*median)),
-        None => plain(world).into(),
+        Some(median) => {
+            let answers = t!("answers in {time}", time = duration(*median));
+            joined(&[Some(&answers), given_up(world).as_deref()])
+        }
+        None => plain(world),
     }
 }
 
 fn idle(class: Class) -> &'static str {
     match class {
-        Class::RouterQueue | Class::ReceiveBuffer => t!("never full: needs more load"),
+        Class::RouterQueue | Class::ReceiveBuffer => t!("never full"),
         Class::Byzantine => t!("had nothing to lie about"),
         _ => t!("affects no message"),
     }
@@ -198,7 +214,12 @@ fn joined(phrases: &[Option<&str>]) -> String {
 }
 
 /// How a run has done its work, and at what cost.
-async fn survival(world: &dyn World, mut judgement: Judgement, stories: &[Story]) -> String {
+async fn survival(
+    world: &dyn World,
+    calm: &dyn World,
+    mut judgement: Judgement,
+    stories: &[Story],
+) -> String {
     let is_unchecked = world.properties().iter().all(|it| !it.judged);
     if let Some(result) = world.visuals().conclusion().filter(|_| is_unchecked) {
         return result;
@@ -213,13 +234,13 @@ async fn survival(world: &dyn World, mut judgement: Judgement, stories: &[Story]
         judgement.deposed.clear();
         Some(t!("replaced, though alive"))
     } else {
-        means(judgement.kind, stories)
+        means(world, judgement.kind, stories)
     };
     let after_restart = match stories {
         [_, restart] => after_restart(world, restart).await,
         _ => None,
     };
-    let told = joined(&[means, cost(world, stories).as_deref(), after_restart]);
+    let told = joined(&[means, cost(world, calm, stories).as_deref(), after_restart]);
     // Nodes that are on time, although the fault is not masked, have decided otherwise.
     let is_on_time = stories
         .first()
@@ -229,59 +250,45 @@ async fn survival(world: &dyn World, mut judgement: Judgement, stories: &[Story]
         .conclusion()
         .filter(|_| is_on_time && world.scenario().clients() == 0);
     let told = match &*told {
-        "" if stories.first().is_some_and(|it| it.is_masked)
-            && stories.iter().all(|it| lateness(it).is_none()) =>
+        "" if stories.first().is_some_and(|story| story.is_masked)
+            && !stories.iter().any(is_late) =>
         {
             t!("masked")
         }
-        "" => decided.as_deref().unwrap_or(plain(world)),
+        "" => &decided.unwrap_or_else(|| plain(world)),
         told => told,
     };
     joined(&[Some(told), doubt(&judgement)])
 }
 
-/// The words for a run of which there is nothing else to tell.
-fn plain(world: &dyn World) -> &'static str {
-    match world.properties().iter().all(PropertyStatus::holds) {
-        true => t!("properties hold"),
-        false => t!("works as designed"),
-    }
-}
-
 /// How the system dealt with the fault.
-fn means(kind: OutcomeKind, stories: &[Story]) -> Option<&'static str> {
+fn means(world: &dyn World, kind: OutcomeKind, stories: &[Story]) -> Option<&'static str> {
     let first = stories.first()?;
-    let is_stalled = matches!(first.ending, Some(Ending::Blocked | Ending::NoQuorum));
-    let waits = first.ending.is_none()
-        && !first.has(Part::Recovery)
-        && stories.iter().any(|it| lateness(it).is_some());
-    if stories.len() > 1 && (is_stalled || waits || kind == OutcomeKind::Recovered) {
+    // Of requests, the delay says more: a client may retry long after the restart.
+    let is_stalled = matches!(first.ending, Some(Ending::Blocked | Ending::NoQuorum))
+        && world.scenario().clients() == 0;
+    if stories.len() > 1 && (is_stalled || kind == OutcomeKind::Recovered) {
         return Some(t!("waits for its restart"));
     }
     first.means.map(t)
 }
 
-const fn lateness(story: &Story) -> Option<Span> {
-    match story.ending {
-        Some(Ending::Late(late)) => Some(late),
-        _ => None,
-    }
+const fn is_late(story: &Story) -> bool {
+    matches!(story.ending, Some(Ending::Late(_)))
 }
 
-fn cost(world: &dyn World, stories: &[Story]) -> Option<String> {
+fn cost(world: &dyn World, calm: &dyn World, stories: &[Story]) -> Option<String> {
     let Requests { asked, failed, .. } = Requests::of(world);
-    match stories.iter().filter_map(lateness).max() {
-        Some(late) if asked > 0 => Some(t!("{long} late", long = duration(late))),
+    let delays = story::delays(world, calm);
+    match delays.iter().max().copied().map(duration) {
+        Some(long) if delays.len() > 1 => Some(t!("up to {long} late", long)),
+        Some(long) => Some(t!("{long} late", long)),
         _ if failed > 0 => Some(t!("{failed:# request|# requests} timed out", failed)),
         // Of decisions that come on time, the result says more.
         _ if asked == 0 && stories.iter().any(|it| it.ending == Some(Ending::OnTime)) => None,
         _ => {
             let first = stories.first().filter(|it| !it.is_masked)?;
-            let detection = first
-                .beats
-                .iter()
-                .find(|it| it.part == Part::Detection && it.nodes != first.beats[0].nodes)?;
-            let time = duration(detection.during.start.since(first.start()));
+            let time = duration(first.noticed?.since(first.start()));
             Some(t!("noticed after {time}", time))
         }
     }

@@ -3,7 +3,7 @@
 use super::hearing::MAX_EVENTS;
 use super::{Row, Table};
 use crate::edit::variation::{self, Variation};
-use quorumscope_core::analysis::outcome::Grade;
+use quorumscope_core::analysis::outcome::{Grade, OutcomeKind};
 use quorumscope_core::engine::base::time::{Span, Time};
 use quorumscope_core::engine::fault::brief;
 use quorumscope_core::engine::model::protocol::NodeId;
@@ -136,11 +136,9 @@ impl Table {
     #[must_use]
     pub fn reasons(&self) -> Vec<String> {
         let mut all = Vec::new();
-        if self.rows[0]
-            .cells
-            .iter()
-            .any(|cell| cell.grade <= Grade::Failed)
-        {
+        if self.rows[0].cells.iter().any(|cell| {
+            cell.grade <= Grade::Failed || cell.kind == Some(OutcomeKind::RequestsFailed)
+        }) {
             all.push(
                 t!("This scenario fails without any fault, so compare each row with the first.")
                     .into(),

@@ -4,6 +4,7 @@ use super::narrator::{Line, Tone};
 use quorumscope_core::analysis::demo;
 use quorumscope_core::analysis::requests::Requests;
 use quorumscope_core::analysis::situation::{Violation, trade_off};
+use quorumscope_core::engine::check::property::PropertyStatus;
 use quorumscope_core::engine::text::template::{Fields, say};
 use quorumscope_core::engine::world::World;
 use quorumscope_core::{t, text};
@@ -88,7 +89,7 @@ fn requests(world: &dyn World) -> String {
 fn checked_properties(world: &dyn World) -> String {
     let all = world.properties();
     match all.iter().filter(|status| status.is_satisfied()).count() {
-        0 if all.iter().all(|status| status.holds()) => {
+        0 if all.iter().all(PropertyStatus::holds) => {
             t!("The run has ended without a checked property").into()
         }
         0 => t!("The run has ended, and no checked property holds").into(),

@@ -22,7 +22,7 @@ const LINE: f32 = 15.0;
 /// # Errors
 /// Says so if the figure is too high for the size.
 pub fn svg(outcome: &Outcome, membership: &Membership, size: Size) -> Result<String, String> {
-    let (title, room) = (t(outcome.title()), figure::room(size));
+    let (title, room) = (outcome.title(), figure::room(size));
     // A reason is short, so a slide shows it as large as it fits.
     let zooms: &[f32] = match size {
         Size::Slide => &[1.6, 1.4, 1.2, 1.0],
@@ -49,7 +49,7 @@ fn draw(outcome: &Outcome, membership: &Membership, width: f32) -> (Scene, f32) 
         y: 30.0,
     };
     let ink = Look::of(outcome.grade()).ink;
-    let title = t(outcome.title());
+    let title = outcome.title();
     sheet.text(at(0.0, 10.0), title, (18.0, ink), Align::Start);
     sheet.embolden();
     match outcome.figure() {

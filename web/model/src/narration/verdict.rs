@@ -2,7 +2,7 @@
 //! hold.
 
 use crate::run::present::Present;
-use quorumscope_core::analysis::outcome::{Grade, Outcome, OutcomeKind};
+use quorumscope_core::analysis::outcome::{Grade, Outcome, OutcomeKind, Progress, Standing};
 use quorumscope_core::analysis::overview::Topic;
 use quorumscope_core::analysis::situation::Violation;
 use quorumscope_core::engine::base::time::Time;
@@ -60,7 +60,7 @@ impl Verdict {
         let text = match Violation::gravest(&present.properties, &|_| grade == Grade::Good) {
             None => text.into(),
             Some(given_up) => match known.outcome.filter(|it| it.kind() != OutcomeKind::Normal) {
-                Some(outcome) => t(outcome.title()).into(),
+                Some(outcome) => outcome.title().into(),
                 None => t!("{what}, by design", what = name(given_up)),
             },
         };
@@ -72,12 +72,8 @@ impl Verdict {
     }
 }
 
-fn without_violation(present: &Present, known: Known<'_>) -> (Grade, &'static str) {
+fn without_violation<'a>(present: &Present, known: Known<'a>) -> (Grade, &'a str) {
     let is_consensus = systems::overview(present.spec.name).topic == Topic::Consensus;
-    let has_failed = known
-        .outcome
-        .is_some_and(|it| it.kind() < OutcomeKind::NotAttacked);
-    let is_stalled = present.board.headline.alert.is_some();
     let is_checked = present.properties.iter().any(|it| it.judged);
     // Where agreement is checked only at the end, nodes may disagree until then.
     let tells_agreement = is_consensus
@@ -85,28 +81,31 @@ fn without_violation(present: &Present, known: Known<'_>) -> (Grade, &'static st
             .any(|it| it.promise.name == "agreement" && it.promise.is_state_based() && !it.judged);
     let has_decided =
         is_checked && (present.actors.iter()).any(|it| it.status.honest && it.summary.done > 0);
-    match known.outcome {
-        _ if known.is_unattacked && !has_failed => {
-            (Grade::Untested, t(OutcomeKind::NotAttacked.title()))
-        }
-        Some(it) if it.grade() != Grade::Good => (it.grade(), t(it.title())),
-        None if is_stalled && is_consensus => (Grade::Failed, t!("No progress")),
-        None if is_stalled => (Grade::Failed, t!("Disrupted")),
-        None if known.has_failed_request => (Grade::Failed, t(OutcomeKind::RequestsFailed.title())),
-        _ if tells_agreement && !has_decided => match present.ended {
-            true => (Grade::Failed, t!("No decision")),
-            false => (Grade::Unchecked, t!("No decision")),
-        },
-        _ if !is_checked => (Grade::Unchecked, t!("Not checked")),
+    let standing = Standing::of(Progress {
+        outcome: known.outcome,
+        is_unattacked: known.is_unattacked,
+        is_stalled: present.board.headline.alert.is_some(),
+        has_failed_request: known.has_failed_request,
+        lacks_decision: tells_agreement && !has_decided,
+        has_ended: present.ended,
+        is_checked,
         // Absences bound progress; only traitors endanger agreement.
-        None if known.is_beyond_bound
-            && present.actors.iter().any(|it| !it.status.honest)
+        is_beyond_bound: known.is_beyond_bound
+            && present.actors.iter().any(|actor| !actor.status.honest)
             && (present.spec.is_programmable()
-                || tells_agreement && explains_outcomes(present.spec.name)) =>
-        {
-            (Grade::Doubtful, t!("Holds, but not guaranteed"))
-        }
-        _ if tells_agreement => (Grade::Good, t!("Agreement holds")),
-        _ => (Grade::Good, t!("No violation")),
-    }
+                || tells_agreement && explains_outcomes(present.spec.name)),
+    });
+    let text = match standing {
+        Standing::Unattacked => t(OutcomeKind::NotAttacked.title()),
+        Standing::Judged(outcome) => outcome.title(),
+        Standing::Stalled if is_consensus => t!("No progress"),
+        Standing::Stalled => t!("Disrupted"),
+        Standing::RequestsFailed => t(OutcomeKind::RequestsFailed.title()),
+        Standing::Undecided | Standing::NeverDecided => t!("No decision"),
+        Standing::Unchecked => t!("Not checked"),
+        Standing::Unguaranteed => t!("Holds, but not guaranteed"),
+        Standing::Holds if tells_agreement => t!("Agreement holds"),
+        Standing::Holds => t!("No violation"),
+    };
+    (standing.grade(), text)
 }

@@ -26,7 +26,6 @@ use quorumscope_core::analysis::demo;
 use quorumscope_core::analysis::outcome::slices::pause;
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::t;
 use std::rc::Rc;
 
 /// The wall time of one frame, in milliseconds.
@@ -257,7 +256,7 @@ impl Screenplay {
         let titled = |says: &str| {
             Rc::from(format!(
                 "{}: {}",
-                t(outcome.title()),
+                outcome.title(),
                 view.with_operations(says)
             ))
         };

@@ -60,7 +60,7 @@ fn panel(context: &PageContext, Explanation { outcome, next }: &Explanation) -> 
     ]);
     html! {
         <section class={classes!("explanation", tone)} data-outcome={outcome.kind().name()} tabindex="0" aria-labelledby="why-title" aria-describedby="why-says">
-            <h2 id="why-title">{ t(outcome.title()) }</h2>
+            <h2 id="why-title">{ outcome.title() }</h2>
             { figure }
             <div class="words">
                 <p id="why-says"><span>{ annotated(view, fact) }{ " " }</span>if !cause.is_empty() { <span>{ annotated(view, cause) }</span> }</p>

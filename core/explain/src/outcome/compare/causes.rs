@@ -24,6 +24,9 @@ const PARTS: u64 = 3;
 /// Up to this many changed settings are also reset in pairs.
 const MAX_PAIRED: usize = 5;
 
+/// Up to this many faults are tried as bystanders of a violation.
+const MAX_BYSTANDERS: usize = 4;
+
 /// Whether a figure is clearly greater than another.
 pub(super) const fn exceeds(more: u64, less: u64) -> bool {
     more > less + less / PARTS
@@ -42,16 +45,37 @@ pub(crate) enum Gain {
     Slowest(Span),
 }
 
+/// What a replay has changed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Scope {
+    /// It lacks the one fault that is to blame.
+    Fault,
+    /// It lacks all faults, because no single one explains the failure.
+    AllFaults,
+    Settings,
+    /// The run fails without its faults too, so it lacks them as well.
+    SettingsWithoutFaults,
+}
+
 /// A replay that went better.
 pub(crate) struct Contrast {
-    /// The faults that it lacks, or the settings that it has at their defaults.
+    /// The faults that it lacks, and the settings that it has at their defaults.
     pub(crate) removed: Factor,
+    /// Those of them that are causes.
+    pub(crate) blamed: Factor,
+    pub(crate) scope: Scope,
     pub(crate) replay: Record,
+    /// If one of several faults is to blame, the replay that has no other.
+    pub(crate) alone: Option<Record>,
     pub(crate) gain: Gain,
     /// Whether the failure is gone.
     pub(crate) is_cure: bool,
-    /// Whether it lacks all faults, because no single one explains the failure.
-    pub(crate) is_joint: bool,
+}
+
+impl Contrast {
+    pub(crate) const fn is_of_faults(&self) -> bool {
+        matches!(self.scope, Scope::Fault | Scope::AllFaults)
+    }
 }
 
 /// The search for the causes of one finding.
@@ -111,21 +135,43 @@ impl Inquiry<'_> {
             });
             if others.is_empty() {
                 return Some(Contrast {
+                    blamed: factor.clone(),
                     removed: factor,
                     ..calm
                 });
             }
             if let Some(found) = self.replay(&factor).await
                 && (found.is_cure || !calm.is_cure)
-                && self.recurs_without(&others, calm.is_cure).await
+                && let alone @ Some(_) = self.recurrence(&others, calm.is_cure).await
             {
-                return Some(found);
+                return Some(Contrast { alone, ..found });
             }
         }
         Some(Contrast {
-            is_joint: true,
+            scope: Scope::AllFaults,
+            blamed: self.without_bystanders(calm.removed.clone()).await,
             ..calm
         })
+    }
+
+    /// Of all faults, those without which a violation comes later, or not at all.
+    async fn without_bystanders(&self, mut blamed: Factor) -> Factor {
+        let Some(property) = self.violated() else {
+            return blamed;
+        };
+        let at = violated_at(&self.run.properties, property);
+        let mut bystanders = Factor::new();
+        for fault in factors::faults(self.run).into_iter().take(MAX_BYSTANDERS) {
+            let dropped = [&bystanders[..], &fault].concat();
+            if let Some(rest) = factors::lacking(self.scenario, &dropped)
+                && let Some(replay) = self.measure(&rest).await
+                && violated_at(&replay.properties, property).is_some_and(|own| Some(own) <= at)
+            {
+                bystanders = dropped;
+            }
+        }
+        blamed.retain(|cause| !bystanders.contains(cause));
+        blamed
     }
 
     /// The replay without the actions that pass a test, if one of them has acted.
@@ -136,20 +182,19 @@ impl Inquiry<'_> {
             .await
     }
 
-    /// Whether the failure occurs without these actions: at all if it `is_curable`, or else in full.
-    async fn recurs_without(&self, others: &[Cause], is_curable: bool) -> bool {
-        let alone =
-            factors::postponed(self.scenario, others).or_else(|| without(self.scenario, others));
-        let Some(alone) = alone else {
-            return false;
-        };
-        self.measure(&alone).await.is_some_and(|replay| {
-            gain(self.finding, self.run, &replay).is_none_or(|(_, is_cure)| is_curable && !is_cure)
-        })
+    /// The replay without these actions, if the failure occurs in it: at all if it `is_curable`, or
+    /// else in full.
+    async fn recurrence(&self, others: &[Cause], is_curable: bool) -> Option<Record> {
+        let replay = self
+            .measure(&factors::lacking(self.scenario, others)?)
+            .await?;
+        let gain = gain(self.finding, self.run, &replay);
+        gain.is_none_or(|(_, is_cure)| is_curable && !is_cure)
+            .then_some(replay)
     }
 
     /// The settings that help, although the faults that the failure needs still act.
-    async fn of_settings(&self, of_faults: Option<&Contrast>) -> Vec<Contrast> {
+    pub(super) async fn of_settings(&self, of_faults: Option<&Contrast>) -> Vec<Contrast> {
         let needed = of_faults
             .filter(|it| it.is_cure)
             .map_or(&[][..], |it| &it.removed);
@@ -210,7 +255,7 @@ impl Inquiry<'_> {
     }
 
     /// Runs a changed scenario for as long as the finding needs.
-    async fn measure(&self, scenario: &Scenario) -> Option<Record> {
+    pub(super) async fn measure(&self, scenario: &Scenario) -> Option<Record> {
         let property = self.violated();
         let is_over = |it: &dyn World| {
             property.is_some_and(|property| violated_at(it.properties(), property).is_some())
@@ -244,13 +289,18 @@ impl Inquiry<'_> {
             let [old, new] = [self.run, &replay].map(|run| run.assumptions.guarantee(it));
             new.is_guaranteed() || replay.acted().count() > 0 && new.why_not() != old.why_not()
         });
-        let removed = removed.to_vec();
-        (!is_setting || is_sound).then_some(Contrast {
-            removed,
+        (!is_setting || is_sound).then(|| Contrast {
+            removed: removed.to_vec(),
+            blamed: removed.to_vec(),
+            scope: if is_setting {
+                Scope::Settings
+            } else {
+                Scope::Fault
+            },
             replay,
+            alone: None,
             gain,
             is_cure,
-            is_joint: false,
         })
     }
 
@@ -288,7 +338,7 @@ fn is_lucky(run: &Record, replay: &Record) -> bool {
 }
 
 /// How a replay went better than the run, and whether the failure is gone.
-fn gain(finding: &Finding, run: &Record, replay: &Record) -> Option<(Gain, bool)> {
+pub(super) fn gain(finding: &Finding, run: &Record, replay: &Record) -> Option<(Gain, bool)> {
     let (before, after) = (run.requests, replay.requests);
     let achieved =
         (replay.achieved != run.achieved).then(|| Gain::Achieved(replay.achieved.clone()));
@@ -326,7 +376,7 @@ fn gain(finding: &Finding, run: &Record, replay: &Record) -> Option<(Gain, bool)
         _ if run.is_unfinished && (has_more || !replay.is_unfinished) => {
             (achieved.or(faster)?, !replay.is_unfinished)
         }
-        Finding::NoQuorum(_) if !replay.lacks_quorum() => (Gain::Quorum, true),
+        Finding::NoQuorum if !replay.lacks_quorum() => (Gain::Quorum, true),
         Finding::Tolerated | Finding::Unguaranteed(_) | Finding::Unchecked(_) => (
             faster.or(achieved.filter(|_| before.asked == 0 && !replay.is_unfinished))?,
             false,

@@ -23,7 +23,7 @@ use quorumscope_engine::world::{World, issued_requests};
 /// A kind of outcome, with what the record of its run does not hold.
 pub(crate) enum Finding {
     Violated(&'static Property),
-    NoQuorum(Sequel),
+    NoQuorum,
     TimeoutTooShort,
     OutOfTime(Sequel),
     Stuck(Sequel),
@@ -56,7 +56,7 @@ impl Finding {
     pub(crate) const fn kind(&self) -> OutcomeKind {
         match self {
             Self::Violated(..) => OutcomeKind::Violated,
-            Self::NoQuorum(_) => OutcomeKind::NoQuorum,
+            Self::NoQuorum => OutcomeKind::NoQuorum,
             Self::TimeoutTooShort => OutcomeKind::TimeoutTooShort,
             Self::OutOfTime(_) => OutcomeKind::OutOfTime,
             Self::Stuck(_) => OutcomeKind::Stuck,
@@ -82,10 +82,11 @@ pub(crate) async fn diagnose(
         true => Some(sequel(world, trials).await),
         false => None,
     };
-    if let Some(sequel) = sequel.filter(|it| it.is_stuck() || *it == Sequel::Unknown)
-        && run.lacks_quorum()
-    {
-        return (run, Finding::NoQuorum(sequel));
+    let lacks_quorum = run.lacks_quorum()
+        && sequel.is_some_and(|sequel| sequel.is_stuck() || sequel == Sequel::Unknown);
+    // Where the votes of traitors complete the quorum, timeouts may be all that is wrong.
+    if lacks_quorum && !run.has_votes {
+        return (run, Finding::NoQuorum);
     }
     if let Some(outage) = &run.voters.outage
         && sequel.is_none()
@@ -100,6 +101,7 @@ pub(crate) async fn diagnose(
         return (run, Finding::TimeoutTooShort);
     }
     let finding = match sequel {
+        _ if lacks_quorum => Finding::NoQuorum,
         Some(it) if it.is_stuck() || run.setup.spec.is_programmable() => Finding::Stuck(it),
         _ if run.requests.failed > 0 => Finding::RequestsFailed,
         Some(it) => Finding::OutOfTime(it),

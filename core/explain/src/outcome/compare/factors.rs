@@ -108,6 +108,8 @@ pub(crate) fn settings(run: &Record, finding: &Finding, needs_faults: bool) -> V
     paths.retain(|path| match (role_at(setup, path), path.split_once('.')) {
         // Any cheaper run finishes sooner, which explains nothing.
         _ if matches!(finding, Finding::OutOfTime(_)) => path == "until_ms",
+        // A longer queue or timeout only outlasts a short burst of too much load.
+        (None, _) if run.overload().is_some() => path == &format!("workload.{}", RATE.name),
         (_, Some(("settings", name))) if explainer(setup).task.contains(&name) => false,
         (Some(0), _) if run.exceeded_bound().is_some() => {
             setup.cast.count(0) < setup.spec.roles[0].usual
@@ -140,6 +142,11 @@ pub(crate) fn postponed(scenario: &Scenario, causes: &[Cause]) -> Option<Scenari
         }
     }
     is_redrawn.then_some(changed)
+}
+
+/// The scenario in which these actions do not occur, and the others keep their random draws.
+pub(crate) fn lacking(scenario: &Scenario, actions: &[Cause]) -> Option<Scenario> {
+    postponed(scenario, actions).or_else(|| without(scenario, actions))
 }
 
 /// The index of the role whose size a path sets.

@@ -1,7 +1,5 @@
 //! Whether timeouts are to blame, by replays with longer ones.
 
-use super::causes::Contrast;
-use super::factors::Cause;
 use super::sequel::Sequel;
 use crate::outcome::explainer::Explainer;
 use crate::outcome::measure::{Record, leaders, work};
@@ -92,31 +90,26 @@ async fn first_election(scenario: &Scenario, trials: &Trials) -> Option<Time> {
     Some(trials.run_to_first(scenario, has_leader).await?.now())
 }
 
-/// If slow messages are a cause in a system that declares no timeouts: the round trip, and a shorter
-/// timeout that makes the run fail even when all others are ample.
+/// If slow messages make a run fail, in a system that declares no timeouts: the round trip, and a
+/// shorter timeout that makes it fail even when all others are ample.
 pub(super) async fn short_timeout(
-    world: &dyn World,
+    scenario: &Scenario,
     explainer: &Explainer,
-    contrasts: &[Contrast],
+    trials: &Trials,
 ) -> Option<(Span, &'static str)> {
-    let (scenario, trials) = (world.scenario(), Trials::of(world));
     // The round trip below has one extra delay, so it would understate that of several.
-    let may_delay =
-        |it: &&FaultInjection| matches!(it.fault.family, Family::Timing | Family::Byzantine);
-    if scenario.script.iter().filter(may_delay).count() > 1 {
-        return None;
-    }
-    let delays = contrasts
-        .iter()
-        .flat_map(|it| &it.removed)
-        .filter_map(|it| match it {
-            Cause::Setting(path) => (path == "latency").then_some(Span::ZERO),
-            Cause::Action(_) => it.action(scenario)?.args.span("extra_ms"),
-        });
-    let trip = delays.max()? + scenario.latency.upper_bound()?.times(2);
+    let may_delay = |action: &&FaultInjection| {
+        matches!(action.fault.family, Family::Timing | Family::Byzantine)
+    };
+    let extra = match Vec::from_iter(scenario.script.iter().filter(may_delay))[..] {
+        [] => Span::ZERO,
+        [only] => only.args.span("extra_ms")?,
+        _ => return None,
+    };
+    let trip = extra + scenario.latency.upper_bound()?.times(2);
     let timeout = |it: &Parameter| {
         let span = scenario.settings.span(it.name)?;
-        let is_timeout = it.name.ends_with("timeout_ms");
+        let is_timeout = it.title.ends_with(" timeout") || it.title == "Timeout";
         (is_timeout && span > Span::ZERO).then_some((it.name, span))
     };
     let all = Vec::from_iter(scenario.spec.knobs.iter().filter_map(timeout));

@@ -16,6 +16,8 @@ pub(crate) enum Sequel {
     Idle,
     /// With this limit, it finishes.
     Finishes(Time),
+    /// With this limit it ends, but only because its clients give up.
+    GivesUp(Time),
     /// At this limit, it is unfinished, and responses still arrive.
     Advances(Time),
     /// At this limit, it is unfinished, and responses have ceased.
@@ -28,7 +30,7 @@ impl Sequel {
     /// The limit with which the run finishes, if one was found.
     pub(crate) const fn finishing_limit(self) -> Option<Time> {
         match self {
-            Self::Finishes(limit) => Some(limit),
+            Self::Finishes(limit) | Self::GivesUp(limit) => Some(limit),
             _ => None,
         }
     }

@@ -1,6 +1,6 @@
 //! The history of a run's leaders: who was replaced, and whether a fault explains it.
 
-use super::voters::roll_for;
+use super::voters::shortage;
 use crate::outcome::explainer::{Explainer, Leadership};
 use crate::outcome::replay::{replay, until};
 use crate::outcome::trials::Trials;
@@ -12,6 +12,9 @@ use quorumscope_engine::shared::stage::Connectivity;
 use quorumscope_engine::trace::{Event, EventKind};
 use quorumscope_engine::world::{InFlight, World};
 
+/// From this many disruptions on, a run has no stable leader. One or two follow any partition.
+const UNSTABLE: u32 = 3;
+
 /// The leader changes of a run.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Leaders {
@@ -21,12 +24,23 @@ pub(crate) struct Leaders {
     pub(crate) deposed: Vec<(NodeId, Time)>,
     /// The timeout that began the first such change.
     pub(crate) first_needless: Option<Suspicion>,
+    /// How often a leader took office, apart from one that leads from the start.
+    pub(crate) elections: u32,
+    /// How many of those followed a leader that could have gone on, and that no timeout suspected.
+    disruptions: u32,
     /// The first replacement of a faulty leader since the last fault that one followed.
     pub(crate) failover: Option<Failover>,
     /// Each round after the first leader's, with the time at which a correct node first turned to it.
     pub(crate) rounds: Vec<(u32, Time)>,
     /// For each working server, when it will give up its round, if the replay has reached the end of the run.
     pub(crate) deadlines: Vec<Option<Time>>,
+}
+
+impl Leaders {
+    /// Whether working leaders are deposed again and again, as by a follower that hears nothing.
+    pub(crate) const fn is_unstable(&self) -> bool {
+        self.disruptions >= UNSTABLE
+    }
 }
 
 /// A node's timeout while its leader worked.
@@ -219,9 +233,7 @@ impl Reader<'_> {
                 past.now().min(*until)
             };
         }
-        let others_can = || {
-            roll_for(past, self.explainer, &[]).is_some_and(|roll| roll.votes(past) >= roll.needed)
-        };
+        let others_can = || shortage(past, self.explainer, &[]).is_none();
         let is_away = |(_, leader)| {
             !Condition::of(past, leader).is_correct()
                 || !self.can_lead(past, leader) && others_can()
@@ -306,10 +318,14 @@ impl Reader<'_> {
         let suspicion = self.suspicions.iter().find(|it| it.0 <= round);
         let suspicion = suspicion.map(|it| it.1.clone());
         self.suspicions.retain(|it| it.0 > round);
+        self.leaders.elections += 1;
         let Some((_, old)) = self.current.replace((round, new)) else {
             return;
         };
         if self.returned.is_none() && self.can_lead(past, old) {
+            // Proposers that compete, and rounds within a slot, depose nobody.
+            let holds_office = !self.explainer.collects_votes && self.explainer.slots.is_none();
+            self.leaders.disruptions += u32::from(suspicion.is_none() && holds_office);
             self.leaders.needless += u32::from(suspicion.is_some());
             self.leaders.deposed.extend(
                 suspicion

@@ -4,7 +4,7 @@ use super::Record;
 use crate::outcome::explainer::Explainer;
 use crate::outcome::replay::{replay, until};
 use crate::outcome::trials::{LONGEST_RUN, Trials};
-use quorumscope_engine::analysis::voters::{Roll, best_roll, is_lone_client};
+use quorumscope_engine::analysis::voters::{Roll, best_roll_by, is_lone_client};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::trace::EventKind::{Lifted, Ordered, Repaired, WornOut};
@@ -58,26 +58,42 @@ impl Shortage {
     }
 }
 
-/// The roll of the first asker that lacks a quorum, or else of the first.
+/// The correct voters for the first asker that lacks a quorum of them, or else for the first.
 pub(crate) fn roll_for(
     world: &dyn World,
     explainer: &Explainer,
     askers: &[NodeId],
 ) -> Option<Roll> {
+    roll_by(world, explainer, askers, &Roll::answering)
+}
+
+/// The voters for the first asker that lacks a quorum even with the votes of traitors, if one does.
+pub(crate) fn shortage(
+    world: &dyn World,
+    explainer: &Explainer,
+    askers: &[NodeId],
+) -> Option<Roll> {
+    let roll = roll_by(world, explainer, askers, &|roll| roll.votes(world))?;
+    (roll.votes(world) < roll.needed).then_some(roll)
+}
+
+fn roll_by(
+    world: &dyn World,
+    explainer: &Explainer,
+    askers: &[NodeId],
+    count: &dyn Fn(&Roll) -> usize,
+) -> Option<Roll> {
     let roll = |asker| {
-        best_roll(
-            world,
-            (explainer.electorates)(world),
-            asker,
-            explainer.collects_votes,
-        )
+        let groups = (explainer.electorates)(world);
+        best_roll_by(world, groups, (asker, explainer.collects_votes), count)
     };
     let mut askers = askers
         .iter()
         .copied()
-        .filter(|it| !is_lone_client(world, *it));
-    let mut rolls = askers.clone().filter_map(|it| roll(Some(it)));
-    rolls.find(Roll::is_short).or_else(|| roll(askers.next()))
+        .filter(|asker| !is_lone_client(world, *asker));
+    let mut rolls = askers.clone().filter_map(|asker| roll(Some(asker)));
+    let short = rolls.find(|roll| count(roll) < roll.needed);
+    short.or_else(|| roll(askers.next()))
 }
 
 /// A client whose own failure is all that keeps work from being done.
@@ -153,13 +169,9 @@ pub(super) async fn history(
             let waiting = (explainer.waiting)(past);
             let mut clients = (setup.servers()..setup.total_nodes()).map(NodeId);
             let asker = clients.find(|it| past.node_status(*it).up);
-            let roll = roll_for(
-                past,
-                explainer,
-                asker.or(waiting.first().copied()).as_slice(),
-            );
-            before = Some((to, roll.clone()));
-            if let Some(roll) = roll.filter(|roll| roll.votes(past) < roll.needed) {
+            let asker = asker.or(waiting.first().copied());
+            before = Some((to, roll_for(past, explainer, asker.as_slice())));
+            if let Some(roll) = shortage(past, explainer, asker.as_slice()) {
                 let shortage = current.get_or_insert(Shortage {
                     from: to,
                     counts: Vec::new(),

@@ -76,6 +76,25 @@ fn in_order(beats: Vec<Beat>, closing: Beat) -> Vec<Beat> {
     sorted
 }
 
+/// The latency of a request without faults, or else that of the last one that is answered then.
+fn usual_latency(request: &RequestRecord, calm: &dyn World) -> Option<Span> {
+    let all = calm.event_log().asked.get(request.op.client.index())?;
+    let mut earlier = all.iter().take(request.op.number as usize).rev();
+    earlier.find_map(|usual| Some(usual.end()?.since(usual.at)))
+}
+
+/// By how much a request is late at its end, or else `now`; `None` if it is not.
+pub(super) fn lateness(
+    request: &RequestRecord,
+    now: Time,
+    calm: &dyn World,
+    delay: Span,
+) -> Option<Span> {
+    let latency = request.end().unwrap_or(now).min(now).since(request.at);
+    let late = Span(latency.0.saturating_sub(usual_latency(request, calm)?.0));
+    (late > delay.times(LATE_DELAYS)).then_some(late)
+}
+
 async fn advance(world: &mut dyn World, to: Time) {
     while !world.run_until(to, SLICE) {
         pause().await;
@@ -121,23 +140,8 @@ impl Plot<'_> {
         waves.filter(|it| it.cue.role == Role::Detection)
     }
 
-    /// The latency of a request without faults, or else that of the last one that is answered then.
-    fn usual_latency(&self, request: &RequestRecord) -> Option<Span> {
-        let all = self
-            .calm
-            .world
-            .event_log()
-            .asked
-            .get(request.op.client.index())?;
-        let mut earlier = all.iter().take(request.op.number as usize).rev();
-        earlier.find_map(|it| Some(it.end()?.since(it.at)))
-    }
-
-    /// By how much a request is late at its end, or else `now`; `None` if it is not.
     fn lateness(&self, request: &RequestRecord, now: Time) -> Option<Span> {
-        let latency = request.end().unwrap_or(now).min(now).since(request.at);
-        let late = Span(latency.0.saturating_sub(self.usual_latency(request)?.0));
-        (late > self.delay.times(LATE_DELAYS)).then_some(late)
+        lateness(request, now, &*self.calm.world, self.delay)
     }
 
     /// Whether a request has failed, and does not without faults.
@@ -283,12 +287,12 @@ impl Plot<'_> {
         Some(words::about(scenario, cue.says, &self.subjects))
     }
 
-    /// The sentences for a story whose subject is a client that stays down or cut off.
+    /// The sentence for a story whose subject is a client that stays down or cut off.
     fn client_words(&self, state: &State) -> Option<String> {
         let client = state
             .broken_client
             .filter(|it| self.subjects.contains(&it.node))?;
-        Some(broken_client(self.scenario(), client, state.roll.as_ref()))
+        Some(broken_client(self.scenario(), client))
     }
 
     /// The beats that close the story, in order.
@@ -414,7 +418,8 @@ impl Plot<'_> {
     /// When a stall shows: once the last timeout that is told has gone unanswered, or else once the
     /// work is overdue.
     fn stall_time(&self, finale: &Finale, told: &[Wave<'_>]) -> Time {
-        let due = |it: RequestRecord| it.at + self.usual_latency(&it).unwrap_or_default();
+        let due =
+            |it: RequestRecord| it.at + usual_latency(&it, &*self.calm.world).unwrap_or_default();
         let usual = last_decision(self.calm, (self.onset.at, self.next), &[]);
         let last = told.last().map(|it| it.first.at);
         let since = last

@@ -22,8 +22,8 @@ pub(super) struct Wave<'a> {
     pub(super) cue: &'a Cue,
     pub(super) first: &'a Mark,
     pub(super) nodes: Vec<NodeId>,
-    /// When each of them acts.
-    times: Vec<Time>,
+    /// The mark of each of them.
+    marks: Vec<&'a Mark>,
     /// Whether the story has told this cue already.
     pub(super) is_again: bool,
 }
@@ -36,24 +36,23 @@ impl Wave<'_> {
 
     /// When its last node acts.
     fn end(&self) -> Time {
-        self.times.iter().copied().max().unwrap_or(self.first.at)
+        self.marks
+            .iter()
+            .map(|mark| mark.at)
+            .fold(self.first.at, Time::max)
     }
 
     /// When the nodes have acted that follow the first within `jitter`, and so act together.
     fn start(&self, jitter: Span) -> Time {
-        let times = self.times.iter().copied();
+        let times = self.marks.iter().map(|mark| mark.at);
         let together = times.filter(|time| *time <= self.first.at + jitter);
         together.max().unwrap_or(self.first.at)
     }
 
     /// The nodes that have acted by an instant.
     fn nodes_by(&self, at: Time) -> Vec<NodeId> {
-        let acted = self
-            .nodes
-            .iter()
-            .zip(&self.times)
-            .filter(|(_, time)| **time <= at);
-        acted.map(|(node, _)| *node).collect()
+        let acted = self.marks.iter().filter(|mark| mark.at <= at);
+        acted.map(|mark| mark.node).collect()
     }
 }
 
@@ -137,18 +136,21 @@ impl<'a> Plot<'a> {
         for mark in marks.iter().filter(|it| is_caused[it.cue] && !is_usual(it)) {
             let recent = waves.iter_mut().rev();
             let mut recent = recent.take_while(|it| mark.at.since(it.first.at) < self.delay);
-            match recent.find(|it| (it.first.cue, it.first.other) == (mark.cue, mark.other)) {
+            // One sentence must be true of all nodes of a wave.
+            let names_round = self.cues[mark.cue].says.contains("{round}");
+            let key = |mark: &Mark| (mark.cue, mark.other, names_round.then_some(mark.label.view));
+            match recent.find(|wave| key(wave.first) == key(mark)) {
                 Some(wave) if wave.nodes.contains(&mark.node) => {}
                 Some(wave) => {
                     let place = wave.nodes.partition_point(|it| *it < mark.node);
                     wave.nodes.insert(place, mark.node);
-                    wave.times.insert(place, mark.at);
+                    wave.marks.insert(place, mark);
                 }
                 None => waves.push(Wave {
                     cue: &self.cues[mark.cue],
                     first: mark,
                     nodes: vec![mark.node],
-                    times: vec![mark.at],
+                    marks: vec![mark],
                     is_again: false,
                 }),
             }
@@ -227,7 +229,7 @@ impl<'a> Plot<'a> {
             if is_told && told.len() < MAX_WAVES {
                 told.push(Wave {
                     nodes: wave.nodes.clone(),
-                    times: wave.times.clone(),
+                    marks: wave.marks.clone(),
                     is_again: times > 0 && !has_recovered,
                     ..*wave
                 });
@@ -244,8 +246,11 @@ impl<'a> Plot<'a> {
             && !later.any(|it| it.at <= done && it.node == mark.node)
     }
 
-    /// Whether a server times out after a wave, before anything is repaired.
+    /// Whether a wave's round gets no leader, and a server times out before anything is repaired.
     fn is_setback(&self, index: usize) -> bool {
+        if self.run.led.contains(&self.waves[index].first.label.view) {
+            return false;
+        }
         let mut later = self.waves[index..].iter().filter(|it| {
             it.cue.role != Role::Setback && !self.scenario().cast.is_client(it.first.node)
         });
@@ -255,12 +260,12 @@ impl<'a> Plot<'a> {
     }
 
     /// Since when the node of a detection has waited.
-    fn waited_since(&self, wave: &Wave<'_>) -> Option<Time> {
-        let Mark { node, at, .. } = *wave.first;
-        if wave.cue.sign == Sign::Suspects {
-            return Some(self.onset.at);
+    fn waited_since(&self, mark: &Mark) -> Option<Time> {
+        let Mark { node, at, .. } = *mark;
+        if self.cues[mark.cue].sign == Sign::Suspects {
+            return Some(self.onset.at.max(mark.heard));
         }
-        let (set, _) = wave.first.timer.as_ref()?;
+        let (set, _) = mark.timer.as_ref()?;
         // A client may keep the deadlines of all its requests on one timer.
         let open = issued_requests(&*self.run.world)
             .filter(|it| it.op.client == node && it.at < at && it.end().is_none_or(|it| it >= at));
@@ -302,6 +307,11 @@ impl<'a> Plot<'a> {
                 .iter()
                 .map(|wave| wave.cue.means)
                 .find(|it| !it.is_empty()),
+            noticed: (told.iter().filter(|wave| wave.cue.role == Role::Detection))
+                .flat_map(|wave| &wave.marks)
+                .filter(|mark| !self.subjects.contains(&mark.node))
+                .map(|mark| mark.at)
+                .min(),
             has_false_suspicion: self.living_suspect(&told, state).is_some(),
         }
     }
@@ -356,23 +366,40 @@ impl<'a> Plot<'a> {
         beats.until(self.next)
     }
 
+    /// The wait that a wave ends, of those nodes that wait throughout.
+    fn wait(&self, wave: &Wave<'_>) -> Option<Beat> {
+        let at = wave.first.at;
+        let since = self
+            .waited_since(wave.first)
+            .filter(|_| !wave.cue.waits.is_empty())?;
+        // The message that starts a wait is seen first, unless the wait is as short as that.
+        let start = (since + self.delay).min(Time(at.0.saturating_sub(self.delay.0 / 2)));
+        let waiting = (wave.marks.iter())
+            .filter(|mark| self.waited_since(mark).is_some_and(|own| own <= start));
+        let mut who = Vec::from_iter(waiting.map(|mark| mark.node));
+        // Others whose timer runs may be waiting for another node than the suspect.
+        if let Some((_, peers)) = wave
+            .first
+            .timer
+            .as_ref()
+            .filter(|_| wave.first.other.is_none())
+            && since + self.delay == start
+            && peers.len() > who.len()
+        {
+            who.clone_from(peers);
+        }
+        (!who.is_empty()).then(|| Beat {
+            part: Part::Wait,
+            during: since + self.delay..at,
+            says: words::cue(&*self.run.world, wave.cue.waits, wave.first, &who),
+            nodes: who,
+        })
+    }
+
     fn add_wave(&self, beats: &mut Beats, wave: &Wave<'_>, at: Time, has_recovered: bool) {
         let world = &*self.run.world;
-        if let Some(since) = self
-            .waited_since(wave)
-            .filter(|_| !wave.cue.waits.is_empty())
-        {
-            let mut who = (wave.first.timer.as_ref()).map_or(Vec::new(), |it| it.1.clone());
-            if who.len() < wave.nodes.len() {
-                who.clone_from(&wave.nodes);
-            }
-            // The message that starts a wait is seen first.
-            beats.insert(Beat {
-                part: Part::Wait,
-                during: since + self.delay..at,
-                says: words::cue(world, wave.cue.waits, wave.first, &who),
-                nodes: who,
-            });
+        if let Some(wait) = self.wait(wave) {
+            beats.insert(wait);
         }
         let is_retry = has_recovered && self.scenario().cast.is_client(wave.first.node);
         let part = match wave.cue.role {

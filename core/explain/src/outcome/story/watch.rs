@@ -31,6 +31,8 @@ pub(super) struct Seen {
     pub(super) holdups: Vec<(NodeId, Range<Time>)>,
     /// When a correct node reached a final stage, such as a decision.
     pub(super) decisions: Vec<(Time, NodeId)>,
+    /// The rounds in which a leader took office.
+    pub(super) led: Vec<u32>,
     /// For each node, a checksum of what it decided, in any order.
     pub(super) decided: Vec<u64>,
 }
@@ -66,6 +68,8 @@ pub(super) struct Mark {
     /// The node that it suspects or trusts.
     pub(super) other: Option<NodeId>,
     pub(super) label: Label,
+    /// When its node last got a message from that other.
+    pub(super) heard: Time,
     /// When the timer was set whose expiry has led to it, and all who ran that timer.
     pub(super) timer: Option<(Time, Vec<NodeId>)>,
 }
@@ -77,11 +81,14 @@ struct Watcher<'a> {
     marks: Vec<Mark>,
     holdups: Vec<(NodeId, Range<Time>)>,
     decisions: Vec<(Time, NodeId)>,
+    led: Vec<u32>,
     decided: Vec<u64>,
     /// For each node, its running timers, and when each was set.
     timers: Vec<Vec<(&'static str, Time)>>,
     /// For each node, whether it is down.
     down: Vec<bool>,
+    /// In a system that suspects nodes, when each node last got a message from each other.
+    heard: Option<Vec<Vec<Time>>>,
     /// Who suspects whom.
     suspected: Vec<(NodeId, NodeId)>,
     /// The nodes that a fault has slowed down so far.
@@ -98,9 +105,12 @@ pub(super) async fn run(scenario: &Scenario, explainer: &Explainer, cues: &[Cue]
         marks: Vec::new(),
         holdups: Vec::new(),
         decisions: Vec::new(),
+        led: Vec::new(),
         decided: vec![0; scenario.total_nodes().into()],
         timers: Vec::new(),
         down: Vec::new(),
+        heard: (cues.iter().any(|cue| cue.sign == Sign::Suspects))
+            .then(|| vec![Vec::new(); scenario.total_nodes().into()]),
         suspected: Vec::new(),
         slow: Vec::new(),
         seeks_leader: false,
@@ -133,6 +143,7 @@ pub(super) async fn run(scenario: &Scenario, explainer: &Explainer, cues: &[Cue]
         marks: watcher.marks,
         holdups: watcher.holdups,
         decisions: watcher.decisions,
+        led: watcher.led,
         decided: watcher.decided,
     }
 }
@@ -171,7 +182,10 @@ impl Watcher<'_> {
                 }
                 EventKind::TimerCancelled { timer } => drop(stop(*timer)),
                 EventKind::TimerFired { timer } => expired = stop(*timer),
-                EventKind::Delivered(it) => self.hold_up(it.from, it.sent..event.at),
+                EventKind::Delivered(transit) => {
+                    self.hold_up(transit.from, transit.sent..event.at);
+                    self.hear(transit.from, event);
+                }
                 EventKind::WorkDone { .. } => {
                     let begun = past.event_log().event(event.cause);
                     let begun = begun.map_or(event.at, |it| it.at);
@@ -195,6 +209,14 @@ impl Watcher<'_> {
             if may_have_cue && past.node_status(node).honest {
                 self.mark(past, event, expired);
             }
+        }
+    }
+
+    fn hear(&mut self, sender: NodeId, event: &Event) {
+        if let Some(heard) = &mut self.heard {
+            let own = &mut heard[event.node.index()];
+            own.resize(own.len().max(sender.index() + 1), Time::ZERO);
+            own[sender.index()] = event.at;
         }
     }
 
@@ -292,6 +314,9 @@ impl Watcher<'_> {
                     *sum = sum.wrapping_add(mix(mix(label.digest) ^ (u64::from(*stage) + 1)));
                 }
             }
+            Claim::Entered { round, leader } if *leader == Some(event.node) => {
+                self.led.push(*round);
+            }
             Claim::Applied { .. } | Claim::TookOver { .. } => {
                 let laggard = self.onsets.last_mut().and_then(|it| it.laggard.as_mut());
                 if let Some((node, caught_up @ None)) = laggard
@@ -347,6 +372,7 @@ impl Watcher<'_> {
             node: event.node,
             other: None,
             label: Label::default(),
+            heard: Time::ZERO,
             timer: None,
         };
         if let Some((round, leader)) = self.new_leader(past, event) {
@@ -375,6 +401,8 @@ impl Watcher<'_> {
             self.seeks_leader |= !past.scenario().cast.is_client(event.node);
             mark.timer = expired.map(|(timer, set)| (set, self.waiters(past, event, timer, set)));
         }
+        let heard = |other: NodeId| self.heard.as_ref()?[event.node.index()].get(other.index());
+        mark.heard = other.and_then(heard).copied().unwrap_or_default();
         (mark.cue, mark.label, mark.other) = (cue, label, other);
         self.marks.push(mark);
     }

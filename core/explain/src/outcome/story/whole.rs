@@ -44,18 +44,23 @@ impl Plot<'_> {
     pub(super) fn unfinished(&self, state: &State) -> Option<Ending> {
         let sequel = self.whole.sequel.filter(|_| self.is_final())?;
         Some(match sequel {
-            Sequel::Finishes(_) | Sequel::Advances(_) => Ending::OutOfTime,
+            Sequel::Finishes(_) | Sequel::GivesUp(_) | Sequel::Advances(_) => Ending::OutOfTime,
             _ if state.lacks_quorum() => Ending::NoQuorum,
             Sequel::Unknown => Ending::OutOfTime,
             _ => Ending::Blocked,
         })
     }
 
-    /// The beat after a detection that comes last, which leaves open what became of the requests.
+    /// The beat after a last one that leaves open what became of the requests, or hides their loss.
     pub(super) fn summary(&self, last: &Beat, ending: Ending) -> Option<Beat> {
         let at = last.during.end;
-        let is_open = last.part == Part::Detection && self.scenario().clients() > 0;
-        (is_open && self.is_final() && ending != Ending::Idle).then(|| Beat {
+        let has_losses = self.whole.adds_failures || self.whole.sequel.is_some();
+        let is_needed = match last.part {
+            Part::Detection => self.scenario().clients() > 0 && ending != Ending::Idle,
+            Part::Recovery => has_losses && !self.scenario().spec.is_programmable(),
+            _ => false,
+        };
+        (is_needed && self.is_final()).then(|| Beat {
             part: Part::Result,
             during: at..at,
             says: words::losses(&*self.run.world, &*self.calm.world),

@@ -1,12 +1,12 @@
 //! The sentence and the report's entry for what limits the throughput.
 
-use super::{fields, joined};
+use super::fields;
 use crate::outcome::compare::bottleneck::{Bottleneck, Limit};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::text::template::say;
 use quorumscope_engine::world::Device::{Processor, Uplink};
 
-/// Its name in reports, and its sentences.
+/// Its name in reports, and its sentence. A queue that grows has only that of the report.
 pub(super) fn told(setup: &Scenario, found: &Bottleneck) -> (&'static str, String) {
     let (name, template) = match found.limit {
         Limit::Saturated(Processor) => (
@@ -43,6 +43,5 @@ pub(super) fn told(setup: &Scenario, found: &Bottleneck) -> (&'static str, Strin
     let fields = (fields(setup).nodes("who", found.node.as_slice()))
         .number("count", u32::from(setup.concurrency()))
         .number("share", libm::round(found.share * 100.0) as u32);
-    let overload = found.overload.as_deref().unwrap_or_default();
-    (name, joined(&[&say(template, &fields).text, overload]))
+    (name, say(template, &fields).text)
 }

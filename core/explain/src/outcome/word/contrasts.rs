@@ -1,78 +1,151 @@
-//! The sentences about replays, and about the faults that no replay singles out.
+//! The sentence about a replay, and the one about the faults that no replay singles out.
 
-use super::naming::{self};
+use super::naming;
 use crate::outcome::compare::Evidence;
-use crate::outcome::compare::causes::{Contrast, Gain};
+use crate::outcome::compare::causes::{Contrast, Gain, Scope};
 use crate::outcome::compare::diagnosis::Finding;
 use crate::outcome::compare::factors::{Cause, is_among};
 use crate::outcome::figure::Figure;
-use crate::outcome::measure::Fault;
+use crate::outcome::measure::{Fault, Record};
 use quorumscope_engine::model::stage::duration;
 use quorumscope_engine::t;
 use quorumscope_engine::text::template::list;
 
-/// The most settings that get a sentence.
-const MAX_TOLD: usize = 2;
-
-pub(super) fn sentences(evidence: &Evidence) -> Vec<String> {
-    let (run, mut all) = (&evidence.run, Vec::new());
-    let (faults, mut settings): (Vec<_>, Vec<_>) =
-        (evidence.contrasts.iter()).partition(|it| matches!(it.removed[0], Cause::Action(_)));
-    // The system's own reason has taken the place of the result that would be compared.
-    let faults = faults
-        .into_iter()
-        .find(|it| evidence.seen.own.is_none() || !matches!(it.gain, Gain::Achieved(_)));
-    let told = faults.map_or(&[][..], |it| &it.removed);
-    if let Some(contrast) = faults {
-        let named = Vec::from_iter(run.acted().filter(|it| is_among(it, told)));
-        let (some, what) = (list(&naming::faults(&run.setup, &named)), result(contrast));
-        if contrast.is_joint {
-            // They are not all to blame, so the sentence only says that they occurred.
-            all.push(t!("The run had {some}.", some));
-            all.push(t!("Without any fault, {what}", what));
-        } else {
-            all.push(t!("Without {some}, {what}", some, what));
-        }
+/// The one replay that a reason tells.
+pub(super) fn chosen(evidence: &Evidence) -> Option<&Contrast> {
+    let of_faults = evidence.contrasts.iter().find(|contrast| {
+        // The system's own reason has taken the place of the result that would be compared.
+        let is_comparable =
+            evidence.seen.own.is_none() || !matches!(contrast.gain, Gain::Achieved(_));
+        contrast.is_of_faults() && is_comparable
+    });
+    // What more time does has its own sentence.
+    let time_limit = [Cause::Setting("until_ms".into())];
+    let settings = evidence.contrasts.iter().filter(|contrast| {
+        // A setting that only hastens the run explains no failure.
+        !contrast.is_of_faults()
+            && contrast.removed != time_limit
+            && !matches!(contrast.gain, Gain::Slowest(_))
+    });
+    // Against a timeout, a smaller cluster helps by chance, and a lower latency always.
+    let latency = [Cause::Setting("latency".into())];
+    let of_setting = settings.min_by_key(|contrast| contrast.blamed != latency);
+    let has_quorums = evidence.seen.own.iter().any(|own| own.quorums.is_some());
+    // A setting comes first if the faults are not the whole cause, or the picture shows them.
+    let prefers_setting = of_faults.is_none_or(|contrast| !contrast.is_cure)
+        || matches!(evidence.finding, Finding::TimeoutTooShort)
+        || has_quorums
+        || shows_all_faults(evidence);
+    match prefers_setting {
+        true => of_setting.or(of_faults),
+        false => of_faults,
     }
-    // What more time does has been told.
-    settings.retain(|it| it.removed != [Cause::Setting("until_ms".into())]);
-    for contrast in settings.iter().take(MAX_TOLD) {
-        let some = naming::settings([run, &contrast.replay], &contrast.removed);
-        all.push(t!("With {some}, {what}", some, what = result(contrast)));
-    }
-    // A table of votes shows the traitors. Beside another fault they are named all the same, or
-    // that one would seem to be alone.
-    let has_table =
-        (evidence.seen.own.iter()).any(|it| matches!(it.figure, Some(Figure::Votes(_))));
-    let is_shown = has_table && run.acted().all(Fault::is_traitor);
-    let others = run.acted().filter(|it| !is_shown && !is_among(it, told));
-    let others = naming::faults(&run.setup, &Vec::from_iter(others));
-    let (count, some) = (others.len(), list(&others));
-    match evidence.finding {
-        _ if some.is_empty() => {}
-        Finding::Violated(..) | Finding::Normal => {}
-        Finding::NoQuorum(_) | Finding::Stuck(_) | Finding::RequestsFailed
-            if evidence.contrasts.iter().any(|it| it.is_cure) => {}
-        _ if told.is_empty() => all.push(t!("{count:Fault|Faults}: {some}.", count, some)),
-        _ => all.push(t!("The run also had {some}.", some)),
-    }
-    if !evidence.is_confirmed {
-        all.push(t!("The run is too long for the replays that would confirm a reason.").into());
-    }
-    all
 }
 
-fn result(contrast: &Contrast) -> String {
+/// Whether the faults are all traitors, whom a table of votes shows.
+fn shows_all_faults(Evidence { run, seen, .. }: &Evidence) -> bool {
+    let figure = seen.own.as_ref().and_then(|own| own.figure.as_ref());
+    matches!(figure, Some(Figure::Votes(_))) && run.acted().all(Fault::is_traitor)
+}
+
+/// What that replay did.
+pub(super) fn replay(evidence: &Evidence) -> Option<String> {
+    let (run, contrast) = (&evidence.run, chosen(evidence)?);
+    let named = Vec::from_iter(
+        run.acted()
+            .filter(|fault| is_among(fault, &contrast.removed)),
+    );
+    let some = match contrast.scope {
+        Scope::Fault | Scope::AllFaults => naming::faults(&run.setup, &named),
+        _ => naming::settings([run, &contrast.replay], &contrast.removed),
+    };
+    if let (Gain::Slowest(usual), Some((own, ..))) = (&contrast.gain, run.requests.slowest) {
+        let time = duration(own);
+        let usual = duration(*usual);
+        return Some(match contrast.scope {
+            Scope::Fault => t!(
+                "The slowest request took {time}, against {usual} without {some}.",
+                time,
+                usual,
+                some
+            ),
+            _ => t!(
+                "The slowest request took {time}, against {usual} without any fault.",
+                time,
+                usual
+            ),
+        });
+    }
+    // That all nodes are a quorum is no news.
+    if (contrast.scope, &contrast.gain) == (Scope::AllFaults, &Gain::Quorum) {
+        return None;
+    }
+    let what = result(evidence, contrast);
+    Some(match contrast.scope {
+        Scope::Fault => t!("Without {some}, {what}", some, what),
+        // They are not all to blame, so none is named.
+        Scope::AllFaults => t!("Without any fault, {what}", what),
+        Scope::Settings => t!("With {some}, {what}", some, what),
+        Scope::SettingsWithoutFaults => t!("With {some} and no fault, {what}", some, what),
+    })
+}
+
+/// Says that the faults are not the first cause.
+pub(super) fn fails_anyway(evidence: &Evidence) -> Option<String> {
+    // A replay without them has said it with a figure.
+    let is_told = chosen(evidence).is_some_and(Contrast::is_of_faults);
+    (evidence.seen.failing_baseline.is_some() && !is_told)
+        .then(|| t!("The run fails without any fault too.").into())
+}
+
+/// Lists the faults that acted, unless the replay's sentence or the picture names one.
+pub(super) fn faults(evidence: &Evidence) -> Option<String> {
+    let is_named = chosen(evidence).is_some_and(|contrast| contrast.scope == Scope::Fault);
+    all_faults(&evidence.run).filter(|_| !is_named && !shows_all_faults(evidence))
+}
+
+/// To name only some of many faults would seem to blame those.
+pub(super) fn all_faults(run: &Record) -> Option<String> {
+    let acted = Vec::from_iter(run.acted());
+    let phrases = naming::phrases(&run.setup, &acted);
+    match phrases.len() {
+        0 => None,
+        1..=naming::MAX_PHRASES => Some(t!("The run had {some}.", some = list(&phrases))),
+        _ => Some(t!("The run had {count} faults.", count = acted.len())),
+    }
+}
+
+/// The two last sentences for a lost quorum: its `result` gives way to the faults that share the blame.
+pub(super) fn with_causes(evidence: &Evidence, result: String) -> Vec<Option<String>> {
+    match chosen(evidence).is_some_and(|contrast| contrast.scope == Scope::AllFaults) {
+        true => vec![faults(evidence), replay(evidence), Some(result)],
+        false => with_replay(evidence, Some(result)),
+    }
+}
+
+/// The two last sentences of a reason: `why`, and the replay. The faults fill a place that is left.
+pub(super) fn with_replay(evidence: &Evidence, why: Option<String>) -> Vec<Option<String>> {
+    match why.filter(|why| !why.is_empty()) {
+        Some(why) => vec![Some(why), replay(evidence), faults(evidence)],
+        None => vec![faults(evidence), replay(evidence)],
+    }
+}
+
+fn result(evidence: &Evidence, contrast: &Contrast) -> String {
     let leader = contrast.replay.setup.spec.words.leads.unwrap_or_default();
     clause(&match contrast.gain {
         Gain::NoViolation => t!("This violation does not occur.").into(),
         Gain::NoStall => t!("The run does not stall.").into(),
         Gain::Achieved(ref result) => result.clone(),
         Gain::Quorum => t!("There is a quorum.").into(),
-        Gain::NoReplacement => t!("No timeout interrupts a correct {leader}.", leader),
+        Gain::NoReplacement if evidence.explainer.collects_votes => {
+            t!("No correct {leader} has to start again.", leader)
+        }
+        Gain::NoReplacement => t!("No correct {leader} is replaced.", leader),
         Gain::Failed(0) => t!("No request fails.").into(),
         Gain::Failed(count) => t!("Only {count:# request fails|# requests fail}.", count),
-        Gain::Slowest(span) => t!("The slowest request takes {time}.", time = duration(span)),
+        // It has a sentence of its own.
+        Gain::Slowest(_) => String::new(),
     })
 }
 

@@ -1,95 +1,147 @@
 //! The sentences and the picture for a run that has done its work.
 
+use super::contrasts::{all_faults, faults, replay};
 use super::naming::{self, since_start};
-use super::{fields, joined, not_guaranteed, roll_fields};
+use super::{Draft, broken_assumption, fields, given_up, limit, roll_fields};
 use crate::outcome::compare::Evidence;
-use crate::outcome::compare::causes::Gain;
 use crate::outcome::compare::diagnosis::Finding;
 use crate::outcome::explainer::Reason;
-use crate::outcome::figure::{Figure, Presence};
-use crate::outcome::measure::Record;
-use quorumscope_engine::model::stage::duration;
+use crate::outcome::figure::Figure;
+use crate::outcome::measure::{Fault, Record};
+use quorumscope_engine::check::property::Property;
 use quorumscope_engine::t;
 use quorumscope_engine::text::template::say;
 
-/// It leads with the system's own reason, or else with a failover, or else with the result.
-pub(super) fn reason(evidence: &Evidence) -> Reason {
-    let (run, own) = (&evidence.run, evidence.seen.own.clone());
-    let is_tolerated = matches!(evidence.finding, Finding::Tolerated);
-    let roll = run
-        .voters
-        .worst
-        .clone()
-        .filter(|it| !(is_tolerated && it.is_short()))
-        .map(Figure::Roll);
-    let figure = own.as_ref().and_then(|it| it.figure.clone()).or(roll);
-    let result = (own.is_none() || run.requests.asked > 0).then(|| run.achieved.clone());
-    let (lead, mut why) = match own {
-        Some(own) => (Some(own.fact), Some(own.cause)),
-        None => (failover(run), voters(run)),
+/// It leads with a leader's trouble, the system's own reason, a failover, or else the result.
+pub(super) fn draft(evidence: &Evidence) -> Draft {
+    let Evidence { run, finding, .. } = evidence;
+    if let Finding::NotAttacked(index, warning) = finding {
+        return not_attacked(evidence, *index, warning);
+    }
+    let own = evidence.seen.own.as_ref();
+    let is_tolerated = matches!(finding, Finding::Tolerated);
+    let is_unstable = is_tolerated && run.leaders.is_unstable();
+    let roll = run.voters.worst.clone();
+    let roll = roll.filter(|roll| !(is_tolerated && roll.is_short()));
+    let figure = own.and_then(|own| own.figure.clone());
+    let (fact, why) = match (finding, own) {
+        _ if is_unstable => (Some(unstable(run)), None),
+        // What could have happened is told against the result.
+        (Finding::Unguaranteed(_), _) if possible_attack(run).is_some() => (None, None),
+        (_, Some(own)) => (Some(own.fact.clone()), Some(own.cause.clone())),
+        (_, None) => (failover(run), voters(run)),
     };
-    let (mut fact, mut details) = match lead {
-        Some(lead) => (lead, vec![result]),
-        None => (run.achieved.clone(), Vec::new()),
-    };
-    details.push(evidence.seen.own.as_ref().map(|own| own.details.clone()));
-    details.push(idle_traitors(run));
-    details.push(withholding_traitors(run));
-    details.push(run.deposed().map(|old| {
-        say(
-            "{Old} lost its office as the {leader} while it was running.",
-            &fields(&run.setup).node("old", old),
-        )
-        .text
-    }));
-    match &evidence.finding {
-        Finding::NotAttacked(index, warning) => {
-            fact = idle_traitors(run).unwrap_or_else(|| untested(run, *index));
-            (why, details) = (Some(warning.clone()), vec![Some(run.achieved.clone())]);
-        }
-        Finding::TooLate => why = Some(t!("The work was done before any fault.").into()),
-        Finding::Unguaranteed(property) => {
-            why = possible_attack(run)
-                .or_else(|| not_guaranteed(run, (*property)?))
-                .or_else(|| Some(run.bound.as_ref()?.description.clone()));
-        }
+    // A system without requests states its result in its own reason.
+    let is_result_told = fact.is_none() || own.is_some() && run.requests.asked == 0;
+    let result = (!is_result_told).then(|| run.achieved.clone());
+    let mut offers = match finding {
+        Finding::TooLate => vec![Some(
+            t!("The work was done before any fault had an effect.").into(),
+        )],
+        Finding::Unguaranteed(property) => unguaranteed(evidence, *property),
         Finding::Unchecked(Some((property, reason))) => {
             let some = run.setup.spec.property_title(property.name);
-            why = Some(joined(&[&t!("“{some}” was not checked.", some), reason]));
+            vec![
+                Some(t!("“{some}” was not checked.", some)),
+                Some(reason.clone()),
+            ]
         }
-        Finding::Unchecked(None) => {
-            why = (!run.voters.is_partial).then(|| t!("No property could be checked.").into());
-        }
-        _ => {}
+        Finding::Unchecked(None) if run.voters.is_partial => Vec::new(),
+        Finding::Unchecked(None) => vec![Some(t!("No property could be checked.").into())],
+        _ if is_unstable => vec![all_faults(run), result.clone()],
+        _ => vec![deposed(run).or_else(|| withholding_traitors(run)).or(why)],
+    };
+    // A violated property must not go untold, whatever else there is to say.
+    offers.retain(|offer| offer.as_ref().is_some_and(|sentence| !sentence.is_empty()));
+    if let Some(violation) = given_up(evidence) {
+        offers.truncate(1);
+        offers.push(Some(violation));
     }
-    details.push(cost(evidence));
-    Reason {
-        details: joined(&Vec::from_iter(details.iter().filter_map(Option::as_deref))),
-        figure,
-        ..Reason::new(fact, why.unwrap_or_default())
+    offers.extend([own.map(|own| own.details.clone()), limit(evidence)]);
+    let has_room = offers.iter().flatten().all(String::is_empty);
+    let listed = faults(evidence).filter(|_| !matches!(finding, Finding::Normal));
+    match own {
+        // It has named the fault that matters.
+        Some(_) => offers.extend([replay(evidence), result, listed]),
+        None if has_room => offers.extend([listed, replay(evidence), result]),
+        None => offers.extend([replay(evidence), listed, result]),
+    }
+    offers.push(idle_traitors(run));
+    let fact = fact.unwrap_or_else(|| run.achieved.clone());
+    Draft {
+        lead: Reason {
+            figure: figure.or(roll.map(Figure::Roll)),
+            ..Reason::new(fact, String::new())
+        },
+        offers,
     }
 }
 
-/// The run's own figure, where a replay's is smaller.
-pub(super) fn cost(Evidence { run, contrasts, .. }: &Evidence) -> Option<String> {
-    contrasts
-        .iter()
-        .find(|it| matches!(it.gain, Gain::Slowest(_)))?;
-    let time = duration(run.requests.slowest?.0);
-    Some(t!("The slowest request took {time}.", time))
+/// The reason for a run whose first fault, at this index of the script, had no effect.
+fn not_attacked(evidence: &Evidence, index: usize, warning: &str) -> Draft {
+    let run = &evidence.run;
+    let fact = idle_traitors(run).unwrap_or_else(|| untested(run, index));
+    // A warning may go on to say when the fault would act.
+    let last = given_up(evidence).unwrap_or_else(|| run.achieved.clone());
+    Draft {
+        lead: Reason {
+            figure: run.voters.worst.clone().map(Figure::Roll),
+            ..Reason::new(fact, String::new())
+        },
+        offers: vec![
+            Some(warning.into()),
+            (!warning.contains(". ")).then_some(last),
+        ],
+    }
+}
+
+/// Why theory gives no guarantee for a property, or for the run as a whole.
+fn unguaranteed(
+    Evidence { run, explainer, .. }: &Evidence,
+    property: Option<&Property>,
+) -> Vec<Option<String>> {
+    if let Some(attack) = possible_attack(run) {
+        return vec![Some(attack)];
+    }
+    if let Some(property) = property {
+        let some = run.setup.spec.property_title(property.name);
+        let lead = t!("“{some}” is not guaranteed here.", some);
+        // Of a consensus protocol, the title means its agreement.
+        return vec![
+            (!explainer.is_consensus).then_some(lead),
+            broken_assumption(run, property),
+        ];
+    }
+    let template = match run.roll.as_ref().filter(|roll| roll.is_short()) {
+        None => return vec![run.bound.as_ref().map(|bound| bound.description.clone())],
+        Some(_) if run.has_votes => {
+            "In the end only {count} of {n} {many} {count:is|are} correct and reachable, so a \
+                quorum of {quorum} needs a traitor's vote."
+        }
+        Some(_) => {
+            "In the end only {count} of {n} {many} {count:is|are} correct and reachable, so \
+                further work would lack a quorum of {quorum}."
+        }
+    };
+    vec![(run.roll.as_ref()).map(|roll| say(template, &roll_fields(run, roll)).text)]
+}
+
+fn unstable(run: &Record) -> String {
+    let fields = fields(&run.setup).number("count", run.leaders.elections);
+    say("A {leader} took office {count} times.", &fields).text
+}
+
+fn deposed(run: &Record) -> Option<String> {
+    let template = "{Old} lost its office as the {leader} while it was running.";
+    Some(say(template, &fields(&run.setup).node("old", run.deposed()?)).text)
 }
 
 fn untested(run: &Record, index: usize) -> String {
-    match naming::faults(
-        &run.setup,
-        run.faults
-            .iter()
-            .find(|it| it.indices[0] == index)
-            .as_slice(),
-    )
-    .pop()
-    {
-        Some(some) => t!("This run does not test {some}.", some),
+    match run.faults.iter().find(|fault| fault.indices[0] == index) {
+        Some(fault) => t!(
+            "This run does not test {some}.",
+            some = naming::faults(&run.setup, &[fault])
+        ),
         None => t!("The script's fault never begins.").into(),
     }
 }
@@ -105,8 +157,12 @@ pub(super) fn failover(run: &Record) -> Option<String> {
 
 /// How near the run came to losing its quorum, if any voter was missing.
 fn voters(run: &Record) -> Option<String> {
-    // A voter that loses some of its messages is neither reachable nor absent.
-    if run.acted().any(|it| it.action.fault.name == "omit") {
+    // A voter that loses some of its messages is neither reachable nor absent, and the history
+    // does not look for one whose absence had no effect.
+    let blurs = |fault: &Fault| {
+        fault.action.fault.name == "omit" || !fault.has_acted && fault.action.until.is_some()
+    };
+    if run.faults.iter().any(blurs) {
         return None;
     }
     // A shortage that no work had to wait for explains nothing.
@@ -133,7 +189,7 @@ fn idle_traitors(run: &Record) -> Option<String> {
 }
 
 /// Names the two-faced traitors that found no occasion to equivocate.
-pub(super) fn withholding_traitors(run: &Record) -> Option<String> {
+fn withholding_traitors(run: &Record) -> Option<String> {
     let faults = run.faults.iter().filter(|fault| fault.has_only_withheld);
     let who = Vec::from_iter(faults.filter_map(|fault| fault.action.args.fixed_node("node")));
     let template = "{Who} only withheld messages, and sent none that conflict.";
@@ -145,7 +201,7 @@ fn possible_attack(run: &Record) -> Option<String> {
     run.exceeded_bound()
         .filter(|bound| bound.threshold.is_some())?;
     let sizes = run.setup.quorums().filter(|it| it.overlap() > 0)?;
-    let traitors = run.roll.as_ref()?.count(Presence::Traitor) as u32;
+    let traitors = run.assumptions.traitors;
     let behaviours = run
         .faults
         .iter()
@@ -156,13 +212,13 @@ fn possible_attack(run: &Record) -> Option<String> {
     let template =
         if false_repliers >= run.assumptions.accepted_replies() && run.requests.answered > 0 {
             "But a client accepts a result from {weak:one node|# nodes that agree}, so \
-            {traitors:a traitor|# traitors} could fool it; here the true replies came first."
+            {traitors:a traitor|# traitors} could fool it."
         } else if can_fork {
             "But two quorums of {quorum} among {n} {many} may share only {overlap}, so \
             {traitors:a traitor|# traitors} could get two values decided."
         } else if !sizes.live_with(sizes.n - traitors) {
             "But a quorum of {quorum} among {n} {many} needs a traitor's vote, so \
-            {traitors:a silent traitor|# silent traitors} could stop all progress."
+            traitors that fall silent could stop all progress."
         } else {
             return None;
         };

@@ -16,14 +16,14 @@ use quorumscope_engine::text::language::decimal;
 use quorumscope_engine::text::template::{Fields, list, say};
 
 /// The most phrases in a sentence.
-const MAX_PHRASES: usize = 3;
+pub(super) const MAX_PHRASES: usize = 2;
 
 pub(super) fn since_start(time: Time) -> String {
     duration(time.since(Time::ZERO))
 }
 
 /// A phrase for each fault. Those whose phrases differ only in their node share one.
-pub(super) fn faults(setup: &Scenario, faults: &[&Fault]) -> Vec<String> {
+pub(super) fn phrases(setup: &Scenario, faults: &[&Fault]) -> Vec<String> {
     let mut groups: Vec<(String, &Fault, Vec<NodeId>)> = Vec::new();
     for each in faults {
         // A reference that named nobody is left out; the warning about its action says so.
@@ -35,13 +35,21 @@ pub(super) fn faults(setup: &Scenario, faults: &[&Fault]) -> Vec<String> {
             None => groups.push((shared, each, Vec::from_iter(node))),
         }
     }
-    let mut all = Vec::from_iter(groups.iter().map(|(_, it, nodes)| fault(setup, it, nodes)));
+    Vec::from_iter(
+        groups
+            .iter()
+            .map(|(_, first, nodes)| fault(setup, first, nodes)),
+    )
+}
+
+/// Lists faults that belong together, such as the many link failures of one schedule.
+pub(super) fn faults(setup: &Scenario, faults: &[&Fault]) -> String {
+    let mut all = phrases(setup, faults);
     if all.len() > MAX_PHRASES {
-        // The last fault is often the one that the user has added to a preset.
-        let left = all.drain(MAX_PHRASES - 2..all.len() - 1).count();
-        all.push(t!("{left} others", left));
+        let left = all.drain(1..).count();
+        all.push(t!("{left} other faults", left));
     }
-    all
+    list(&all)
 }
 
 fn fault(
@@ -142,10 +150,11 @@ pub(super) fn settings([run, replay]: [&Record; 2], causes: &[Cause]) -> String 
             return None;
         };
         let some = setting(replay, path);
-        Some(value(run, path).map_or_else(
-            || some.clone(),
-            |other| t!("{some} instead of {other}", some, other),
-        ))
+        // Beside a default whose value is not shown, the run's own would only add words.
+        Some(match value(replay, path).and(value(run, path)) {
+            Some(other) => t!("{some} instead of {other}", some, other),
+            None => some,
+        })
     })))
 }
 
@@ -175,6 +184,7 @@ pub(super) fn setting(run: &Record, path: &str) -> String {
         ),
         ("latency", Some(time), _) => t!("a latency of {time}", time),
         ("quorum", Some(quorum), _) => t!("a quorum of {quorum}", quorum),
+        ("until_ms", ..) => t!("the default time limit").into(),
         (costs::PROCESSING, ..) => t!("no processing time").into(),
         (costs::BANDWIDTH, ..) => t!("unlimited bandwidth").into(),
         (removable::SETTING, ..) => t!("the rule in place").into(),

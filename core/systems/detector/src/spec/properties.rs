@@ -28,11 +28,13 @@ const COMPLETENESS: Property = Property {
         once the detector's longest detection time has passed.",
     source: SOURCE,
     gravity: 7,
-    given: |assumptions| match assumptions.disturbed || assumptions.traitors > 0 {
+    given: |assumptions| {
+        match assumptions.disturbed || assumptions.traitors > 0 {
         false => Guarantee::Promised,
         true => Guarantee::NotNow(
-            t!("Detection may take longer after late heartbeats, or with slow clocks.").into(),
+            t!("Detection may take longer after a restart or irregular heartbeats, or with slow clocks.").into(),
         ),
+    }
     },
     hears: &[ClaimFilter::Suspects],
     judge: |scenario| Box::new(Completeness(Tracker::new(scenario))),

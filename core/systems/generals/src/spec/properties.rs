@@ -50,10 +50,10 @@ fn untolerated_fault(assumptions: &FaultAssumptions) -> Option<Guarantee> {
 /// Says why a count of traitors includes generals who did not lie.
 fn counting_failed(assumptions: &FaultAssumptions, mut guarantee: Guarantee) -> Guarantee {
     if let (Guarantee::NotNow(why), 1..) = (&mut guarantee, assumptions.gone) {
-        why.push(' ');
-        why.push_str(t!(
-            "A general who crashes, restarts or is not heard counts as faulty, like a traitor."
-        ));
+        *why = t!(
+            "{some}, and a general who fails in any way counts as a traitor.",
+            some = why.trim_end_matches('.')
+        );
     }
     guarantee
 }

@@ -12,7 +12,7 @@ fn a_withdrawn_guarantee_names_the_assumption_that_matters() {
     for (script, expected) in [
         (json!([flip(2), flip(3), cut]), "need 7 generals"),
         (json!([flip(3), cut]), "reliable links"),
-        (json!([flip(3), crash, restart]), "restarts"),
+        (json!([flip(3), crash, restart]), "fails in any way"),
     ] {
         let report = report_on(&json!({"protocol": "generals", "nodes": 4, "script": script}));
         for property in 0..2 {

@@ -27,8 +27,8 @@ const LOCK: Defence = (
 );
 const HIDDEN_LOCK: Defence = (
     "{Who} led view {round} without knowing of a lock, and its block was refused and never certified.",
-    "With two phases, a replica can lock on a QC that no other holds. That costs a view, but never \
-        agreement.",
+    "With two phases, a replica can lock on a QC that no other holds, which costs a view but \
+        never agreement.",
     Premise::Overlap,
 );
 const ORPHANS: Defence = (

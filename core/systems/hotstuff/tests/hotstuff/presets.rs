@@ -2,6 +2,7 @@
 
 use crate::{applications, assert_outcome, log, preset, recorded};
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::outcome::figure::Figure;
 use quorumscope_engine::world::World;
 use quorumscope_explain::outcome;
 use quorumscope_hotstuff::SYSTEM;
@@ -157,10 +158,17 @@ fn two_equivocators_let_2_and_3_disagree() {
 #[test]
 fn a_timeout_that_ties_with_a_repeated_request_is_told_at_its_full_length() {
     let slow = json!({ "latency": { "model": "constant", "ms": 600 } });
-    assert_outcome(
-        &*recorded(&preset("basic", &slow)),
-        "timeout-too-short",
-        "after 1 s",
+    assert_timeout(&*recorded(&preset("basic", &slow)), "timeout, 1 s");
+}
+
+/// Asserts the timeout that the picture of a needless change of leader shows.
+#[track_caller]
+fn assert_timeout(world: &dyn World, title: &str) {
+    assert_outcome(world, "timeout-too-short", "was replaced");
+    let outcome = outcome::of(world).expect("an outcome");
+    assert!(
+        matches!(outcome.figure(), Some(Figure::Timeline(timeline)) if timeline.deadline_title == title),
+        "{outcome:?}"
     );
 }
 
@@ -172,7 +180,7 @@ fn a_timeout_is_blamed_on_the_leader_whose_turn_it_is() {
             recorded(&json!({ "protocol": "hotstuff", "script": [action] }))
         };
         let slow = after(json!({ "do": "slow", "extra_ms": 1500, "until_ms": 5000 }));
-        assert_outcome(&*slow, "timeout-too-short", "after 1 s");
+        assert_timeout(&*slow, "timeout, 1 s");
         for node in 0..4 {
             let crash = after(json!({ "do": "crash", "node": node }));
             assert_outcome(&*crash, "tolerated", "");

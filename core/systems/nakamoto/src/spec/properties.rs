@@ -46,7 +46,7 @@ const AGREEMENT: Property = Property::builder("agreement")
 
 fn only_likely(_: &FaultAssumptions) -> Guarantee {
     Guarantee::Never(
-        t!("It is at best likely: another branch can always become the longest.").into(),
+        t!("Another branch can always become the longest, so no block is ever certain.").into(),
     )
 }
 

@@ -123,7 +123,7 @@ fn progresses(faults: &FaultAssumptions) -> Guarantee {
             t!("Progress needs a retry timeout of at least four message delays.").into(),
         )
     } else if competes {
-        Guarantee::NotNow(t!("Several proposers can preempt each other forever. Random backoff only makes that unlikely.").into())
+        Guarantee::NotNow(t!("Several proposers can preempt each other forever; random backoff only makes that unlikely.").into())
     } else if down + own.quorums.larger() > own.quorums.acceptors
         || faults.may_have(FaultEffect::Ongoing) && !faults.has_spared_progress()
     {

@@ -18,31 +18,31 @@ use quorumscope_engine::world::World;
 use std::collections::BTreeSet;
 
 const FALSE_REPLY: Defence = (
-    "{Who} sent {count:a false reply|# false replies} to clients.",
+    "{Who} sent {count:a false reply|false replies} to clients.",
     "A client accepts a result only from {replies} replicas that agree, so at least one of them is \
         correct.",
     Premise::FewTraitors,
 );
 const FALSE_CHECKPOINT: Defence = (
-    "{Who} sent {count:a CHECKPOINT|# CHECKPOINTs} with a false digest.",
+    "{Who} sent {count:a CHECKPOINT|CHECKPOINTs} with a false digest.",
     "A checkpoint becomes stable only with {quorum} matching digests, and the false ones were too \
         few.",
     Premise::FewTraitors,
 );
 const FALSE_STATE: Defence = (
-    "{Who} answered {count:a state request|# state requests} with a false state.",
+    "{Who} answered {count:a state request|state requests} with a false state.",
     "A replica adopts a state only if it is newer than its own and {quorum} replicas have \
         confirmed its digest.",
     Premise::FewTraitors,
 );
 const FALSE_NEW_VIEW: Defence = (
-    "{Who} sent {count:a NEW-VIEW|# NEW-VIEWs} that left out prepared requests.",
+    "{Who} sent {count:a NEW-VIEW|NEW-VIEWs} that left out prepared requests.",
     "Each backup recomputes a NEW-VIEW from the {quorum} signed VIEW-CHANGEs in it, and rejects \
         one that differs.",
     Premise::Rules,
 );
 const FALSE_VIEW_CHANGE: Defence = (
-    "{Who} sent {count:a false VIEW-CHANGE|# false VIEW-CHANGEs}.",
+    "{Who} sent {count:a false VIEW-CHANGE|false VIEW-CHANGEs}.",
     "A new view is built from {quorum} VIEW-CHANGEs, and those of correct replicas carry every \
         request that may have been executed.",
     Premise::Overlap,
@@ -68,7 +68,7 @@ const UNVERIFIABLE: Defence = (
 
 /// It names the phase, because the tally beside it has gone on to the COMMIT votes.
 const WORDING: Wording = Wording {
-    one: "{First} got {more} PREPARE {more:vote|votes} and {second} only {fewer}, short of the \
+    one: "{First} got {more:# vote|# votes} to prepare and {second} only {fewer}, short of the \
         quorum of {quorum}[, although {who} voted for both].",
     ..Wording::REPLICAS
 };

@@ -157,11 +157,7 @@ impl Load {
             });
         }
         (self.utilization(self.amplification()) >= 1.0).then(|| {
-            t!(
-                "If every attempt times out, the retries alone can keep the servers overloaded, and no \
-                    load shedding keeps the queueing delay below the timeout."
-            )
-            .into()
+            t!("Without load shedding, the retries alone can keep the servers overloaded.").into()
         })
     }
 

@@ -27,9 +27,8 @@ const WORDING: Wording = Wording {
         validators decided different ones.",
     neither: "{First} got {more:# prevote|# prevotes} and {second} got {fewer}, so neither reached \
         a quorum of {quorum} in that round.",
-    cause: "Any two quorums of {quorum} among {n} validators share at least {overlap}\
-        [, and there {traitors:is only one traitor|are only # traitors}], so a correct validator \
-        would have to prevote twice in one round, which it never does.",
+    cause: "Two quorums of {quorum} among {n} validators share at least {overlap}, hence a \
+        correct one, which never prevotes twice in one round.",
     shown: |name| match name {
         "no-op" => t!("a no-op").into(),
         _ => (Wording::REPLICAS.shown)(name),

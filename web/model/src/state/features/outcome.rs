@@ -13,7 +13,6 @@ use quorumscope_core::analysis::outcome::{self, OutcomeKind};
 use quorumscope_core::analysis::situation::Violation;
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::t;
 use std::rc::Rc;
 use std::task::Poll;
 
@@ -238,7 +237,7 @@ fn announce_result(state: &mut State) {
     };
     if !state.playback.is_playing() && !follow::may_jump(state) && state.ui.place.study.is_none() {
         let (bound, outcome) = (announcer::spoken_bound(state), &explanation.outcome);
-        let text = format!("{bound} {}. {}", t(outcome.title()), outcome.says());
+        let text = format!("{bound} {}. {}", outcome.title(), outcome.says());
         state.narration.announcer.queue_result(text);
     }
 }

@@ -179,7 +179,7 @@ fn a_broken_client_is_no_lost_quorum() {
             let told = page.tell(4, title);
             for text in [told.lines().last().unwrap(), &page.reason()] {
                 assert!(
-                    text.contains(words) && text.contains("still have a quorum"),
+                    text.contains(words) && !text.contains("quorum"),
                     "{system}: {text}"
                 );
             }

@@ -59,7 +59,7 @@ impl Checker for StaleReadChecker {
     fn why_unchecked(&self) -> Option<String> {
         let why = match self.siblings {
             true => t!(
-                "A read returned siblings, and only reads of a single value are checked. None of those was stale."
+                "A read returned siblings, and only reads of a single value are checked, none of which was stale."
             ),
             false => t!("No read has completed."),
         };

@@ -1,0 +1,60 @@
+//! Finds the setting that makes a run fail even without its faults.
+//!
+//! With the faults in place, resetting that setting may cure nothing, since they cause the same
+//! failure later. So it is sought in the run without them.
+
+use super::causes::{Contrast, Inquiry, Scope, gain};
+use super::diagnosis::Finding;
+use super::factors::Cause;
+use crate::outcome::measure::{Record, violated_at};
+use std::cell::OnceCell;
+
+/// The run without faults, if faults acted and it fails too. With it come its replays in which a
+/// setting helps, unless something is `known` to help the run itself.
+pub(super) async fn of(
+    inquiry: &Inquiry<'_>,
+    known: &[Contrast],
+) -> Option<(Record, Vec<Contrast>)> {
+    let Inquiry { run, finding, .. } = *inquiry;
+    let is_cured = (known.iter()).any(|contrast| contrast.is_of_faults() && contrast.is_cure);
+    if run.is_calm() || is_cured || !finding.kind().is_failure() {
+        return None;
+    }
+    let scenario = inquiry.scenario.baseline();
+    let calm = inquiry.measure(&scenario).await?;
+    if !fails_alike(finding, &calm) || gain(finding, run, &calm).is_some_and(|(_, is_cure)| is_cure)
+    {
+        return None;
+    }
+    if !known.is_empty() {
+        return Some((calm, Vec::new()));
+    }
+    let without_faults = Inquiry {
+        scenario: &scenario,
+        run: &calm,
+        broken: OnceCell::new(),
+        ..*inquiry
+    };
+    let script = inquiry.scenario.script.iter().enumerate();
+    let faults = script.filter(|(_, action)| !action.is_in_baseline());
+    let faults = Vec::from_iter(faults.map(|(index, _)| Cause::Action(index)));
+    let mut found = without_faults.of_settings(None).await;
+    found.retain(|_| !inquiry.trials.is_exceeded());
+    for contrast in &mut found {
+        contrast.scope = Scope::SettingsWithoutFaults;
+        contrast.removed.extend_from_slice(&faults);
+    }
+    Some((calm, found))
+}
+
+/// Whether the run without faults has the failure of this finding too.
+fn fails_alike(finding: &Finding, calm: &Record) -> bool {
+    match finding {
+        Finding::Violated(property) => violated_at(&calm.properties, property).is_some(),
+        Finding::RequestsFailed => calm.requests.failed > 0,
+        Finding::TimeoutTooShort => calm.leaders.needless > 0 || calm.is_unfinished,
+        Finding::Stuck(_) => calm.is_unfinished,
+        // Only faults take a quorum away, and any run ends at its time limit.
+        _ => false,
+    }
+}

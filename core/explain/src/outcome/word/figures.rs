@@ -1,0 +1,77 @@
+//! The timelines that go with a reason.
+
+use super::fields;
+use super::naming::since_start;
+use crate::outcome::figure::{Bar, Figure, Timeline};
+use crate::outcome::measure::Record;
+use crate::outcome::measure::leaders::Suspicion;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::stage::duration;
+use quorumscope_engine::t;
+use quorumscope_engine::text::template::say;
+
+/// The most bars of a timeline.
+const MAX_BARS: usize = 5;
+
+/// The timer that expired, and the messages that were still on their way.
+pub(super) fn late_messages(run: &Record, suspicion: &Suspicion) -> Timeline {
+    let (cast, (set, expired)) = (&run.setup.cast, suspicion.timer);
+    let timeout = duration(expired.since(set));
+    let mut bars = vec![Bar {
+        title: t!("timer of {node}", node = cast.short(suspicion.node)),
+        from: set,
+        to: expired,
+    }];
+    // The last message of each kind stands for the others; those of the normal case matter most.
+    let is_normal =
+        |kind: u8| (run.setup.spec.path).contains(&run.setup.spec.kinds[usize::from(kind)].name);
+    let has_normal = suspicion.late.iter().any(|it| is_normal(it.transit.kind));
+    let kinds = (0u8..).zip(run.setup.spec.kinds);
+    for (index, kind) in kinds.filter(|it| is_normal(it.0) || !has_normal) {
+        let of_kind = suspicion.late.iter().filter(|it| it.transit.kind == index);
+        let last = of_kind.max_by_key(|it| (it.lands, it.transit.from, it.transit.to));
+        bars.extend(last.map(|it| {
+            let (from, to) = (cast.short(it.transit.from), cast.short(it.transit.to));
+            Bar {
+                title: format!("{} {from} → {to}", t(kind.title)),
+                from: it.transit.sent,
+                to: it.lands,
+            }
+        }));
+    }
+    bars.truncate(MAX_BARS);
+    Timeline {
+        bars,
+        deadline: expired,
+        deadline_title: t!("timeout, {timeout}", timeout),
+    }
+}
+
+/// The last rounds if leaders keep changing, and else the voters.
+pub(super) fn stall_figure(run: &Record) -> Option<Figure> {
+    let is_changing = |(_, at): &(u32, Time)| run.requests.last_response < Some(*at);
+    if !run.leaders.rounds.last().is_some_and(is_changing) || run.end < run.setup.until {
+        return run.roll.clone().map(Figure::Roll);
+    }
+    Some(Figure::Timeline(Timeline {
+        bars: round_bars(run),
+        deadline: run.end,
+        deadline_title: t!("time limit, {limit}", limit = since_start(run.end)),
+    }))
+}
+
+/// The last rounds. The final one lasts until the next timeout, which may lie beyond the time limit.
+fn round_bars(run: &Record) -> Vec<Bar> {
+    let leaders = &run.leaders;
+    let deadlines = leaders.deadlines.iter().flatten().copied();
+    let pending = deadlines.filter(|at| *at > run.end);
+    let end = pending.min().unwrap_or(run.end);
+    let shown = &leaders.rounds[leaders.rounds.len().saturating_sub(MAX_BARS)..];
+    let ends = shown.iter().skip(1).map(|(_, at)| *at).chain([end]);
+    let bar = |(&(round, from), to): (&(u32, Time), Time)| Bar {
+        title: say("{term} {round}", &fields(&run.setup).number("round", round)).text,
+        from,
+        to,
+    };
+    shown.iter().zip(ends).map(bar).collect()
+}
