@@ -36,6 +36,8 @@ mod ignored;
 mod intake;
 mod lab_tasks;
 mod labs;
+#[cfg(test)]
+mod laws;
 mod lessons;
 mod light_load;
 mod liveness;

@@ -1,0 +1,307 @@
+//! The laws of the sentences about voters and leaders.
+
+use super::run::{Run, State};
+use super::statement::{Law, Statement, law};
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::model::protocol::{Claim, NodeId};
+use quorumscope_core::engine::trace::{Event, EventKind};
+
+pub(super) const LAWS: &[Law] = &[
+    law(
+        &[
+            "{Asker} reaches {count} of",
+            "{Asker} reaches {count} correct",
+            "{count:answers|answer}",
+            "{count} of {n} {many} {count:is|are} correct and reachable, and a quorum is {quorum}.",
+            "Only {count} of {n} {many}",
+        ],
+        |said| {
+            is_short_at_the_end(said)
+                && (said.run.scenario().clients() == 0
+                    || said.span().end < Time::NEVER
+                    || !said.run.is_done())
+        },
+    ),
+    law(&["further work would lack"], is_short_at_the_end),
+    law(
+        &[
+            "In the end only {count} of {n} {many} {count:is|are} correct and reachable, so a quorum",
+        ],
+        |said| {
+            let state = said.run.state(said.end());
+            is_short_at_the_end(said)
+                && askers(said.run)
+                    .any(|asker| count(said.run, state, asker).1 >= said.number("quorum"))
+        },
+    ),
+    law(&["At worst, {count}"], |said| {
+        let worst = |asker| {
+            said.run
+                .states()
+                .iter()
+                .map(|state| count(said.run, state, asker).0)
+                .min()
+        };
+        has_its_sizes(said)
+            && said.number("count") >= said.number("quorum")
+            && (changes_members(said.run)
+                || askers(said.run).any(|asker| worst(asker) == Some(said.number("count"))))
+    }),
+    law(&["there was no quorum of"], an_outage_counts_all_votes),
+    law(&["There is a quorum."], |said| {
+        let last = said.run.states().last().unwrap();
+        2 * count(said.run, last, None).1 > said.run.voters().len() as u64
+    }),
+    law(&["the other {count:one is"], |said| {
+        let mut others = said.run.voters();
+        others.retain(|node| !said.nodes("who").contains(node));
+        let state = said.run.state(said.end());
+        let best = others
+            .iter()
+            .map(|node| state.reach(*node, &others).0)
+            .max();
+        changes_members(said.run)
+            || best == Some(said.number("count")) && best >= Some(quorum(said.run))
+    }),
+    law(&["Further requests would lack"], |said| {
+        askers(said.run)
+            .any(|asker| count(said.run, said.run.state(said.end()), asker).0 < quorum(said.run))
+    }),
+    law(&["took over from {old}"], |said| {
+        let took_office = |at: Time| {
+            said.run.during(at..=at).any(|event| match event.what {
+                EventKind::Claimed(Claim::Entered { round, leader }) => {
+                    said.agrees("round", round.into()) && leader == Some(said.node("new"))
+                }
+                EventKind::Claimed(Claim::Reached { label, .. }) | EventKind::Because(_, label) => {
+                    said.agrees("round", label.view.into())
+                }
+                _ => false,
+            })
+        };
+        let mut instants = said
+            .run
+            .events()
+            .iter()
+            .map(|event| event.at)
+            .filter(|at| said.is_time("time", *at));
+        instants.any(|at| {
+            took_office(at)
+                && said
+                    .run
+                    .states()
+                    .iter()
+                    .any(|state| state.at <= at && !can_lead(said.run, state, said.node("old")))
+        })
+    }),
+    law(
+        &["was replaced {count:once", "had to start again"],
+        |said| {
+            // Each time takes a timeout at an instant at which some correct node could lead.
+            let timeouts = said
+                .run
+                .events()
+                .iter()
+                .filter(|event| matches!(event.what, EventKind::TimerFired { .. }));
+            let mut instants = Vec::from_iter(timeouts.map(|event| event.at));
+            instants.retain(|at| {
+                said.run
+                    .nodes()
+                    .any(|node| can_lead(said.run, said.run.state(*at), node))
+            });
+            let result = said.field("some").map(|result| format!("{result}."));
+            (1..=changes(said.run).min(instants.len() as u64)).contains(&said.number("count"))
+                && result.is_none_or(|sentence| {
+                    (said.check)(&Statement {
+                        sentence: &sentence,
+                        ..said.clone()
+                    })
+                })
+        },
+    ),
+    law(
+        &[
+            "slow looks like dead",
+            "looks like a crash",
+            "gave up its own",
+        ],
+        a_timer_expired_on_a_working_leader,
+    ),
+    law(&["{leader} is replaced.", "has to start again."], |said| {
+        let has_faulty = |state: &State| {
+            said.run
+                .voters()
+                .iter()
+                .any(|node| !can_lead(said.run, state, *node))
+        };
+        // Faulty leaders may still be replaced, and more often in a run that gets further.
+        let is_excused = said.run.states().iter().any(has_faulty)
+            && said.run.answered() >= said.original.answered();
+        said.run.is_done() && (changes(said.run) < changes(said.original) || is_excused)
+    }),
+    law(&["took office {count} times"], |said| {
+        let mut rounds = Vec::from_iter(said.run.offices().iter().map(|office| office.0));
+        rounds.dedup();
+        // A leader of the first round takes office without an election.
+        (rounds.len() as u64).abs_diff(said.number("count")) <= 1
+    }),
+    law(&["lost its office"], |said| {
+        is_replaced_while_up(said.run, said.node("old"))
+    }),
+    law(&["could fool it"], |said| {
+        said.run.traitors() >= said.number("weak") && said.agrees("traitors", said.run.traitors())
+    }),
+    law(&["could get two values decided"], |said| {
+        has_its_sizes(said)
+            && said.number("overlap") + said.number("n") == 2 * said.number("quorum")
+            && said.number("traitors") >= said.number("overlap")
+            && said.number("traitors") == said.run.traitors()
+    }),
+    law(&["could stop all progress"], |said| {
+        has_its_sizes(said) && said.number("n") - said.run.traitors() < said.number("quorum")
+    }),
+];
+
+pub(super) fn quorum(run: &Run) -> u64 {
+    let scenario = run.scenario();
+    let majority = run.voters().len() as i64 / 2 + 1;
+    // Flexible Paxos has one for each phase, and needs both.
+    let phases = ["prepare_quorum", "accept_quorum"].map(|name| scenario.settings.number(name));
+    let usual = scenario
+        .quorums()
+        .map_or(majority, |sizes| sizes.quorum.into());
+    phases
+        .map(|size| size.unwrap_or(usual))
+        .into_iter()
+        .max()
+        .unwrap() as u64
+}
+
+/// Whether its voters are not simply the nodes of the first role.
+fn changes_members(run: &Run) -> bool {
+    let scenario = run.scenario();
+    scenario.settings.0.contains_key("members")
+        || scenario
+            .script
+            .iter()
+            .any(|action| action.args.0.contains_key("members"))
+}
+
+pub(super) fn has_its_sizes(said: &Statement<'_>) -> bool {
+    changes_members(said.run)
+        || said.agrees("n", said.run.voters().len() as u64)
+            && said.agrees("quorum", quorum(said.run))
+}
+
+/// From whose point of view voters may be counted: that of all, or of one node that does not vote.
+fn askers(run: &Run) -> impl Iterator<Item = Option<NodeId>> {
+    [None]
+        .into_iter()
+        .chain(run.nodes().skip(run.voters().len()).map(Some))
+}
+
+/// The most correct voters, and the most votes, that can work for an asker.
+fn count(run: &Run, state: &State, asker: Option<NodeId>) -> (u64, u64) {
+    let voters = run.voters();
+    let collectors = match asker {
+        Some(proposer) if !run.scenario().cast.is_client(proposer) => vec![proposer],
+        _ => Vec::from_iter(
+            voters
+                .iter()
+                .copied()
+                .filter(|node| state.joins(asker.unwrap_or(*node), *node)),
+        ),
+    };
+    let counts = collectors
+        .iter()
+        .map(|collector| state.reach(*collector, &voters));
+    counts.fold((0, 0), |most, next| {
+        (most.0.max(next.0), most.1.max(next.1))
+    })
+}
+
+fn is_short_at_the_end(said: &Statement<'_>) -> bool {
+    let named = said.field("asker").map(|_| said.node("asker"));
+    let mut askers = askers(said.run).filter(|asker| named.is_none() || *asker == named);
+    let state = said.run.state(said.end());
+    has_its_sizes(said)
+        && said.number("count") < said.number("quorum")
+        && (changes_members(said.run)
+            || askers.any(|asker| count(said.run, state, asker).0 == said.number("count")))
+}
+
+fn an_outage_counts_all_votes(said: &Statement<'_>) -> bool {
+    let states = said.run.states();
+    let needed = said.number("quorum");
+    let fits = |asker| {
+        let votes = Vec::from_iter(states.iter().map(|state| count(said.run, state, asker).1));
+        (0..states.len())
+            .filter(|first| said.is_time("time", states[*first].at))
+            .any(|first| {
+                let length = votes[first..]
+                    .iter()
+                    .take_while(|votes| **votes < needed)
+                    .count();
+                states
+                    .get(first + length)
+                    .is_some_and(|after| said.is_time("end", after.at))
+                    && votes[first..first + length].iter().min() == Some(&said.number("count"))
+            })
+    };
+    has_its_sizes(said) && (changes_members(said.run) || askers(said.run).any(fits))
+}
+
+fn can_lead(run: &Run, state: &State, node: NodeId) -> bool {
+    state.nodes[node.index()].honest
+        && (changes_members(run) && state.nodes[node.index()].up
+            || state.reach(node, &run.voters()).1 >= quorum(run))
+}
+
+/// An upper bound on how often leaders were given up: the distinct rounds that nodes turned to.
+fn changes(run: &Run) -> u64 {
+    // A replica of HotStuff may time out in order to enter the view that it is in.
+    let is_current = |event: &Event, round| {
+        let mut timeouts = run.uses("time-out");
+        timeouts.any(|(timeout, label)| timeout.id == event.cause && label.view == round)
+    };
+    let mut rounds = Vec::from_iter(run.events().iter().filter_map(|event| match event.what {
+        EventKind::Claimed(Claim::GaveUp { round, .. })
+            if run.is_honest(event.node) && !is_current(event, round) =>
+        {
+            Some((0, round))
+        }
+        EventKind::Because(rule, label) if rule.name == "retry" => Some((0, label.view)),
+        EventKind::Because(rule, label) if rule.name == "start-round" && label.view > 0 => {
+            Some((label.sequence, label.view))
+        }
+        _ => None,
+    }));
+    rounds.sort_unstable();
+    rounds.dedup();
+    rounds.len() as u64
+}
+
+fn a_timer_expired_on_a_working_leader(said: &Statement<'_>) -> bool {
+    let who = said.node("who");
+    let leader = said.field("old").map_or(who, |_| said.node("old"));
+    let has_lost = said
+        .run
+        .events()
+        .iter()
+        .any(|event| matches!(event.what, EventKind::Dropped(..)));
+    let own = || said.run.events().iter().filter(|event| event.node == who);
+    let has_expired = own().any(|event| match event.what {
+        EventKind::TimerSet { timer, until } if said.is_span("timeout", until.since(event.at)) => {
+            own().any(|later| later.at == until && later.what == EventKind::TimerFired { timer })
+                && can_lead(said.run, said.run.state(until), leader)
+        }
+        _ => false,
+    });
+    has_expired && (has_lost || !said.says("lost message"))
+}
+
+/// Whether the leader changed at an instant at which this node was up.
+pub(super) fn is_replaced_while_up(run: &Run, old: NodeId) -> bool {
+    let mut offices = run.offices().into_iter().filter(|(round, ..)| *round > 0);
+    offices.any(|(_, at, _)| run.state(at).nodes[old.index()].up)
+}

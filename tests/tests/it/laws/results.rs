@@ -1,0 +1,346 @@
+//! The laws of the sentences about requests, replays and bottlenecks.
+
+use super::run::Run;
+use super::statement::{Law, Statement, law};
+use crate::outcomes::replays::without;
+use quorumscope_core::analysis::outcome::{Cause, timeouts};
+use quorumscope_core::engine::base::time::{Span, Time};
+use quorumscope_core::engine::model::knob::Value;
+use quorumscope_core::engine::network::latency::Latency;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::trace::{DropReason, EventKind};
+use quorumscope_core::systems::declared;
+use quorumscope_testkit::read;
+
+pub(super) const LAWS: &[Law] = &[
+    law(&["got a response."], |said| {
+        said.number("count") == said.run.answered()
+            && said.number("asked") >= said.run.requests().count() as u64
+    }),
+    law(
+        &[
+            "failed, the first at",
+            "requests} got only a fallback",
+            "failed and {more} got",
+        ],
+        failures_are_counted,
+    ),
+    law(
+        &[
+            "Without {some}, {what}",
+            "Without any fault, {what}",
+            "With {some}, {what}",
+            "With {some} and no fault",
+        ],
+        |said| names_its_replay(said) && said.ends_truly(&remedied(said)),
+    ),
+    law(
+        &[
+            "against {usual} without {some}",
+            "against {usual} without any fault",
+        ],
+        |said| {
+            let slowest = |run: &Run| run.latencies().max().unwrap_or_default();
+            said.is_span("time", slowest(said.run)) && said.is_span("usual", slowest(&usual(said)))
+        },
+    ),
+    law(&["This violation does not occur"], |said| {
+        said.run.world.properties()[said.outcome().property().unwrap()]
+            .witnesses
+            .is_empty()
+    }),
+    law(&["The run does not stall"], |said| said.run.is_done()),
+    law(&["No request fails"], |said| {
+        said.run.failed() == 0 && said.run.answered() > 0
+    }),
+    law(&["Only {count:# request fails"], |said| {
+        said.number("count") == said.run.failed()
+    }),
+    law(&["fails without any fault too"], |said| {
+        let calm = said.run.baseline();
+        calm.failed() > 0 || !calm.violated().is_empty() || !calm.is_done() || has_alarm(calm)
+    }),
+    law(
+        &["A round trip can take"],
+        a_timeout_is_below_the_round_trip,
+    ),
+    law(&["With longer timeouts"], |said| {
+        let own = declared::timeouts(said.run.scenario().spec.name);
+        [2, 4, 8, 16, 32, 64, 128].into_iter().any(|factor| {
+            let patient = timeouts::scaled(said.run.scenario(), own, factor);
+            Run::of(&Scenario {
+                until: Time(patient.until.0 * factor),
+                ..patient
+            })
+            .is_done()
+        })
+    }),
+    law(&["{now}, the run finishes"], |said| {
+        let longer = with_limit(said);
+        longer.is_done() && (longer.failed() == 0 || longer.answered() > said.run.answered())
+    }),
+    law(&["the open requests fail"], |said| {
+        let longer = with_limit(said);
+        longer.answered() == said.run.answered() && longer.failed() > said.run.failed()
+    }),
+    law(&["got more responses, but"], |said| {
+        let longer = with_limit(said);
+        longer.answered() > said.run.answered() && !longer.is_done()
+    }),
+    law(&["did not finish either"], |said| {
+        let longer = with_limit(said);
+        !longer.is_done() || longer.decisions().count() == said.run.decisions().count()
+    }),
+    law(&["no message or timer is pending"], |said| {
+        said.run.longer(4).events().len() == said.run.events().len()
+    }),
+    law(&["no timer expires by itself"], |said| {
+        let is_ordered = |at: Time| {
+            said.run
+                .during(at..=at)
+                .any(|event| matches!(event.what, EventKind::Ordered(_)))
+        };
+        let alarms = said.run.scenario().spec.alarms;
+        said.run.events().iter().all(|event| {
+            !matches!(event.what, EventKind::TimerFired { timer } if alarms.contains(&timer))
+                || is_ordered(event.at)
+        })
+    }),
+    law(&["done before any fault"], |said| {
+        let results = |run: &Run| {
+            let responses = Vec::from_iter(run.requests().map(|request| request.answered));
+            (responses, run.decisions().next().map(|event| event.at))
+        };
+        said.run.is_done() && results(said.run) == results(said.run.baseline())
+    }),
+    law(&["but never deviated"], |said| {
+        let who = said.nodes("who");
+        who.iter().all(|node| !said.run.is_honest(*node))
+            && !said.run.events().iter().any(|event| match &event.what {
+                EventKind::Delivered(transit) => transit.lie && who.contains(&transit.from),
+                EventKind::Dropped(transit, DropReason::Withheld) => who.contains(&transit.from),
+                _ => false,
+            })
+    }),
+    law(&["is down, so it sends"], |said| {
+        !said.run.state(said.end()).nodes[said.node("client").index()].up
+    }),
+    law(&["is cut off, so it gets"], |said| {
+        let state = said.run.state(said.end());
+        let mut servers = said.run.nodes().take(said.run.scenario().servers().into());
+        !servers.any(|server| state.joins(said.node("client"), server))
+    }),
+    law(&["which this design accepts"], |said| {
+        said.run
+            .violated()
+            .iter()
+            .any(|title| title == said.text("title"))
+    }),
+    law(
+        &["the processor of {who}", "bottleneck is processing"],
+        |said| gains(said, |document| document["processing_ms"] = 0.into()),
+    ),
+    law(
+        &["the uplink of {who}", "bottleneck is bandwidth"],
+        |said| {
+            gains(said, |document| {
+                document["bandwidth_mbit"] = "unlimited".into();
+            })
+        },
+    ),
+    law(&["bottleneck is the client"], |said| {
+        gains(said, |document| {
+            document["workload"]["concurrency"] = (2 * said.number("count")).into();
+        })
+    }),
+    law(&["latency of the protocol's rounds"], |said| {
+        let latency = Latency::Constant(Span(said.run.scenario().latency.sampled_mean().0 / 2));
+        is_faster(
+            &Run::of(&Scenario {
+                latency,
+                ..said.run.scenario().clone()
+            }),
+            said.run,
+        )
+    }),
+];
+
+fn failures_are_counted(said: &Statement<'_>) -> bool {
+    let failures = Vec::from_iter(said.run.requests().filter_map(|request| request.failed));
+    let fallbacks = failures
+        .iter()
+        .filter(|(_, is_fallback)| *is_fallback)
+        .count() as u64;
+    let lost = failures.len() as u64 - fallbacks;
+    said.number("count")
+        == if said.says(" failed") {
+            lost
+        } else {
+            fallbacks
+        }
+        && said.agrees("more", fallbacks)
+        && said.number("asked") == said.run.requests().count() as u64
+        && said.is_time("time", failures.iter().map(|(at, _)| *at).min().unwrap())
+}
+
+/// The replay that a reason tells. Only a failure has a remedy, so for another run it is the one
+/// without some faults that has the figure.
+fn remedied(said: &Statement<'_>) -> Run {
+    match said.outcome().remedy() {
+        [] => candidates(said)
+            .find(|replay| said.ends_truly(replay))
+            .unwrap_or_else(|| Run::of(said.run.scenario())),
+        remedy => Run::of(&without(said.run.scenario(), remedy)),
+    }
+}
+
+fn usual(said: &Statement<'_>) -> Run {
+    let fits = |replay: &Run| said.is_span("usual", replay.latencies().max().unwrap_or_default());
+    match said.outcome().remedy() {
+        [] => candidates(said)
+            .find(fits)
+            .unwrap_or_else(|| Run::of(said.run.scenario())),
+        _ => remedied(said),
+    }
+}
+
+/// The runs without the faults that a sentence may mean by the kinds that it names.
+fn candidates<'a>(said: &'a Statement<'_>) -> impl Iterator<Item = Run> + 'a {
+    let script = &said.run.scenario().script;
+    let all = |test: &dyn Fn(usize) -> bool| {
+        Vec::from_iter(
+            (0..script.len())
+                .filter(|index| test(*index))
+                .map(Cause::Action),
+        )
+    };
+    let mut sets = vec![
+        all(&|index| !script[index].is_in_baseline()),
+        all(&|index| script[index].fault.name != "request"),
+    ];
+    if !said.says("any fault") {
+        sets.clear();
+        for first in (0..script.len()).filter(|index| is_named(said, *index)) {
+            let is_repair = |index: usize| {
+                script[index].fault.name == "restart"
+                    && script[index].subjects() == script[first].subjects()
+            };
+            sets.push(all(&|index| index == first || is_repair(index)));
+            sets.push(all(&|index| {
+                is_named(said, index) && script[index].at == script[first].at
+            }));
+        }
+        sets.push(all(&|index| {
+            is_named(said, index) || script[index].fault.name == "restart"
+        }));
+    }
+    sets.into_iter()
+        .map(|causes| Run::of(&without(said.run.scenario(), &causes)))
+}
+
+/// Whether the sentence has the noun of a script action.
+fn is_named(said: &Statement<'_>, index: usize) -> bool {
+    let fault = said.run.scenario().script[index].fault;
+    said.says(fault.noun)
+        || match fault.name {
+            "corrupt" | "dictate" => said.says("traitor"),
+            "omit" => said.says("limited queue") || said.says("undetected corruption"),
+            "restart" => said.says("crash"),
+            _ => false,
+        }
+}
+
+/// Whether the replay lacks what the sentence says that it lacks, and nothing else.
+fn names_its_replay(said: &Statement<'_>) -> bool {
+    let remedy = said.outcome().remedy();
+    let has_setting = remedy
+        .iter()
+        .any(|cause| matches!(cause, Cause::Setting(_)));
+    let is_calm = || {
+        without(said.run.scenario(), remedy)
+            .script
+            .iter()
+            .all(|action| !action.is_failure())
+    };
+    match remedy.first() {
+        None => !said.says("With "),
+        Some(_) if said.says("any fault") || said.says("no fault") => {
+            is_calm() && has_setting == said.says("With ")
+        }
+        Some(Cause::Action(index)) => !has_setting && is_named(said, *index),
+        Some(_) => {
+            said.says("With ")
+                && remedy
+                    .iter()
+                    .all(|cause| matches!(cause, Cause::Setting(_)))
+        }
+    }
+}
+
+fn has_alarm(run: &Run) -> bool {
+    let alarms = run.scenario().spec.alarms;
+    (run.events().iter()).any(
+        |event| matches!(event.what, EventKind::TimerFired { timer } if alarms.contains(&timer)),
+    )
+}
+
+/// The named timeout is shorter than the round trip, and the run goes well once all are long.
+fn a_timeout_is_below_the_round_trip(said: &Statement<'_>) -> bool {
+    let cures = |scenario: &Scenario| {
+        let delays = scenario
+            .script
+            .iter()
+            .filter_map(|action| action.args.span("extra_ms"));
+        let trip =
+            scenario.latency.upper_bound().unwrap().times(2) + delays.max().unwrap_or_default();
+        let mut patient = scenario.clone();
+        let mut is_short = false;
+        for setting in scenario
+            .spec
+            .knobs
+            .iter()
+            .filter(|setting| setting.title.contains("imeout"))
+        {
+            if let Some(span) = scenario
+                .settings
+                .span(setting.name)
+                .filter(|span| span.0 > 0)
+            {
+                is_short |= span < trip && said.says(&format!("“{}” = {span}", setting.title));
+                patient
+                    .settings
+                    .0
+                    .insert(setting.name, Value::Span(span.max(trip).times(8)));
+            }
+        }
+        patient.until = Time(patient.until.0 * 8);
+        let patient = Run::of(&patient);
+        is_short && said.is_span("time", trip) && patient.failed() == 0 && patient.is_done()
+    };
+    cures(said.run.scenario()) || cures(said.run.baseline().scenario())
+}
+
+/// The run with the time limit that a sentence names.
+fn with_limit(said: &Statement<'_>) -> Run {
+    let fits = |factor: &u64| {
+        said.is_span(
+            "limit",
+            Span(said.run.scenario().until.0 * factor).min(Span::MAX),
+        )
+    };
+    said.run
+        .longer([4, 16, 64, 256].into_iter().find(fits).unwrap())
+}
+
+/// Whether responses come sooner once a bottleneck is widened.
+fn gains(said: &Statement<'_>, widen: impl Fn(&mut serde_json::Value)) -> bool {
+    let mut document = said.run.scenario().to_value();
+    widen(&mut document);
+    is_faster(&Run::of(&read(&document)), said.run)
+}
+
+fn is_faster(one: &Run, other: &Run) -> bool {
+    let last = |run: &Run| run.requests().filter_map(|request| request.answered).max();
+    let total = |run: &Run| run.latencies().map(|span| span.0).sum::<u64>();
+    one.answered() > other.answered() || last(one) < last(other) || total(one) < total(other)
+}

@@ -1,0 +1,229 @@
+//! The laws of the sentences that the protocols supply about what they wait for, and Paxos's result.
+
+use super::quorums::quorum;
+use super::run::Run;
+use super::statement::{Law, Statement, law};
+use quorumscope_core::engine::base::time::{Span, Time};
+use quorumscope_core::engine::model::protocol::{Claim, NodeId};
+use quorumscope_core::engine::trace::EventKind;
+use std::collections::BTreeSet;
+
+/// The bytes of a Paxos digest that name the proposer, and not the value.
+const PROPOSER: u64 = 0xFF_FF00;
+
+pub(super) const LAWS: &[Law] = &[
+    law(
+        &[
+            "whose primary, {who}, is a traitor",
+            "whose primary, {who}, is down",
+            "to start view {round}",
+        ],
+        |said| {
+            let correct = Vec::from_iter(
+                said.run
+                    .voters()
+                    .into_iter()
+                    .filter(|node| is_running(said.run, *node)),
+            );
+            let waits = |node: &&NodeId| {
+                let own = said.run.claims().filter(|(event, _)| event.node == **node);
+                let last = own
+                    .filter(|(_, claim)| {
+                        matches!(claim, Claim::GaveUp { .. } | Claim::Entered { .. })
+                    })
+                    .last();
+                matches!(last, Some((_, Claim::GaveUp { round, .. })) if said.agrees("round", (*round).into()))
+            };
+            2 * correct.iter().filter(waits).count() > correct.len()
+                && u64::from(said.node("who").0)
+                    == said.number("round") % said.run.voters().len() as u64
+                && is_as_described(said)
+        },
+    ),
+    law(
+        &[
+            "{who}, which is a traitor",
+            "{who}, which is down",
+            "their leader, {who}; each",
+        ],
+        |said| {
+            let turn = said
+                .run
+                .scenario()
+                .settings
+                .number("views_per_leader")
+                .unwrap() as u64;
+            let leader = |node| {
+                (u64::from(said.run.world.sketch(node).round) - 1) / turn
+                    % said.run.voters().len() as u64
+            };
+            let mut correct = said
+                .run
+                .voters()
+                .into_iter()
+                .filter(|node| is_running(said.run, *node));
+            correct.any(|node| leader(node) == u64::from(said.node("who").0))
+                && is_as_described(said)
+        },
+    ),
+    law(&["never has four", "never has three"], |said| {
+        let certified = said
+            .run
+            .reached("certified")
+            .last()
+            .map(|(event, _)| event.at);
+        let executed = said
+            .run
+            .claims()
+            .filter(|(_, claim)| matches!(claim, Claim::Applied { .. }))
+            .last();
+        certified > executed.map(|(event, _)| event.at)
+            && said.run.longer(16).answered() == said.run.answered()
+    }),
+    law(
+        &[
+            "whose proposer, {who}, is a traitor",
+            "whose proposer, {who}, is down",
+        ],
+        |said| {
+            is_as_described(said)
+                && said
+                    .run
+                    .uses("start-round")
+                    .any(|(_, label)| said.agrees("round", label.view.into()))
+        },
+    ),
+    law(
+        &[
+            "locked on different values",
+            "their timeouts do not grow",
+            "each failed round adds",
+        ],
+        |said| {
+            let step = said
+                .run
+                .scenario()
+                .settings
+                .span("timeout_step_ms")
+                .unwrap();
+            let locks = BTreeSet::from_iter(said.run.uses("lock").map(|(_, label)| label.digest));
+            said.run
+                .uses("start-round")
+                .any(|(_, label)| said.agrees("round", label.view.into()))
+                && if said.says("locked") {
+                    locks.len() > 1
+                } else {
+                    said.field("time")
+                        .map_or(step == Span::ZERO, |_| said.is_span("time", step))
+                }
+        },
+    ),
+    law(&["wait for a leader in term"], |said| {
+        let mut correct = said
+            .run
+            .voters()
+            .into_iter()
+            .filter(|node| is_running(said.run, *node));
+        said.agrees("round", last_round(said.run))
+            && correct.all(|node| !said.run.world.sketch(node).leads)
+    }),
+    law(&["heartbeats prevent an election"], |said| {
+        let late = Time(said.run.world.now().0 / 10 * 9);
+        is_as_described(said)
+            && said.run.offices().iter().all(|(_, at, _)| *at < late)
+            && said
+                .run
+                .delivered()
+                .any(|(at, transit)| at >= late && transit.from == said.node("who"))
+    }),
+    law(&["retry timeout is off"], |said| {
+        said.run.uses("retry").next().is_none()
+    }),
+    law(&["keep preempting each other"], |said| {
+        let ballots = Vec::from_iter(said.run.reached("preparing").map(|(event, _)| event.node));
+        let turns = ballots.windows(2).filter(|pair| pair[0] != pair[1]);
+        said.agrees("count", ballots.len() as u64) && turns.count() >= 2
+    }),
+    law(&["had to propose"], |said| {
+        said.run
+            .uses("adopt")
+            .any(|(event, _)| event.node == said.node("who"))
+    }),
+    law(
+        &[
+            "was chosen, and no other",
+            "slots each got one value",
+            "No value was chosen",
+        ],
+        |said| {
+            let accepted =
+                Vec::from_iter(said.run.reached("accepted").map(|(event, label)| {
+                    ((label.sequence, label.view, label.digest), event.node)
+                }));
+            let needed = said
+                .run
+                .scenario()
+                .settings
+                .number("accept_quorum")
+                .map_or(quorum(said.run), |size| size as u64);
+            let voters = |proposal| {
+                BTreeSet::from_iter(
+                    accepted
+                        .iter()
+                        .filter(|vote| vote.0 == proposal)
+                        .map(|vote| vote.1),
+                )
+            };
+            let chosen = accepted
+                .iter()
+                .map(|vote| vote.0)
+                .filter(|proposal| voters(*proposal).len() as u64 >= needed);
+            let values =
+                BTreeSet::from_iter(chosen.map(|(slot, _, digest)| (slot, digest & !PROPOSER)));
+            let count = said.field("count").map_or(
+                u64::from(!said.says("No value") && !said.says("no value")),
+                |_| said.number("count"),
+            );
+            values.len() as u64 == count
+                && said.agrees("ballots", said.run.reached("preparing").count() as u64)
+        },
+    ),
+];
+
+fn is_running(run: &Run, node: NodeId) -> bool {
+    let status = run.world.node_status(node);
+    status.up && status.honest && !status.silent
+}
+
+fn last_round(run: &Run) -> u64 {
+    let correct = run
+        .voters()
+        .into_iter()
+        .filter(|node| is_running(run, *node));
+    correct
+        .map(|node| run.world.sketch(node).round.into())
+        .max()
+        .unwrap_or(0)
+}
+
+/// Whether the awaited leader is what the sentence calls it, and the timeout has doubled as it says.
+fn is_as_described(said: &Statement<'_>) -> bool {
+    let status = said.run.world.node_status(said.node("who"));
+    let has_doubled = || {
+        let first = said
+            .run
+            .scenario()
+            .settings
+            .span("view_timeout_ms")
+            .unwrap();
+        let failures = said
+            .run
+            .events()
+            .iter()
+            .filter(|event| matches!(event.what, EventKind::Claimed(Claim::GaveUp { .. })));
+        (1..=failures.count().min(40)).any(|times| said.is_span("timeout", first.times(1 << times)))
+    };
+    said.says("traitor") != status.honest
+        && said.says("is down") == (status.honest && !status.up)
+        && (said.field("timeout").is_none() || has_doubled())
+}

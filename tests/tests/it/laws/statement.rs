@@ -1,0 +1,174 @@
+//! One sentence about a run, with the values of its fields, and the laws that test such sentences.
+
+use super::run::Run;
+use super::templates::Fields;
+use quorumscope_core::analysis::operations::Operations;
+use quorumscope_core::analysis::outcome::Outcome;
+use quorumscope_core::analysis::outcome::story::Beat;
+use quorumscope_core::engine::base::time::{Span, Time};
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::model::stage::duration;
+use quorumscope_core::engine::trace::event_log::RequestRecord;
+use std::ops::Range;
+
+/// A test of what some templates infer.
+pub(super) struct Law {
+    /// For each of its templates, some words that no other has, or all of it.
+    pub(super) templates: &'static [&'static str],
+    pub(super) holds: fn(&Statement<'_>) -> bool,
+}
+
+pub(super) const fn law(
+    templates: &'static [&'static str],
+    holds: fn(&Statement<'_>) -> bool,
+) -> Law {
+    Law { templates, holds }
+}
+
+/// Where a sentence stands.
+#[derive(Clone, Copy)]
+pub(super) enum Place<'a> {
+    Reason(&'a Outcome),
+    /// In a beat, whose story lasts from one instant to another.
+    Story(&'a Beat, Time, Time),
+    /// In a cell of the failure table, whose fault strikes this node at this instant.
+    Cell(NodeId, Time),
+}
+
+#[derive(Clone)]
+pub(super) struct Statement<'a> {
+    /// The run that it is about. For a part of a sentence, that may be a replay.
+    pub(super) run: &'a Run,
+    /// The run that the user sees.
+    pub(super) original: &'a Run,
+    pub(super) place: Place<'a>,
+    pub(super) sentence: &'a str,
+    pub(super) template: &'a str,
+    pub(super) fields: Fields,
+    /// Tests a part of the sentence.
+    pub(super) check: &'a dyn Fn(&Statement<'_>) -> bool,
+}
+
+impl Statement<'_> {
+    pub(super) fn says(&self, words: &str) -> bool {
+        self.sentence.contains(words)
+    }
+
+    pub(super) fn field(&self, name: &str) -> Option<&str> {
+        let (_, value) = self.fields.iter().find(|(known, _)| known == name)?;
+        Some(value)
+    }
+
+    pub(super) fn text(&self, name: &str) -> &str {
+        (self.field(name)).unwrap_or_else(|| panic!("no {name} in {}", self.template))
+    }
+
+    pub(super) fn number(&self, name: &str) -> u64 {
+        (self.text(name).parse()).unwrap_or_else(|_| panic!("{name} in {}", self.sentence))
+    }
+
+    /// Whether a field has this number, if the sentence has that field.
+    pub(super) fn agrees(&self, name: &str, number: u64) -> bool {
+        self.field(name)
+            .is_none_or(|text| text == number.to_string())
+    }
+
+    pub(super) fn is_span(&self, name: &str, span: Span) -> bool {
+        self.text(name) == duration(span)
+    }
+
+    pub(super) fn is_time(&self, name: &str, at: Time) -> bool {
+        self.is_span(name, at.since(Time::ZERO))
+    }
+
+    /// The nodes that a field names. If it only counts them, they are those of its beat.
+    pub(super) fn nodes(&self, name: &str) -> Vec<NodeId> {
+        let text = self.text(name);
+        if let (Place::Story(beat, ..), true) = (
+            self.place,
+            text.starts_with(|letter: char| letter.is_ascii_digit()),
+        ) {
+            return beat.nodes.clone();
+        }
+        let cast = &self.run.scenario().cast;
+        let named = cast.given_names().filter(|(_, name)| text.contains(name));
+        let mut nodes = Vec::from_iter(named.map(|(node, _)| node));
+        let words = Vec::from_iter(text.split([' ', ',', '(', ')']));
+        for (index, word) in words.iter().enumerate() {
+            let is_count = words.get(index + 1) == Some(&"others");
+            if let (Ok(number), false) = (word.parse::<u16>(), is_count) {
+                let is_range = index > 0 && words[index - 1] == "to";
+                let first = nodes
+                    .last()
+                    .filter(|_| is_range)
+                    .map_or(number, |node| node.0 + 1);
+                nodes.extend((first..=number).map(NodeId));
+            }
+        }
+        assert!(
+            !nodes.is_empty(),
+            "{name} names no node in {}",
+            self.sentence
+        );
+        nodes
+    }
+
+    pub(super) fn node(&self, name: &str) -> NodeId {
+        self.nodes(name)[0]
+    }
+
+    /// Whether every node that a field names passes a test.
+    pub(super) fn each(&self, name: &str, test: impl Fn(NodeId) -> bool) -> bool {
+        self.nodes(name).into_iter().all(test)
+    }
+
+    /// The requests that have the name in the field `op`, of the client of its beat.
+    pub(super) fn requests(&self) -> impl Iterator<Item = &RequestRecord> {
+        let names = Operations::of(&*self.run.world);
+        self.run.requests().filter(move |request| {
+            self.beat().nodes.contains(&request.op.client)
+                && (self.field("op"))
+                    .is_none_or(|name| names.name(request.op).eq_ignore_ascii_case(name))
+        })
+    }
+
+    pub(super) fn outcome(&self) -> &Outcome {
+        match self.place {
+            Place::Reason(outcome) => outcome,
+            _ => panic!("in no reason: {}", self.sentence),
+        }
+    }
+
+    pub(super) fn beat(&self) -> &Beat {
+        match self.place {
+            Place::Story(beat, ..) => beat,
+            _ => panic!("in no story: {}", self.sentence),
+        }
+    }
+
+    /// From its story's fault until the next; outside a story, the whole run.
+    pub(super) fn span(&self) -> Range<Time> {
+        match self.place {
+            Place::Story(_, from, to) => from..to,
+            Place::Cell(_, from) => from..Time::NEVER,
+            Place::Reason(_) => Time::ZERO..Time::NEVER,
+        }
+    }
+
+    /// The last instant of its span.
+    pub(super) fn end(&self) -> Time {
+        Time(self.span().end.0 - 1).min(self.run.world.now())
+    }
+
+    /// Whether the sentence ends in a clause that is true of another run.
+    pub(super) fn ends_truly(&self, run: &Run) -> bool {
+        let mut commas = self.sentence.match_indices(", ");
+        commas.any(|(comma, _)| {
+            (self.check)(&Statement {
+                run,
+                sentence: &self.sentence[comma + 2..],
+                ..self.clone()
+            })
+        })
+    }
+}

@@ -1,0 +1,321 @@
+//! The laws of the sentences of stories.
+//!
+//! A system's cue says that an event has occurred, or that its nodes wait for one. So two laws cover
+//! all cues, and those that deny something have a further one.
+
+use super::run::Run;
+use super::statement::{Law, Statement, law};
+use quorumscope_core::analysis::cue::Sign;
+use quorumscope_core::analysis::outcome::story;
+use quorumscope_core::engine::base::time::{Span, Time};
+use quorumscope_core::engine::model::protocol::{Claim, NodeId};
+use quorumscope_core::engine::trace::{Event, EventKind};
+use std::collections::BTreeSet;
+use std::ops::Range;
+
+/// The law of a cue's `says` and `again`.
+pub(super) const EVENT: Law = law(&[], |said| {
+    let cues = story::cues(said.run.scenario()).iter();
+    let mut cues =
+        cues.filter(|cue| cue.says.contains(said.template) || cue.again.contains(said.template));
+    cues.any(|cue| {
+        said.beat().nodes.iter().all(|node| {
+            said.run
+                .during(said.span().start..=said.beat().during.start)
+                .any(|event| is_sign(said, cue.sign, *node, event))
+        })
+    })
+});
+
+/// The law of a cue's `waits`: each node has a timer running throughout the beat.
+pub(super) const WAIT: Law = law(&[], waits);
+
+pub(super) const LAWS: &[Law] = &[
+    law(&["Timeout."], |said| {
+        said.beat().nodes.iter().all(|node| {
+            let mut events = said
+                .run
+                .during(said.span().start..=said.beat().during.start);
+            events.any(|event| {
+                event.node == *node && matches!(event.what, EventKind::TimerFired { .. })
+            })
+        })
+    }),
+    law(&["no reply yet, and", "no result yet"], |said| {
+        let at = said.beat().during.start;
+        waits(said)
+            && said.each("who", |node| {
+                said.run.requests().any(|request| {
+                    request.at <= at
+                        && request.end().is_none_or(|end| end > at)
+                        && (request.op.client == node || !said.run.scenario().cast.is_client(node))
+                })
+            })
+    }),
+    law(
+        &[
+            "hear} nothing from {node}",
+            "no heartbeat from {node}",
+            "no answer to the health",
+        ],
+        |said| {
+            let silent = said.node("node");
+            waits(said)
+                && hears_nothing(said, |from, kind| {
+                    from == silent
+                        && (said.says("nothing") || ["heartbeat", "beat", "alive"].contains(&kind))
+                })
+        },
+    ),
+    law(
+        &[
+            "from the active NameNode",
+            "no heartbeat from the primary",
+            "hear} from no leader",
+        ],
+        |said| {
+            let then = Run::until(said.run.scenario(), said.beat().during.start).world;
+            // A leader of an earlier term may still be heard, and is ignored.
+            let own = said
+                .nodes("who")
+                .into_iter()
+                .map(|node| then.sketch(node).round)
+                .max();
+            let leads = |node| then.sketch(node).leads && Some(then.sketch(node).round) >= own;
+            waits(said)
+                && hears_nothing(said, |from, kind| {
+                    leads(from) && ["heartbeat", "beat", "append"].contains(&kind)
+                })
+        },
+    ),
+    law(&["no quorum of answers yet"], |said| {
+        waits(said)
+            && said.each("who", |node| {
+                said.run
+                    .decisions()
+                    .all(|event| event.node != node || !said.beat().during.contains(&event.at))
+            })
+    }),
+    law(&["No candidate gets a majority", "Split vote."], |said| {
+        let requests = said
+            .run
+            .delivered()
+            .map(|(_, transit)| transit)
+            .filter(|transit| {
+                said.run.kind(transit) == "request-vote"
+                    && said.agrees("round", transit.label.view.into())
+            });
+        let mut candidates = BTreeSet::from_iter(requests.map(|transit| transit.from));
+        candidates.extend(said.run.claims().filter_map(|(_, claim)| match *claim {
+            Claim::Voted { round, candidate } if said.agrees("round", round.into()) => {
+                Some(candidate)
+            }
+            _ => None,
+        }));
+        let mut offices = said.run.offices().into_iter();
+        candidates.len() > 1
+            && (said.field("round").is_none()
+                || offices.all(|(round, ..)| !said.agrees("round", round.into())))
+    }),
+    law(&["enough other replicas answer"], |said| {
+        said.requests().any(|request| {
+            request
+                .answered
+                .is_some_and(|(at, _)| said.span().contains(&at))
+        })
+    }),
+    law(&["Nobody can decide until"], |said| {
+        said.run
+            .decisions()
+            .all(|event| !(said.beat().during.start..said.span().end).contains(&event.at))
+    }),
+    law(&["cannot finish without"], |said| {
+        let beat = said.beat().during.start;
+        said.run
+            .requests()
+            .any(|job| job.at <= beat && job.answered.is_none_or(|(at, _)| at >= said.span().end))
+    }),
+    law(&["That took {time}"], |said| {
+        let from = said.span().start;
+        let mut events = said.run.during(said.span());
+        events.any(|event| {
+            matches!(
+                event.what,
+                EventKind::Because(..)
+                    | EventKind::Claimed(_)
+                    | EventKind::Sent { .. }
+                    | EventKind::TimerFired { .. }
+            ) && said.is_span("time", event.at.since(from))
+        })
+    }),
+    law(
+        &["was only slow", "was only cut off", "was only silent"],
+        |said| {
+            let states = said
+                .run
+                .states()
+                .iter()
+                .filter(|state| said.span().contains(&state.at));
+            states
+                .map(|state| &state.nodes[said.node("who").index()])
+                .all(|status| status.up && status.honest)
+        },
+    ),
+    law(&["No request is open", "The work is done."], |said| {
+        said.run.requests().all(|request| request.end().is_some())
+    }),
+    law(&["In the whole run, {what}"], |said| {
+        said.ends_truly(said.run)
+    }),
+    law(&["against {usual} without faults"], |said| {
+        said.agrees("count", said.run.failed())
+            && said.agrees("usual", said.run.baseline().failed())
+    }),
+    law(&["comes before the work is done"], |said| {
+        said.is_time("limit", said.run.world.now())
+            && (!said.run.is_done()
+                || said.run.longer(4).decisions().count() > said.run.decisions().count()
+                || said.run.longer(4).events().len() > said.run.events().len()
+                    && said.run.scenario().clients() == 0)
+    }),
+    law(&["only a fallback response for"], |said| {
+        said.requests()
+            .any(|request| matches!(request.failed, Some((_, true))))
+    }),
+    law(&["gives up on {op}"], |said| {
+        said.requests().any(|request| matches!(request.failed, Some((at, false)) if said.is_span("time", at.since(request.at))))
+    }),
+    law(&["completes {op} on time", "is answered on time"], |said| {
+        let jitter = said
+            .run
+            .scenario()
+            .latency
+            .sampled_mean()
+            .times(2)
+            .max(Span(8));
+        said.requests().any(|request| {
+            request.answered.is_some() && said.run.delay(request).is_none_or(|late| late <= jitter)
+        })
+    }),
+    law(
+        &[
+            "The job is done, {time}",
+            "completes {op}, {time}",
+            "is answered, {time}",
+        ],
+        |said| {
+            said.requests().any(|request| {
+                request.answered.is_some()
+                    && said
+                        .run
+                        .delay(request)
+                        .is_some_and(|late| said.is_span("time", late))
+            })
+        },
+    ),
+    law(&["stays unanswered"], |said| {
+        said.requests().any(|request| request.answered.is_none())
+    }),
+    law(&["stays unfinished"], |said| {
+        !said.run.is_done()
+            || said.run.decisions().count() < said.run.baseline().decisions().count()
+    }),
+    law(&["which is slow"], |said| {
+        let script = &said.run.scenario().script;
+        let is_slowed = script.iter().any(|action| {
+            ["slow", "weaken"].contains(&action.fault.name)
+                && action.subjects().contains(&said.node("who"))
+        });
+        let end = said.beat().during.end;
+        is_slowed
+            && (said.run.scenario().clients() == 0
+                || said.run.requests().any(|request| {
+                    request.at < end && request.end() >= Some(said.beat().during.start)
+                }))
+    }),
+    law(&["is stale: the others"], |said| {
+        lags(
+            said.run,
+            said.node("who"),
+            said.span().start,
+            said.span().start,
+        )
+    }),
+    law(&["has caught up with"], |said| {
+        let at = said.beat().during.start;
+        said.run.during(said.span().start..=at).any(|event| {
+            event.node == said.node("who") && !lags(said.run, event.node, event.at, event.at)
+        })
+    }),
+    law(&["stays stale"], |said| {
+        lags(said.run, said.node("who"), Time::NEVER, Time::NEVER)
+    }),
+];
+
+fn is_sign(said: &Statement<'_>, sign: Sign, who: NodeId, event: &Event) -> bool {
+    let is_own = event.node == who;
+    let has_round = |round: u32| said.agrees("round", round.into());
+    match (sign, &event.what) {
+        (Sign::Rule(name), EventKind::Because(rule, label)) => {
+            is_own && rule.name == name && (has_round(label.view))
+        }
+        (Sign::Stage(name), EventKind::Claimed(Claim::Reached { stage, .. })) => {
+            is_own && said.run.scenario().spec.stages[usize::from(*stage)].name == name
+        }
+        (Sign::Retry, EventKind::Sent { .. }) => is_own,
+        (Sign::Suspects | Sign::Trusts, EventKind::Claimed(Claim::Suspects { node, on })) => {
+            is_own && *node == said.node("node") && *on == (sign == Sign::Suspects)
+        }
+        (Sign::Misses, EventKind::TimerFired { .. }) => {
+            is_own
+                && said.run.delivered().all(|(at, transit)| {
+                    at > event.at || (transit.from, transit.to) != (said.node("node"), who)
+                })
+        }
+        (Sign::Leader, EventKind::Claimed(Claim::Entered { round, leader })) => {
+            *leader == Some(who) && has_round(*round)
+        }
+        (Sign::Leader, EventKind::Because(rule, label)) => {
+            rule.name == "start-round" && has_round(label.view)
+        }
+        _ => false,
+    }
+}
+
+/// The time of a wait. Its caption stays for up to one message delay, until the next one is due.
+fn waiting_time(said: &Statement<'_>) -> Range<Time> {
+    let Range { start, end } = said.beat().during;
+    let delay = said.run.scenario().latency.sampled_mean();
+    start..Time(end.0.saturating_sub(delay.0)).max(start + Span(1))
+}
+
+fn waits(said: &Statement<'_>) -> bool {
+    let during = waiting_time(said);
+    said.each("who", |node| {
+        [during.start, Time(during.end.0 - 1)]
+            .iter()
+            .all(|at| said.run.has_timer(node, *at))
+    })
+}
+
+/// Whether the waiting nodes get no message of some sender and kind during the beat.
+fn hears_nothing(said: &Statement<'_>, counts: impl Fn(NodeId, &str) -> bool) -> bool {
+    let who = said.nodes("who");
+    let mut heard = said
+        .run
+        .delivered()
+        .filter(|(at, transit)| waiting_time(said).contains(at) && who.contains(&transit.to));
+    heard.all(|(_, transit)| !counts(transit.from, said.run.kind(transit)))
+}
+
+/// Whether a node, at one instant, has executed less than a correct node had at another.
+pub(super) fn lags(run: &Run, node: NodeId, at: Time, others_at: Time) -> bool {
+    let executed = run
+        .claims()
+        .filter(|(event, _)| event.at <= others_at && run.is_honest(event.node));
+    let foremost = executed.filter_map(|(_, claim)| match claim {
+        Claim::Applied { label, .. } => Some(label.sequence),
+        _ => None,
+    });
+    Some(Run::until(run.scenario(), at).world.sketch(node).done) < foremost.max()
+}

@@ -1,0 +1,203 @@
+//! Reads the templates from the source of the wording, and finds the one behind a sentence.
+
+use quorumscope_tests::files::sources;
+
+/// The code that words reasons and stories. Each of its sentences is a template.
+const WORDING: &[&str] = &[
+    "core/explain/src/outcome",
+    "core/engine/src/outcome",
+    "core/bft/src/outcome",
+];
+/// The code that words the cells of the failure table. Each of its texts is a template.
+const CELLS: &str = "web/model/src/failure_table/verdict.rs";
+
+/// Only digits can fill these fields, which keeps a match from taking words for them.
+const NUMBERS: &[&str] = &[
+    "count", "n", "quorum", "asked", "round", "slot", "more", "fewer",
+];
+
+/// The values of a sentence's fields, by their names in lower case.
+pub(super) type Fields = Vec<(String, String)>;
+
+#[derive(Clone, Debug)]
+enum Piece {
+    Text(String),
+    Field(String),
+    /// A singular that stands for the number 1, such as "once".
+    One(String),
+}
+
+/// One sentence of the source, or one phrase of a cell.
+#[derive(Debug)]
+pub(super) struct Template {
+    pub(super) text: String,
+    pub(super) file: String,
+    /// One for each choice of its plural forms and optional parts.
+    variants: Vec<Vec<Piece>>,
+}
+
+impl Template {
+    fn new(text: &str, file: &str) -> Self {
+        Self {
+            text: text.into(),
+            file: file.into(),
+            variants: variants(text),
+        }
+    }
+
+    /// The fields with which it gives this sentence, and how many letters are its own.
+    fn read(&self, sentence: &str) -> Option<(usize, Fields)> {
+        let matches = self.variants.iter().filter_map(|pieces| {
+            let fields = fill(pieces, sentence, true)?;
+            let filled: usize = fields.iter().map(|(_, value)| value.len()).sum();
+            Some((sentence.len().saturating_sub(filled), fields))
+        });
+        matches.max_by_key(|(own, _)| *own)
+    }
+}
+
+pub(super) fn all() -> Vec<Template> {
+    let mut files = sources(WORDING);
+    files.extend(sources(&["core/systems"]).into_iter().filter(|source| {
+        source.path.contains("/src/outcome") || source.path.ends_with("/src/story.rs")
+    }));
+    files.extend(sources(&[CELLS]));
+    let mut all: Vec<Template> = Vec::new();
+    for file in files {
+        let code = Vec::from_iter(file.code()).join("\n");
+        for (literal, is_marked) in literals(&code) {
+            let is_phrase =
+                is_marked && (file.path == CELLS || file.path.ends_with("/src/story.rs"));
+            let is_sentence = literal.ends_with('.') && literal.contains(' ');
+            for text in sentences(&literal) {
+                if (is_phrase || is_sentence) && all.iter().all(|known| known.text != text) {
+                    all.push(Template::new(text, &file.path));
+                }
+            }
+        }
+        // A sentence that ends in another has no full stop of its own.
+        for (literal, _) in literals(&code) {
+            let is_frame = literal.ends_with(", {what}") || literal.ends_with(": {some}");
+            if is_frame && all.iter().all(|known| known.text != literal) {
+                all.push(Template::new(&literal, &file.path));
+            }
+        }
+    }
+    all
+}
+
+/// The template that accounts for most of a sentence. One that begins with a field would also take
+/// a sentence of which it is only the end.
+pub(super) fn find<'a>(
+    all: impl Iterator<Item = &'a Template>,
+    sentence: &str,
+) -> Option<(&'a Template, Fields)> {
+    let matches = all.filter_map(|template| Some((template, template.read(sentence)?)));
+    let (template, (_, fields)) =
+        matches.max_by_key(|(template, (own, _))| (!template.text.starts_with('{'), *own))?;
+    Some((template, fields))
+}
+
+/// The sentences of a text, with their full stops.
+pub(super) fn sentences(text: &str) -> Vec<&str> {
+    let mut all = Vec::new();
+    let mut start = 0;
+    for (stop, _) in text.match_indices(". ") {
+        if !["Max", "Min"]
+            .iter()
+            .any(|short| text[..stop].ends_with(short))
+        {
+            all.push(&text[start..=stop]);
+            start = stop + 2;
+        }
+    }
+    all.push(&text[start..]);
+    all.retain(|sentence| !sentence.is_empty());
+    all
+}
+
+/// The string literals of some code, and whether each is marked for translation.
+fn literals(code: &str) -> Vec<(String, bool)> {
+    let parts = Vec::from_iter(code.split('"'));
+    let unbroken = |literal: &str| {
+        String::from_iter(literal.split("\\\n").enumerate().map(|(index, line)| {
+            if index == 0 { line } else { line.trim_start() }
+        }))
+    };
+    let is_marked = |before: &str| {
+        let before = before.trim_end();
+        before.ends_with("text!(") || before.ends_with("t!(") && !before.ends_with("format!(")
+    };
+    let pairs = parts.chunks_exact(2);
+    Vec::from_iter(pairs.map(|pair| (unbroken(pair[1]), is_marked(pair[0]))))
+}
+
+fn variants(template: &str) -> Vec<Vec<Piece>> {
+    let Some(start) = template.find(['{', '[']) else {
+        return vec![vec![Piece::Text(template.into())]];
+    };
+    let (before, rest) = template.split_at(start);
+    let is_optional = rest.starts_with('[');
+    let (inner, after) = rest[1..]
+        .split_once(if is_optional { ']' } else { '}' })
+        .unwrap();
+    let choices = match inner.split_once(':') {
+        _ if is_optional => [variants(inner), vec![Vec::new()]].concat(),
+        Some((name, forms)) => {
+            Vec::from_iter(forms.split('|').map(|form| plural(name, form, forms)))
+        }
+        None => vec![vec![Piece::Field(inner.to_lowercase())]],
+    };
+    let mut all = Vec::new();
+    for tail in variants(after) {
+        for choice in &choices {
+            all.push([&[Piece::Text(before.into())], &choice[..], &tail].concat());
+        }
+    }
+    all
+}
+
+fn plural(name: &str, form: &str, all_forms: &str) -> Vec<Piece> {
+    let text = |text: &str| Piece::Text(text.into());
+    match form.split_once('#') {
+        Some((before, after)) => vec![text(before), Piece::Field(name.into()), text(after)],
+        None if all_forms.contains('#') => vec![text(form), Piece::One(name.into())],
+        None => vec![text(form)],
+    }
+}
+
+/// The shortest values with which some pieces give a text. Its first letter may have either case.
+fn fill(pieces: &[Piece], text: &str, is_start: bool) -> Option<Fields> {
+    let Some((piece, rest)) = pieces.split_first() else {
+        return text.is_empty().then(Fields::new);
+    };
+    let with = |name: &str, value: &str, mut fields: Fields| {
+        fields.insert(0, (name.into(), value.into()));
+        fields
+    };
+    match piece {
+        Piece::Text(own) if own.is_empty() => fill(rest, text, is_start),
+        Piece::Text(own) => {
+            let (head, tail) = text.split_at_checked(own.len())?;
+            (head == own || is_start && head.eq_ignore_ascii_case(own)).then_some(())?;
+            fill(rest, tail, false)
+        }
+        Piece::One(name) => Some(with(name, "1", fill(rest, text, is_start)?)),
+        Piece::Field(name) => {
+            // Most templates end here, which spares the search below.
+            let is_absent =
+                |later: &Piece| matches!(later, Piece::Text(own) if !text.contains(own.as_str()));
+            (!rest.iter().any(is_absent)).then_some(())?;
+            let longest = match NUMBERS.contains(&name.as_str()) {
+                true => text
+                    .find(|letter: char| !letter.is_ascii_digit())
+                    .unwrap_or(text.len()),
+                false => text.len(),
+            };
+            (1..=longest).find_map(|length| {
+                let (value, tail) = text.split_at_checked(length)?;
+                Some(with(name, value, fill(rest, tail, false)?))
+            })
+        }
+    }
+}
