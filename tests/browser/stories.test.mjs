@@ -30,7 +30,7 @@ test('a frame keeps the size of its stage at rest, and has the whole reason behi
   await why.waitFor();
   const atRest = await height();
   await why.click();
-  await page.getByText(/got a response/).first().waitFor();
+  await page.getByText(/The slowest request took/).first().waitFor();
   await page.keyboard.press('Escape');
   await page.getByRole('slider', { name: 'Instant' }).press('Home');
   await why.waitFor({ state: 'hidden' });
