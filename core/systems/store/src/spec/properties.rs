@@ -89,7 +89,7 @@ fn why_misordered(assumptions: &FaultAssumptions) -> Option<Guarantee> {
         }
         Versioning::Counter => {
             let why = t!(
-                "Replicas have lost data, so a write may miss the latest version and get a lower one."
+                "A replica has lost its disk, so a write may miss the latest version and get a lower one."
             );
             return (assumptions.forgetful >= overlap.into())
                 .then(|| Guarantee::NotNow(why.into()));
