@@ -2,7 +2,8 @@
 
 use super::run::{Run, State};
 use super::statement::{Law, Statement, law};
-use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::base::time::{Span, Time};
+use quorumscope_core::engine::check::no_effect;
 use quorumscope_core::engine::model::protocol::{Claim, NodeId};
 use quorumscope_core::engine::trace::{Event, EventKind};
 
@@ -34,19 +35,10 @@ pub(super) const LAWS: &[Law] = &[
                     .any(|asker| count(said.run, state, asker).1 >= said.number("quorum"))
         },
     ),
-    law(&["At worst, {count}"], |said| {
-        let worst = |asker| {
-            said.run
-                .states()
-                .iter()
-                .map(|state| count(said.run, state, asker).0)
-                .min()
-        };
-        has_its_sizes(said)
-            && said.number("count") >= said.number("quorum")
-            && (changes_members(said.run)
-                || askers(said.run).any(|asker| worst(asker) == Some(said.number("count"))))
-    }),
+    law(
+        &["At worst, {count}"],
+        the_worst_instant_has_the_fewest_voters,
+    ),
     law(&["there was no quorum of"], an_outage_counts_all_votes),
     law(&["There is a quorum."], |said| {
         let last = said.run.states().last().unwrap();
@@ -228,6 +220,28 @@ fn is_short_at_the_end(said: &Statement<'_>) -> bool {
         && said.number("count") < said.number("quorum")
         && (changes_members(said.run)
             || askers.any(|asker| count(said.run, state, asker).0 == said.number("count")))
+}
+
+/// A fault that has affected no message changes no word, so it need not count.
+fn the_worst_instant_has_the_fewest_voters(said: &Statement<'_>) -> bool {
+    let fits = |run: &Run| {
+        let worst = |asker| {
+            run.states()
+                .iter()
+                .map(|state| count(run, state, asker).0)
+                .min()
+        };
+        askers(run).any(|asker| worst(asker) == Some(said.number("count")))
+    };
+    let mut felt = said.run.scenario().clone();
+    for (index, _) in no_effect::warnings(&*said.run.world) {
+        let action = &mut felt.script[index as usize];
+        action.at = felt.until + Span(1);
+        action.until = None;
+    }
+    has_its_sizes(said)
+        && said.number("count") >= said.number("quorum")
+        && (changes_members(said.run) || fits(said.run) || fits(&Run::of(&felt)))
 }
 
 fn an_outage_counts_all_votes(said: &Statement<'_>) -> bool {

@@ -288,7 +288,8 @@ fn unfinished(evidence: &Evidence, sequel: Sequel) -> Draft {
     let offers = match (sequel.is_stuck(), why) {
         (true, why) => [with_replay(evidence, why), vec![more_time]].concat(),
         (false, why @ Some(_)) => vec![why, more_time],
-        (false, None) => vec![more_time, replay(evidence), faults(evidence)],
+        // Beside the time limit, a list of faults would seem to blame them.
+        (false, None) => vec![more_time, replay(evidence)],
     };
     Draft {
         lead: Reason {

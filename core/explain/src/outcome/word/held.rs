@@ -7,7 +7,7 @@ use crate::outcome::compare::Evidence;
 use crate::outcome::compare::diagnosis::Finding;
 use crate::outcome::explainer::Reason;
 use crate::outcome::figure::Figure;
-use crate::outcome::measure::{Fault, Record};
+use crate::outcome::measure::Record;
 use quorumscope_engine::check::property::Property;
 use quorumscope_engine::t;
 use quorumscope_engine::text::template::say;
@@ -157,12 +157,8 @@ pub(super) fn failover(run: &Record) -> Option<String> {
 
 /// How near the run came to losing its quorum, if any voter was missing.
 fn voters(run: &Record) -> Option<String> {
-    // A voter that loses some of its messages is neither reachable nor absent, and the history
-    // does not look for one whose absence had no effect.
-    let blurs = |fault: &Fault| {
-        fault.action.fault.name == "omit" || !fault.has_acted && fault.action.until.is_some()
-    };
-    if run.faults.iter().any(blurs) {
+    // A voter that loses some of its messages is neither reachable nor absent.
+    if run.acted().any(|fault| fault.action.fault.name == "omit") {
         return None;
     }
     // A shortage that no work had to wait for explains nothing.
