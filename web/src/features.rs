@@ -104,7 +104,7 @@ loader::table! {
     host:           MAIN,     [Framed];
     sweep:          GLOSSARY, [Dialog(Dialog::Sweep)];
     overview:       MAIN,     [If(State::shows_main_settings)];
-    figure:         MAIN,     [If(|it| it.ui.mode.is_figure)];
+    figure:         MAIN,     [If(|state| state.ui.mode.is_figure)];
     experiments:    MAIN,     [Panel(Panel::Overview)];
     guide:          GLOSSARY, [If(State::shows_terms), If(State::shows_suggestion), If(|it| it.view.ui.selection.sign.is_some())];
     traitor:        MAIN,     [If(|it| !it.view.pending_choices().is_empty())];

@@ -94,7 +94,7 @@ impl Target {
             ("speed", view.speed.is_some() || view.by_events),
             (
                 "language",
-                view.language.is_some_and(|it| it != "en") && !is_snippet,
+                view.language.is_some_and(|code| code != "en") && !is_snippet,
             ),
             ("dialog", view.sweep.is_some() || view.case.is_some()),
         ];

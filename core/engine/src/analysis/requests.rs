@@ -131,8 +131,8 @@ fn is_paused_for_good(world: &dyn World) -> bool {
             && pause.args.number("per_mille") == Some(0)
             && pause.at <= world.now()
             && pause.until.is_none()
-            && !all.any(|(other, it)| {
-                it.fault.name == names::HEAL && (it.at, other) > (pause.at, index)
+            && !all.any(|(other, action)| {
+                action.fault.name == names::HEAL && (action.at, other) > (pause.at, index)
             })
     })
 }

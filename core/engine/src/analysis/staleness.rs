@@ -23,7 +23,9 @@ pub fn lags(world: &dyn World, node: NodeId, at: Time) -> Option<bool> {
 pub fn has_caught_up(world: &dyn World, node: NodeId) -> bool {
     let restart = || {
         let mut begun = world.begun_actions().into_iter().map(|it| it.action);
-        begun.rfind(|it| it.fault.name == names::RESTART && it.args.node("node") == Some(node))
+        begun.rfind(|action| {
+            action.fault.name == names::RESTART && action.args.node("node") == Some(node)
+        })
     };
     world.node_status(node).stale
         && restart().is_some_and(|it| lags(world, node, it.at) == Some(false))

@@ -30,7 +30,7 @@ pub fn find(events: &[Event], scenario: &Scenario, now: Time) -> Vec<Stay> {
         scenario
             .script
             .get(index)
-            .is_some_and(|it| it.fault.name == names::CRASH)
+            .is_some_and(|action| action.fault.name == names::CRASH)
     };
     for event in events {
         let leaving = match &event.what {

@@ -181,7 +181,7 @@ fn injection(document: Value, scenario: &Scenario) -> Option<Plan> {
         .script
         .iter()
         .rev()
-        .take_while(|it| it.fault.name != names::HEAL);
+        .take_while(|action| action.fault.name != names::HEAL);
     let is_active = new.fault.lasts
         && active.any(|old| {
             old.until.is_none()
@@ -243,7 +243,7 @@ pub fn has_requests_left(world: &dyn World) -> bool {
     let scripted = scenario
         .script
         .iter()
-        .filter(|it| it.fault.name == names::REQUEST);
+        .filter(|action| action.fault.name == names::REQUEST);
     let planned = (each.saturating_mul(scenario.clients().into())).saturating_add(scripted.count());
     planned == 0 || issued_requests(world).count() <= planned - planned.div_ceil(5)
 }

@@ -134,14 +134,15 @@ fn unmet(
 /// The faults that miss a message because an action of the same instant sends it before they begin.
 fn listed_too_late(scenario: &Scenario) -> Vec<Ignored> {
     let script = &scenario.script;
-    let is_fault = |it: &FaultInjection| it.fault.lasts || it.fault.family == Family::Byzantine;
-    let may_send = |it: &FaultInjection| !is_fault(it) && it.fault.name != names::CRASH;
+    let is_fault =
+        |action: &FaultInjection| action.fault.lasts || action.fault.family == Family::Byzantine;
+    let may_send = |action: &FaultInjection| !is_fault(action) && action.fault.name != names::CRASH;
     // A fault that follows a heal is not meant to be healed, so it is never moved before one.
     let sender_before = |late: usize| {
         let earlier = (0..late)
             .rev()
             .filter(|it| script[*it].at == script[late].at);
-        let earlier = earlier.take_while(|it| script[*it].fault.name != names::HEAL);
+        let earlier = earlier.take_while(|index| script[*index].fault.name != names::HEAL);
         earlier.filter(|it| may_send(&script[*it])).last()
     };
     let is_tied = |late: &usize| is_fault(&script[*late]) && script[*late].at <= scenario.until;

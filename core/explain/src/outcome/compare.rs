@@ -144,7 +144,7 @@ impl Evidence {
             && timeouts::are_off(scenario, explainer.timeouts)
             && run
                 .acted()
-                .any(|it| it.action.fault.name == names::TIME_OUT);
+                .any(|acted| acted.action.fault.name == names::TIME_OUT);
         if seen.is_staged {
             seen.kept = kept(world);
         }

@@ -127,7 +127,7 @@ impl FaultClass {
     pub(super) fn of(action: &FaultInjection) -> Option<Self> {
         let args = &action.args;
         Some(match (action.fault.name, action.fault.family) {
-            (names::RESTART, _) if args.name("keeps").is_some_and(|it| it != "everything") => {
+            (names::RESTART, _) if args.name("keeps").is_some_and(|kept| kept != "everything") => {
                 Self::StateLoss
             }
             (names::OMIT, _) if action.corrupts_messages() => Self::Byzantine,

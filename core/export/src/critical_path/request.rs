@@ -149,6 +149,6 @@ impl<'a> Request<'a> {
 
     fn is_outage(&self, action: u32) -> bool {
         let action = self.run.world.scenario().script.get(action as usize);
-        action.is_some_and(|it| matches!(it.fault.name, names::CRASH | names::RESTART))
+        action.is_some_and(|action| matches!(action.fault.name, names::CRASH | names::RESTART))
     }
 }

@@ -44,7 +44,7 @@ pub(super) const EXPERIMENTS: &[Experiment] = &[
             let mut crashes = scenario
                 .script
                 .iter()
-                .filter(|it| it.fault.name == names::CRASH);
+                .filter(|action| action.fault.name == names::CRASH);
             !crashes.any(|it| it.args.node("node") == Some(NodeId(*node)))
         };
         Some(json!({ "do": "broadcast", "node": (0..scenario.servers()).rfind(is_alive)? }))

@@ -95,7 +95,7 @@ fn has_settled(world: &dyn World) -> bool {
     let mut crashes = scenario
         .script
         .iter()
-        .filter(|it| it.fault.name == names::CRASH);
+        .filter(|action| action.fault.name == names::CRASH);
     live.all(|node| world.sketch(node).leader.is_some_and(is_up))
         && crashes.all(|it| it.at < world.now() || it.at > world.now() + Span(1))
 }

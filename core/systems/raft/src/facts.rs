@@ -57,7 +57,7 @@ fn of_election(violation: &Violation<'_>) -> Option<Facts> {
         _ => {
             let mut own = violation.claims().filter(|it| it.0.node == node);
             let back = fact(node, t!("back in term {round}", round));
-            reached(own.find_map(|it| term_of(it.1))?).and(back.or(reached(round).text.full))
+            reached(own.find_map(|entry| term_of(entry.1))?).and(back.or(reached(round).text.full))
         }
     })
 }

@@ -164,7 +164,7 @@ pub fn in_lesson(mut offers: Vec<Offer>) -> Vec<Offer> {
         json!({ "do": "heal" }),
     );
     let heal = heal.filter(|_| offers.iter().any(ends));
-    offers.retain(|it| !ends(it) && it.fault != names::CORRUPT);
+    offers.retain(|offer| !ends(offer) && offer.fault != names::CORRUPT);
     offers.extend(heal.map(|it| Offer {
         is_repair: true,
         ..it
@@ -295,8 +295,12 @@ pub fn further_requests(world: &dyn World, at: Time) -> Vec<FaultInjection> {
             .filter(|it| world.node_status(*it).honest)
             .take(MAX_CLIENTS),
     );
-    let is_request =
-        |it: &&FaultInjection| matches!(it.fault.name, names::REQUEST | names::READ | names::WRITE);
+    let is_request = |action: &&FaultInjection| {
+        matches!(
+            action.fault.name,
+            names::REQUEST | names::READ | names::WRITE
+        )
+    };
     let scripted = scenario
         .script
         .iter()

@@ -43,9 +43,9 @@ impl Verdict {
         // A demo's conclusion tells a violation even if the faults have not caused it.
         let decisive =
             (known.outcome).filter(|outcome| !known.is_demo || outcome.grade() != Grade::Good);
-        let leads = |it: &Violation<'_>| match decisive {
-            Some(outcome) => outcome.property() == Some(it.index),
-            None => present.trade_off != Some(it.property.name),
+        let leads = |violation: &Violation<'_>| match decisive {
+            Some(outcome) => outcome.property() == Some(violation.index),
+            None => present.trade_off != Some(violation.property.name),
         };
         let name = |it: Violation<'_>| {
             let title = present.spec.property_title(it.property.name);

@@ -161,7 +161,7 @@ impl View {
     fn has_only_idle_traitors(&self) -> bool {
         let script = (0..).zip(&self.scenario.script);
         let mut attacks = script
-            .filter(|(_, it)| it.fault.name == names::CORRUPT)
+            .filter(|(_, action)| action.fault.name == names::CORRUPT)
             .peekable();
         let all_idle = |world: &dyn World| {
             let warnings = &world.event_log().warnings;

@@ -28,7 +28,7 @@ pub(crate) fn exhibits(view: &View, study: &Study) -> Html {
     };
     let list = |column| {
         let own = all.iter().filter(|it| column_of(it) == column);
-        html! { <dl>{ for own.map(|it| tile(view, it, all)) }</dl> }
+        html! { <dl>{ for own.map(|exhibit| tile(view, exhibit, all)) }</dl> }
     };
     let run = |index: usize| html! { <div class="of-run"><p>{ columns[index].1.to_string() }</p>{ list(Some(index)) }</div> };
     html! {

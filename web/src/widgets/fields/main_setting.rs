@@ -40,7 +40,7 @@ pub(crate) fn input(context: &PageContext, field: Field, bound: Option<&Bound>) 
                 props.min = props.min.max(first.into()).min(props.value);
                 props.reach = props.max.min(last.into()).max(props.value);
             }
-            let threshold = bound.map_or(props.threshold, |it| it.threshold);
+            let threshold = bound.map_or(props.threshold, |bound| bound.threshold);
             let note = note(context, field).or_else(|| props.note.clone());
             html! { <Stepper {threshold} {note} ..props /> }
         }
@@ -55,7 +55,7 @@ fn note(context: &PageContext, field: Field) -> Option<AttrValue> {
         (Field::Latency, Latency::Constant(_)) => None,
         (Field::Latency, Latency::Uniform { min, max }) => Some(
             [*min, *max]
-                .map(|it| numeral(&json::ms(it).to_string()))
+                .map(|limit| numeral(&json::ms(limit).to_string()))
                 .join("–")
                 .into(),
         ),
@@ -126,8 +126,11 @@ fn mean_latency(context: &PageContext) -> NumberProps {
         id,
         label: t!("Latency"),
         unit: "ms",
-        hint: mark.map_or(hint.into(), |it| format!("{hint} {}", timeout_warning(it))),
-        threshold: mark.map(|it| (it.0 / 1000) as u32),
+        hint: mark.map_or(hint.into(), |mark| format!(
+            "{hint} {}",
+            timeout_warning(mark)
+        )),
+        threshold: mark.map(|mark| (mark.0 / 1000) as u32),
         value: latency::mean(&context.view.scenario.latency).ms(),
         min: 0.001,
         max: 1e5,

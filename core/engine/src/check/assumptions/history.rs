@@ -142,7 +142,7 @@ impl FaultAssumptions {
             return false;
         }
         let mut others = world.begun_actions();
-        others.retain(|it| it.action.fault.name != names::SILENCE || it.ended.is_some());
+        others.retain(|begun| begun.action.fault.name != names::SILENCE || begun.ended.is_some());
         others.retain(|it| it.has_acted);
         self.disturbed = others.iter().any(|it| super::disturbs(it.action));
         let statuses = silent.iter().map(|node| world.node_status(*node));

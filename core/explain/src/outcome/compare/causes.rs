@@ -102,9 +102,9 @@ impl Inquiry<'_> {
         // A crash calls for one election. That a correct leader is replaced too is the latency's doing.
         if settings.iter().any(|it| it.gain == Gain::NoReplacement) && !self.run.is_unfinished {
             let is_crash = |cause: &Cause| {
-                cause
-                    .action(self.scenario)
-                    .is_some_and(|it| matches!(it.fault.name, names::CRASH | names::RESTART))
+                cause.action(self.scenario).is_some_and(|action| {
+                    matches!(action.fault.name, names::CRASH | names::RESTART)
+                })
             };
             of_faults.take_if(|it| it.removed.iter().all(is_crash));
         }

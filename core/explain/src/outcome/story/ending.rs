@@ -275,8 +275,12 @@ impl Plot<'_> {
     /// The system's sentence for a story in which its subjects are masked, or block the work.
     fn own_words(&self, role: Role) -> Option<String> {
         let scenario = self.scenario();
-        let is_slow =
-            |it: &usize| matches!(scenario.script[*it].fault.name, names::SLOW | names::WEAKEN);
+        let is_slow = |index: &usize| {
+            matches!(
+                scenario.script[*index].fault.name,
+                names::SLOW | names::WEAKEN
+            )
+        };
         let mut actions = self.onset.changes.iter().filter_map(|it| it.action);
         let is_repair = self.is_repair();
         if is_repair || self.loses_some() || role == Role::Blocked && actions.any(|it| is_slow(&it))

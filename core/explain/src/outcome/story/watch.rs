@@ -139,7 +139,7 @@ pub(super) async fn run(scenario: &Scenario, explainer: &Explainer, cues: &[Cue]
         let is_news = |change: &Change| {
             change
                 .action
-                .is_none_or(|it| scenario.script[it].fault.name != names::CORRUPT)
+                .is_none_or(|index| scenario.script[index].fault.name != names::CORRUPT)
         };
         let is_last = |change: &Change| change.action == Some(scenario.script.len() - 1);
         if scenario.clients() == 0 && first.changes.iter().any(|it| is_news(it) && is_last(it)) {
@@ -257,9 +257,9 @@ impl Watcher<'_> {
             let (log, index) = (past.event_log(), &(index as u32));
             log.idle.contains_key(index) || log.warnings.get(index) == Some(&ActionWarning::NoWork)
         };
-        if fault
-            .is_some_and(|it| !it.is_failure() || !it.is_resolved() || it.fault.name == names::WEAR)
-            || action.is_some_and(is_idle)
+        if fault.is_some_and(|fault| {
+            !fault.is_failure() || !fault.is_resolved() || fault.fault.name == names::WEAR
+        }) || action.is_some_and(is_idle)
         {
             return;
         }

@@ -62,7 +62,7 @@ fn usual_offset(run: &Run<'_>) -> f64 {
     let drifts = scenario
         .script
         .iter()
-        .filter(|it| it.fault.name == names::DRIFT);
+        .filter(|action| action.fault.name == names::DRIFT);
     let ppm = drifts
         .filter_map(|it| it.args.number("ppm"))
         .map(i64::unsigned_abs)

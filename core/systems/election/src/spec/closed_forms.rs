@@ -55,7 +55,7 @@ impl Setup {
                 return None;
             }
             match action.fault.name {
-                names::CRASH => live.retain(|it| *it != node),
+                names::CRASH => live.retain(|other| *other != node),
                 "elect" => starters.push(node),
                 _ => return None,
             }

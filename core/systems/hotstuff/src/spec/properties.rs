@@ -110,8 +110,9 @@ pub(super) fn answers_within(scenario: &Scenario) -> Option<Span> {
         _ => scenario.workload.number("requests")?.unsigned_abs(),
     };
     let script = scenario.script.iter();
-    let scripted =
-        script.filter(|it| it.fault.family == Family::Control && it.fault.name != names::HEAL);
+    let scripted = script.filter(|action| {
+        action.fault.family == Family::Control && action.fault.name != names::HEAL
+    });
     let queued = (each * u64::from(scenario.clients()) + scripted.count() as u64).max(1);
     let views = settings.view_timeout.times(timeouts).times(queued);
     let is_synchronous = settings.view_timeout >= scenario.latency.p999().times(12);

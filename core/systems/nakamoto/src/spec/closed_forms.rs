@@ -32,7 +32,7 @@ fn blocks(scenario: &Scenario) -> Option<f64> {
     let keeps_rate = scenario
         .script
         .iter()
-        .all(|it| it.fault.name == names::CORRUPT);
+        .all(|action| action.fault.name == names::CORRUPT);
     keeps_rate.then(|| scenario.until.ms() / interval.ms())
 }
 

@@ -17,7 +17,7 @@ pub(crate) const ALL: &[&Metric] = &[
             "The length of the main chain, which is the longest chain of an honest miner.",
         ),
     &Metric::new("stale_rate", Unit::Share, |world| {
-        let kept = winning_miner(world).map_or(0, |it| it.tip.height());
+        let kept = winning_miner(world).map_or(0, |miner| miner.tip.height());
         ratio(blocks(world) - kept, blocks(world))
     })
     .title("Stale blocks")

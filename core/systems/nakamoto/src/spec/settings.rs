@@ -153,7 +153,7 @@ pub(crate) fn attackers_miner(scenario: &Scenario) -> NodeId {
     let (args, membership) = (&scenario.settings, &scenario.cast);
     let first_actions = scenario.script.iter().filter(|it| it.at == Time::ZERO);
     let corrupted = first_actions
-        .filter(|it| it.fault.name == names::CORRUPT && !args.0.contains_key("attacker"))
+        .filter(|action| action.fault.name == names::CORRUPT && !args.0.contains_key("attacker"))
         .filter_map(|it| it.unbound().args.fixed_node("node"))
         .filter(|it| Settings::with_attacker(args, membership, *it).total_weight > 0);
     corrupted.min().unwrap_or(named_miner(args, membership))

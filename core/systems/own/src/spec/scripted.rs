@@ -71,5 +71,6 @@ pub(super) fn workload_default(
 fn is_fully_scripted(scenario: &Scenario) -> bool {
     let mut actions = scenario.script.iter().map(|it| it.fault.name);
     scenario.workload.number(REQUESTS.name) == Some(0)
-        && actions.any(|it| [CALL.name, names::REQUEST, names::READ, names::WRITE].contains(&it))
+        && actions
+            .any(|name| [CALL.name, names::REQUEST, names::READ, names::WRITE].contains(&name))
 }

@@ -16,7 +16,7 @@ pub(crate) const ALL: &[&Metric] = &[
     .title("Complete snapshots")
     .description("Snapshots for which every node has finished recording."),
     &Metric::new("recorded_total", Unit::Count, |world| {
-        first(world).map(|it| (it.in_balances + it.in_channels) as f64)
+        first(world).map(|snapshot| (snapshot.in_balances + snapshot.in_channels) as f64)
     })
     .title("Recorded total")
     .description("The balances and channel states of snapshot 1 together, once it is complete."),
@@ -26,7 +26,7 @@ pub(crate) const ALL: &[&Metric] = &[
     .title("Recorded in channels")
     .description("The money in the channel states of snapshot 1, once it is complete."),
     &Metric::new("duration_ms", Unit::Ms, |world| {
-        first(world).and_then(|it| Some(it.ended?.since(it.began).ms()))
+        first(world).and_then(|snapshot| Some(snapshot.ended?.since(snapshot.began).ms()))
     })
     .title("Snapshot duration")
     .description("The time from the first recording of snapshot 1 until it is complete."),

@@ -64,7 +64,7 @@ pub(super) fn answers_within(scenario: &Scenario) -> Option<Span> {
     if scenario
         .script
         .iter()
-        .any(|it| it.fault.name == names::DRIFT)
+        .any(|action| action.fault.name == names::DRIFT)
     {
         return None;
     }

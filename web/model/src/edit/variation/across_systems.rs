@@ -164,7 +164,10 @@ fn raft_beside_multi_paxos_loses_its_leader_after_two_of_three_values() {
 #[test]
 fn paxos_beside_two_phase_commit_loses_its_first_proposer() {
     let paxos = paired("commit-beside-paxos");
-    let crash = paxos.script.iter().find(|it| it.fault.name == names::CRASH);
+    let crash = paxos
+        .script
+        .iter()
+        .find(|action| action.fault.name == names::CRASH);
     assert_eq!(crash.and_then(|it| it.args.node("node")), Some(NodeId(3)));
     assert_eq!(outcome_at(&paxos, paxos.until).0, [""; 0]);
 }

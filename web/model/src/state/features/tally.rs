@@ -20,5 +20,5 @@ pub fn has_votes(state: &State) -> bool {
     let view = &state.view;
     // A shared figure may have room for them where this stage has none.
     let is_shared = state.ui.place.dialog == Some(Dialog::Share) && view.present.has_votes();
-    is_shared || view.shows_tally() || view.compared_runs().any(|it| it.present.has_votes())
+    is_shared || view.shows_tally() || view.compared_runs().any(|run| run.present.has_votes())
 }

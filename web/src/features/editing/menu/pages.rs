@@ -90,7 +90,7 @@ impl Pages<'_> {
         }
         let byzantine = Field::first(view.scenario.spec).contains(&Field::Byzantine);
         let typical = |offer: &&ApplicableFault| match offer.fault.name {
-            names::CORRUPT => byzantine && own.iter().all(|it| it.fault != names::CORRUPT),
+            names::CORRUPT => byzantine && own.iter().all(|other| other.fault != names::CORRUPT),
             names::REQUEST | names::EVENT | names::SURGE => true,
             _ => view.scenario.spec.owns(offer.fault),
         };

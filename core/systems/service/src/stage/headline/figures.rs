@@ -159,10 +159,13 @@ fn latest_fallback(run: &Run<'_>, clients: &[NodeId]) -> Option<Figure> {
     let now = run.now();
     let ends = clients.iter().flat_map(|node| {
         let requests = &run.world.event_log().asked[node.index()];
-        let sent = &requests[..requests.partition_point(|it| it.at <= now)];
-        sent.iter().rev().take(RECENT).filter_map(|it| {
-            let (at, is_fallback) = it.answered.map(|(at, _)| (at, false)).or(it.failed)?;
-            (at <= now).then(|| (at, is_fallback, at.since(it.at)))
+        let sent = &requests[..requests.partition_point(|request| request.at <= now)];
+        sent.iter().rev().take(RECENT).filter_map(|request| {
+            let (at, is_fallback) = request
+                .answered
+                .map(|(at, _)| (at, false))
+                .or(request.failed)?;
+            (at <= now).then(|| (at, is_fallback, at.since(request.at)))
         })
     });
     let (_, is_fallback, latency) = ends.max()?;
@@ -183,7 +186,7 @@ fn recent_latencies(run: &Run<'_>, clients: &[NodeId]) -> Vec<u64> {
             .take(MAX_SAMPLES.div_ceil(clients.len()))
         {
             let request = requests.get((number as usize).wrapping_sub(1));
-            spans.extend(request.and_then(|it| Some(it.answered?.0.since(it.at).0)));
+            spans.extend(request.and_then(|request| Some(request.answered?.0.since(request.at).0)));
         }
     }
     spans
