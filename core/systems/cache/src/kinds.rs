@@ -10,7 +10,7 @@ pub(super) const PATH: &[&str] = &["get", "fetch", "fetched", "object"];
 /// All kinds, indexed by `Message::kind`.
 pub(super) const KINDS: &[Kind] = &[
     Kind::new(text!("get"), 'G', Request, "requests the value of a key")
-        .title(text!("GET"))
+        .titled(text!("GET"))
         .with_article("a GET"),
     Kind::new(
         text!("fetch"),
@@ -18,7 +18,7 @@ pub(super) const KINDS: &[Kind] = &[
         Request,
         "requests a key from the origin after a cache miss",
     )
-    .title(text!("origin fetch"))
+    .titled(text!("origin fetch"))
     .with_article("an origin fetch"),
     Kind::new(
         text!("fetched"),
@@ -26,7 +26,7 @@ pub(super) const KINDS: &[Kind] = &[
         Request,
         "carries the origin's current version of a key to an edge cache",
     )
-    .title(text!("origin reply"))
+    .titled(text!("origin reply"))
     .with_article("an origin reply"),
     Kind::new(
         text!("object"),
@@ -34,7 +34,7 @@ pub(super) const KINDS: &[Kind] = &[
         Request,
         "returns a version of the key to the client",
     )
-    .title(text!("response"))
+    .titled(text!("response"))
     .with_article("a response"),
     Kind::new(
         text!("put"),
@@ -42,7 +42,7 @@ pub(super) const KINDS: &[Kind] = &[
         Request,
         "writes a new version of a key at the origin",
     )
-    .title(text!("PUT"))
+    .titled(text!("PUT"))
     .with_article("a PUT"),
     Kind::new(
         text!("stored"),
@@ -50,7 +50,7 @@ pub(super) const KINDS: &[Kind] = &[
         Request,
         "confirms that the write is complete",
     )
-    .title(text!("PUT ack"))
+    .titled(text!("PUT ack"))
     .with_article("a PUT ack"),
     Kind::new(
         text!("invalidate"),
@@ -65,6 +65,6 @@ pub(super) const KINDS: &[Kind] = &[
         Number,
         "confirms that the edge cache no longer serves an older version",
     )
-    .title(text!("invalidation ack"))
+    .titled(text!("invalidation ack"))
     .with_article("an invalidation ack"),
 ];

@@ -15,7 +15,7 @@ pub(super) const KINDS: &[Kind] = &[
         Request,
         "asks a time server for the current time",
     )
-    .title(text!("time request"))
+    .titled(text!("time request"))
     .with_article("a time request"),
     Kind::new(
         text!("time"),
@@ -23,7 +23,7 @@ pub(super) const KINDS: &[Kind] = &[
         Request,
         "carries the time server's timestamp",
     )
-    .title(text!("time reply"))
+    .titled(text!("time reply"))
     .with_article("a time reply"),
     Kind::new(
         text!("poll"),
@@ -38,7 +38,7 @@ pub(super) const KINDS: &[Kind] = &[
         Request,
         "carries the node's clock reading",
     )
-    .title(text!("poll reply"))
+    .titled(text!("poll reply"))
     .with_article("a poll reply"),
     Kind::new(
         text!("adjust"),

@@ -10,7 +10,7 @@ pub(super) const PATH: &[&str] = &["beat"];
 /// Indexed by `Message::kind`.
 pub(super) const KINDS: &[Kind] = &[
     Kind::new(text!("beat"), 'B', View, "shows that its sender is alive")
-        .title(text!("heartbeat"))
+        .titled(text!("heartbeat"))
         .with_article("a heartbeat"),
     Kind::new(
         text!("ping"),
@@ -32,6 +32,6 @@ pub(super) const KINDS: &[Kind] = &[
         View,
         "asks another node to ping the target (an indirect probe)",
     )
-    .title(text!("ping-req"))
+    .titled(text!("ping-req"))
     .with_article("a ping-req"),
 ];

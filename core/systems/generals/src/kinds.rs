@@ -14,7 +14,7 @@ pub(super) const KINDS: &[Kind] = &[
         About::Number,
         "gives or relays the order to attack",
     )
-    .title(text!("ATTACK"))
+    .titled(text!("ATTACK"))
     .with_article(text!("ATTACK"))
     .narration("{Who} {who:sends|send} ATTACK."),
     Kind::new(
@@ -23,7 +23,7 @@ pub(super) const KINDS: &[Kind] = &[
         About::Number,
         "gives or relays the order to retreat",
     )
-    .title(text!("RETREAT"))
+    .titled(text!("RETREAT"))
     .with_article(text!("RETREAT"))
     .narration("{Who} {who:sends|send} RETREAT."),
     Kind::new(
@@ -32,7 +32,7 @@ pub(super) const KINDS: &[Kind] = &[
         About::Number,
         "gives or relays a third order, to hold the position",
     )
-    .title(text!("HOLD"))
+    .titled(text!("HOLD"))
     .with_article(text!("HOLD"))
     .narration("{Who} {who:sends|send} HOLD."),
 ];

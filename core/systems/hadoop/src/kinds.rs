@@ -15,7 +15,7 @@ pub(super) const KINDS: &[Kind] = &[
         Request,
         "asks the NameNode to allocate the next block of a file",
     )
-    .title(text!("addBlock"))
+    .titled(text!("addBlock"))
     .with_article("an addBlock request"),
     Kind::new(
         text!("placed"),
@@ -23,7 +23,7 @@ pub(super) const KINDS: &[Kind] = &[
         Number,
         "lists the DataNodes of a block's write pipeline",
     )
-    .title(text!("addBlock reply"))
+    .titled(text!("addBlock reply"))
     .with_article("an addBlock reply"),
     Kind::new(
         text!("block"),
@@ -31,7 +31,7 @@ pub(super) const KINDS: &[Kind] = &[
         Number,
         "carries a block to the next DataNode in the write pipeline",
     )
-    .title(text!("writeBlock"))
+    .titled(text!("writeBlock"))
     .with_article("a writeBlock request"),
     Kind::new(
         text!("ack"),
@@ -46,7 +46,7 @@ pub(super) const KINDS: &[Kind] = &[
         Number,
         "tells the NameNode that a DataNode has stored a replica",
     )
-    .title(text!("blockReceived"))
+    .titled(text!("blockReceived"))
     .with_article("a blockReceived message"),
     Kind::new(
         text!("complete"),
@@ -61,7 +61,7 @@ pub(super) const KINDS: &[Kind] = &[
         Request,
         "confirms that a file is closed",
     )
-    .title(text!("complete reply"))
+    .titled(text!("complete reply"))
     .with_article("a file completion reply"),
     Kind::new(
         text!("submit"),
@@ -69,7 +69,7 @@ pub(super) const KINDS: &[Kind] = &[
         Request,
         "requests a word count job on the client's file",
     )
-    .title(text!("submit job"))
+    .titled(text!("submit job"))
     .with_article("a job submission"),
     Kind::new(
         text!("assign"),
@@ -77,7 +77,7 @@ pub(super) const KINDS: &[Kind] = &[
         View,
         "launches a map or reduce task on a DataNode",
     )
-    .title(text!("launch task"))
+    .titled(text!("launch task"))
     .with_article("a task assignment"),
     Kind::new(
         text!("map-done"),
@@ -85,7 +85,7 @@ pub(super) const KINDS: &[Kind] = &[
         View,
         "says that a map task has finished and its output is on the sender's local disk",
     )
-    .title(text!("map done"))
+    .titled(text!("map done"))
     .with_article("a map completion report"),
     Kind::new(
         text!("map-failed"),
@@ -93,7 +93,7 @@ pub(super) const KINDS: &[Kind] = &[
         View,
         "says that a map task could not read any replica of its input block",
     )
-    .title(text!("map failed"))
+    .titled(text!("map failed"))
     .with_article("a map failure report"),
     Kind::new(
         text!("fetch"),
@@ -101,7 +101,7 @@ pub(super) const KINDS: &[Kind] = &[
         View,
         "requests a reduce task's partition of one map output",
     )
-    .title(text!("shuffle fetch"))
+    .titled(text!("shuffle fetch"))
     .with_article("a shuffle fetch"),
     Kind::new(
         text!("partition"),
@@ -109,7 +109,7 @@ pub(super) const KINDS: &[Kind] = &[
         View,
         "carries one partition of a map task's intermediate results to its reduce task",
     )
-    .title(text!("map output"))
+    .titled(text!("map output"))
     .with_article("a map output"),
     Kind::new(
         text!("fetch-failed"),
@@ -117,7 +117,7 @@ pub(super) const KINDS: &[Kind] = &[
         View,
         "says that a reduce task could not fetch a map output",
     )
-    .title(text!("fetch failed"))
+    .titled(text!("fetch failed"))
     .with_article("a fetch failure report"),
     Kind::new(
         text!("moved"),
@@ -125,7 +125,7 @@ pub(super) const KINDS: &[Kind] = &[
         View,
         "tells a reduce task which DataNode now holds a map output",
     )
-    .title(text!("output location"))
+    .titled(text!("output location"))
     .with_article("an output location"),
     Kind::new(
         text!("reduce-done"),
@@ -133,7 +133,7 @@ pub(super) const KINDS: &[Kind] = &[
         View,
         "says that a reduce task has finished and its output is stored in HDFS",
     )
-    .title(text!("reduce done"))
+    .titled(text!("reduce done"))
     .with_article("a reduce completion report"),
     Kind::new(
         text!("kill"),
@@ -141,7 +141,7 @@ pub(super) const KINDS: &[Kind] = &[
         View,
         "stops a task attempt that is no longer needed",
     )
-    .title(text!("kill task"))
+    .titled(text!("kill task"))
     .with_article("a kill command"),
     Kind::new(
         text!("finished"),
@@ -149,7 +149,7 @@ pub(super) const KINDS: &[Kind] = &[
         Request,
         "tells the client that its job has finished",
     )
-    .title(text!("job done"))
+    .titled(text!("job done"))
     .with_article("a job completion notice"),
     Kind::new(
         text!("locate"),
@@ -157,7 +157,7 @@ pub(super) const KINDS: &[Kind] = &[
         Request,
         "asks the NameNode where the job's output blocks are",
     )
-    .title(text!("getBlockLocations"))
+    .titled(text!("getBlockLocations"))
     .with_article("a getBlockLocations request"),
     Kind::new(
         text!("located"),
@@ -165,10 +165,10 @@ pub(super) const KINDS: &[Kind] = &[
         Request,
         "lists the DataNodes that hold each output block",
     )
-    .title(text!("locations reply"))
+    .titled(text!("locations reply"))
     .with_article("a getBlockLocations reply"),
     Kind::new(text!("read"), 'r', Number, "asks a DataNode for a block")
-        .title(text!("readBlock"))
+        .titled(text!("readBlock"))
         .with_article("a readBlock request"),
     Kind::new(
         text!("data"),
@@ -176,7 +176,7 @@ pub(super) const KINDS: &[Kind] = &[
         Number,
         "carries the contents of a block",
     )
-    .title(text!("readBlock reply"))
+    .titled(text!("readBlock reply"))
     .with_article("a readBlock reply"),
     Kind::new(
         text!("register"),
@@ -184,7 +184,7 @@ pub(super) const KINDS: &[Kind] = &[
         State,
         "registers a DataNode with a NameNode and lists the blocks it holds",
     )
-    .title(text!("block report"))
+    .titled(text!("block report"))
     .with_article("a block report"),
     Kind::new(
         text!("register-again"),
@@ -192,7 +192,7 @@ pub(super) const KINDS: &[Kind] = &[
         State,
         "asks a DataNode that the NameNode does not know for a block report",
     )
-    .title(text!("re-register"))
+    .titled(text!("re-register"))
     .with_article("a re-register command"),
     Kind::new(
         text!("heartbeat"),
@@ -221,7 +221,7 @@ pub(super) const KINDS: &[Kind] = &[
         Number,
         "reports a replica whose checksum does not match",
     )
-    .title(text!("reportBadBlocks"))
+    .titled(text!("reportBadBlocks"))
     .with_article("a reportBadBlocks message"),
     Kind::new(
         text!("edit"),
@@ -229,7 +229,7 @@ pub(super) const KINDS: &[Kind] = &[
         State,
         "carries the active NameNode's metadata changes to the standby or a JournalNode",
     )
-    .title(text!("edit log"))
+    .titled(text!("edit log"))
     .with_article("an edit log message"),
     Kind::new(
         text!("edited"),
@@ -237,7 +237,7 @@ pub(super) const KINDS: &[Kind] = &[
         State,
         "says how many edit log entries the sender has stored",
     )
-    .title(text!("edit log ack"))
+    .titled(text!("edit log ack"))
     .with_article("an edit log ack"),
     Kind::new(
         text!("epoch"),
@@ -245,7 +245,7 @@ pub(super) const KINDS: &[Kind] = &[
         State,
         "asks a JournalNode to accept the sender as the active NameNode in a new epoch",
     )
-    .title(text!("newEpoch"))
+    .titled(text!("newEpoch"))
     .with_article("a newEpoch request"),
     Kind::new(
         text!("promised"),
@@ -253,6 +253,6 @@ pub(super) const KINDS: &[Kind] = &[
         State,
         "promises to reject older epochs (fencing) and returns the sender's edit log",
     )
-    .title(text!("newEpoch reply"))
+    .titled(text!("newEpoch reply"))
     .with_article("a newEpoch reply"),
 ];

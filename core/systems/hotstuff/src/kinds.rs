@@ -38,7 +38,7 @@ pub(crate) const KINDS: &[Kind] = &[
         Request,
         "asks the service to execute an operation",
     )
-    .title("REQUEST")
+    .titled("REQUEST")
     .with_article("a REQUEST"),
     Kind::new(
         "proposal",
@@ -46,7 +46,7 @@ pub(crate) const KINDS: &[Kind] = &[
         Number,
         "proposes a block in chained HotStuff, and carries the QC of its parent",
     )
-    .title("PROPOSAL")
+    .titled("PROPOSAL")
     .with_article("a PROPOSAL")
     .narration(
         "{Who} {who:leads|lead} view {round} and {who:proposes|propose} a block with {value|a \
@@ -58,21 +58,21 @@ pub(crate) const KINDS: &[Kind] = &[
         Number,
         "tells the leader of the next view that the block is safe",
     )
-    .title("VOTE")
+    .titled("VOTE")
     .with_article("a VOTE")
     .narration(
         "{Who} {who:votes|vote} for the block of view {round}, and {who:tells|tell} only {to|the \
          next leader}: VOTE.",
     ),
     Kind::new("decide", 'D', Number, "carries the QC that commits a block")
-        .title("DECIDE")
+        .titled("DECIDE")
         .with_article("a DECIDE")
         .narration(
             "{Who} {who:sends|send} {to|all others} the QC of view {round}, which commits a block: \
              DECIDE.",
         ),
     Kind::new("reply", 'A', Request, "tells the client the result")
-        .title("REPLY")
+        .titled("REPLY")
         .with_article("a REPLY"),
     Kind::new(
         "new-view",
@@ -80,7 +80,7 @@ pub(crate) const KINDS: &[Kind] = &[
         View,
         "gives the leader of a view the sender's high QC",
     )
-    .title("NEW-VIEW")
+    .titled("NEW-VIEW")
     .with_article("a NEW-VIEW")
     .narration(
         "{Who} {who:sends|send} {who:its|their} high QC to the leader of view {round}: NEW-VIEW.",
@@ -92,7 +92,7 @@ pub(crate) const KINDS: &[Kind] = &[
         "asks all replicas to move on to the next leader, and carries the sender's high QC and \
          requests",
     )
-    .title("TIMEOUT")
+    .titled("TIMEOUT")
     .with_article("a TIMEOUT")
     .narration(
         "{Who} {who:asks|ask} {to|all others} for view {round}, under another leader: TIMEOUT.",
@@ -103,7 +103,7 @@ pub(crate) const KINDS: &[Kind] = &[
         Number,
         "proposes a block in basic HotStuff, and carries the QC of its parent",
     )
-    .title("PREPARE")
+    .titled("PREPARE")
     .with_article("a PREPARE")
     .narration(
         "{Who} {who:leads|lead} view {round} and {who:proposes|propose} a block with {value|a \
@@ -115,7 +115,7 @@ pub(crate) const KINDS: &[Kind] = &[
         Number,
         "tells the leader that the block is safe",
     )
-    .title("PREPARE vote")
+    .titled("PREPARE vote")
     .with_article("a PREPARE vote")
     .narration(
         "{Who} {who:finds|find} the block of view {round} safe, and {who:tells|tell} only the \
@@ -127,7 +127,7 @@ pub(crate) const KINDS: &[Kind] = &[
         Number,
         "carries the block's first QC, which becomes the high QC",
     )
-    .title("PRE-COMMIT")
+    .titled("PRE-COMMIT")
     .with_article("a PRE-COMMIT")
     .narration("{Who} {who:sends|send} {to|all others} the first QC of view {round}: PRE-COMMIT."),
     Kind::new(
@@ -136,7 +136,7 @@ pub(crate) const KINDS: &[Kind] = &[
         Number,
         "tells the leader that the sender holds the block's first QC",
     )
-    .title("PRE-COMMIT vote")
+    .titled("PRE-COMMIT vote")
     .with_article("a PRE-COMMIT vote")
     .narration(
         "{Who} {who:holds|hold} the first QC of view {round}, and {who:tells|tell} the leader: \
@@ -148,7 +148,7 @@ pub(crate) const KINDS: &[Kind] = &[
         Number,
         "carries the QC on which replicas lock",
     )
-    .title("COMMIT")
+    .titled("COMMIT")
     .with_article("a COMMIT")
     .narration("{Who} {who:sends|send} {to|all others} the QC of view {round} to lock on: COMMIT."),
     Kind::new(
@@ -157,7 +157,7 @@ pub(crate) const KINDS: &[Kind] = &[
         Number,
         "tells the leader that the sender is locked on the block",
     )
-    .title("COMMIT vote")
+    .titled("COMMIT vote")
     .with_article("a COMMIT vote")
     .narration(
         "{Who} {who:is|are} locked on the block of view {round}, and {who:tells|tell} the leader: \

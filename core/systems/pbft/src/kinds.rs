@@ -15,7 +15,7 @@ pub(super) const KINDS: &[Kind] = &[
         Request,
         "asks the service to execute an operation",
     )
-    .title("REQUEST")
+    .titled("REQUEST")
     .with_article("a REQUEST"),
     Kind::new(
         text!("pre-prepare"),
@@ -23,7 +23,7 @@ pub(super) const KINDS: &[Kind] = &[
         Number,
         "proposes a request at a sequence number",
     )
-    .title("PRE-PREPARE")
+    .titled("PRE-PREPARE")
     .with_article("a PRE-PREPARE")
     .narration(
         "{Who}, the primary, {who:proposes|propose} {value|a request} as number {slot} and \
@@ -35,7 +35,7 @@ pub(super) const KINDS: &[Kind] = &[
         Number,
         "says that it accepted the proposal, which is itself the primary's vote",
     )
-    .title("PREPARE")
+    .titled("PREPARE")
     .with_article("a PREPARE")
     .narration(
         "{Who} {who:accepts|accept} {value|a request} as number {slot} and {who:tells|tell} \
@@ -47,14 +47,14 @@ pub(super) const KINDS: &[Kind] = &[
         Number,
         "says that it holds a prepared certificate",
     )
-    .title("COMMIT")
+    .titled("COMMIT")
     .with_article("a COMMIT")
     .narration(
         "{Who} {who:tells|tell} {to|all others} that {who:it is|they are} prepared for number \
          {slot}: COMMIT.",
     ),
     Kind::new(text!("reply"), 'A', Request, "tells the client the result")
-        .title("REPLY")
+        .titled("REPLY")
         .with_article("a REPLY"),
     Kind::new(
         text!("checkpoint"),
@@ -62,7 +62,7 @@ pub(super) const KINDS: &[Kind] = &[
         State,
         "states the digest of its state",
     )
-    .title("CHECKPOINT")
+    .titled("CHECKPOINT")
     .with_article("a CHECKPOINT"),
     Kind::new(
         text!("view-change"),
@@ -70,7 +70,7 @@ pub(super) const KINDS: &[Kind] = &[
         View,
         "asks for a new view and carries the sender's prepared certificates",
     )
-    .title("VIEW-CHANGE")
+    .titled("VIEW-CHANGE")
     .with_article("a VIEW-CHANGE")
     .narration(
         "{Who} {who:gives|give} up on the primary and {who:calls|call} for the next one, in view \
@@ -82,7 +82,7 @@ pub(super) const KINDS: &[Kind] = &[
         View,
         "opens a new view with proof of what must carry over",
     )
-    .title("NEW-VIEW")
+    .titled("NEW-VIEW")
     .with_article("a NEW-VIEW")
     .narration(
         "{Who}, the new primary, {who:opens|open} view {round} and {who:proves|prove}[ to {to}] \
@@ -94,7 +94,7 @@ pub(super) const KINDS: &[Kind] = &[
         State,
         "asks for the state and log entries that it missed",
     )
-    .title("STATE-REQUEST")
+    .titled("STATE-REQUEST")
     .with_article("a STATE-REQUEST")
     .narration(
         "{Who} {who:asks|ask} {to|all others} whether {who:it|they} missed anything[ after number \
@@ -106,7 +106,7 @@ pub(super) const KINDS: &[Kind] = &[
         State,
         "carries the missing state or log entries, with certificates",
     )
-    .title("STATE-REPLY")
+    .titled("STATE-REPLY")
     .with_article("a STATE-REPLY"),
     Kind::new(
         text!("relay"),
@@ -114,9 +114,9 @@ pub(super) const KINDS: &[Kind] = &[
         Request,
         "forwards a client's request to the primary",
     )
-    .title("RELAY")
+    .titled("RELAY")
     .with_article("a RELAY"),
     Kind::new(text!("status"), 'T', State, "reports the sender's progress")
-        .title("STATUS")
+        .titled("STATUS")
         .with_article("a STATUS"),
 ];

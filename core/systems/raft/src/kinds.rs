@@ -35,7 +35,7 @@ pub(super) const KINDS: &[Kind] = &[
         Number,
         "replicates the leader's log entries to a follower",
     )
-    .title("AppendEntries")
+    .titled("AppendEntries")
     .with_article("an AppendEntries")
     .narration(
         "{Who}, the leader, {who:appends|append} {value|an entry} at index {slot} and \
@@ -47,7 +47,7 @@ pub(super) const KINDS: &[Kind] = &[
         Number,
         "reports how far the follower's log matches the leader's, or rejects the entries",
     )
-    .title(text!("AppendEntries reply"))
+    .titled(text!("AppendEntries reply"))
     .with_article("an AppendEntries reply"),
     Kind::new(
         text!("reply"),
@@ -69,10 +69,10 @@ pub(super) const KINDS: &[Kind] = &[
         View,
         "asks a server to vote for the candidate in its term",
     )
-    .title("RequestVote")
+    .titled("RequestVote")
     .with_article("a RequestVote"),
     Kind::new(text!("vote"), 'v', View, "grants or denies the vote")
-        .title(text!("RequestVote reply"))
+        .titled(text!("RequestVote reply"))
         .with_article("a RequestVote reply"),
     Kind::new(
         text!("elsewhere"),
@@ -80,7 +80,7 @@ pub(super) const KINDS: &[Kind] = &[
         Request,
         "refers the client to the leader, if one is known",
     )
-    .title(text!("redirect"))
+    .titled(text!("redirect"))
     .with_article("a redirect"),
     Kind::new(
         text!("ask-first"),
@@ -88,7 +88,7 @@ pub(super) const KINDS: &[Kind] = &[
         View,
         "asks whether the sender would get a vote, without starting a new term",
     )
-    .title(text!("PreVote"))
+    .titled(text!("PreVote"))
     .with_article("a PreVote"),
     Kind::new(
         text!("would-vote"),
@@ -96,7 +96,7 @@ pub(super) const KINDS: &[Kind] = &[
         View,
         "says whether the server would grant its vote",
     )
-    .title(text!("PreVote reply"))
+    .titled(text!("PreVote reply"))
     .with_article("a PreVote reply"),
     Kind::new(
         text!("install-snapshot"),
@@ -104,7 +104,7 @@ pub(super) const KINDS: &[Kind] = &[
         Number,
         "sends the leader's snapshot to a follower that needs entries already compacted",
     )
-    .title("InstallSnapshot")
+    .titled("InstallSnapshot")
     .with_article("an InstallSnapshot"),
     Kind::new(
         text!("timeout-now"),
@@ -112,6 +112,6 @@ pub(super) const KINDS: &[Kind] = &[
         View,
         "tells the target of a leadership transfer to start an election at once",
     )
-    .title("TimeoutNow")
+    .titled("TimeoutNow")
     .with_article("a TimeoutNow"),
 ];

@@ -36,7 +36,7 @@ pub(super) const KINDS: &[Kind] = &[
         Request,
         "returns the result to the client",
     )
-    .title(text!("response"))
+    .titled(text!("response"))
     .with_article("a response"),
     Kind::new(
         text!("busy"),
@@ -44,13 +44,13 @@ pub(super) const KINDS: &[Kind] = &[
         Request,
         "reports that a request will not be served",
     )
-    .title(text!("rejection"))
+    .titled(text!("rejection"))
     .with_article("a rejection"),
     Kind::new(text!("probe"), 'P', View, "tests whether a server is alive")
-        .title(text!("health check"))
+        .titled(text!("health check"))
         .with_article("a health check"),
     Kind::new(text!("alive"), 'L', View, "shows that its sender is alive")
-        .title(text!("health check reply"))
+        .titled(text!("health check reply"))
         .with_article("a health check reply"),
     Kind::new(
         text!("call"),
@@ -58,7 +58,7 @@ pub(super) const KINDS: &[Kind] = &[
         Request,
         "asks an external provider for data that a request needs",
     )
-    .title(text!("provider call"))
+    .titled(text!("provider call"))
     .with_article("a provider call"),
     Kind::new(
         text!("returned"),
@@ -66,7 +66,7 @@ pub(super) const KINDS: &[Kind] = &[
         Request,
         "returns the provider's data to the server",
     )
-    .title(text!("provider reply"))
+    .titled(text!("provider reply"))
     .with_article("a provider reply"),
     Kind::new(
         text!("share"),
@@ -74,10 +74,10 @@ pub(super) const KINDS: &[Kind] = &[
         Request,
         "informs another server of a processed request",
     )
-    .title(text!("state update"))
+    .titled(text!("state update"))
     .with_article("a state update"),
     Kind::new(text!("start"), 'U', View, "boots an additional server")
-        .title(text!("scale-out"))
+        .titled(text!("scale-out"))
         .with_article("a scale-out command"),
     Kind::new(
         text!("ready"),

@@ -22,7 +22,7 @@ pub(super) const KINDS: &[Kind] = &[
         Request,
         "returns the replica's value and its version",
     )
-    .title(text!("read reply"))
+    .titled(text!("read reply"))
     .with_article("a read reply"),
     Kind::new(text!("write"), 'W', Request, "carries a value to store").with_article("a write"),
     Kind::new(
@@ -38,7 +38,7 @@ pub(super) const KINDS: &[Kind] = &[
         Request,
         "asks a fallback replica to hold a write for an unresponsive replica",
     )
-    .title(text!("hinted write"))
+    .titled(text!("hinted write"))
     .with_article("a hinted write"),
     Kind::new(
         text!("repair"),
@@ -53,7 +53,7 @@ pub(super) const KINDS: &[Kind] = &[
         View,
         "sends all of a replica's versions for comparison",
     )
-    .title(text!("anti-entropy"))
+    .titled(text!("anti-entropy"))
     .with_article("an anti-entropy message"),
     Kind::new(
         text!("elsewhere"),
@@ -61,7 +61,7 @@ pub(super) const KINDS: &[Kind] = &[
         Request,
         "tells the client which replica is the primary",
     )
-    .title(text!("redirect"))
+    .titled(text!("redirect"))
     .with_article("a redirect"),
     Kind::new(
         text!("append"),
@@ -69,7 +69,7 @@ pub(super) const KINDS: &[Kind] = &[
         View,
         "carries new writes from the primary to a backup",
     )
-    .title(text!("replicate"))
+    .titled(text!("replicate"))
     .with_article("a replicate message"),
     Kind::new(
         text!("appended"),
@@ -77,10 +77,10 @@ pub(super) const KINDS: &[Kind] = &[
         View,
         "reports how far a backup has replicated",
     )
-    .title(text!("replicate ack"))
+    .titled(text!("replicate ack"))
     .with_article("a replicate ack"),
     Kind::new(text!("beat"), 'B', View, "shows that the primary is alive")
-        .title(text!("heartbeat"))
+        .titled(text!("heartbeat"))
         .with_article("a heartbeat"),
     Kind::new(
         text!("take-over"),
@@ -88,7 +88,7 @@ pub(super) const KINDS: &[Kind] = &[
         View,
         "starts a new epoch and requests the other replicas' state",
     )
-    .title(text!("failover"))
+    .titled(text!("failover"))
     .with_article("a failover message"),
     Kind::new(
         text!("state"),
@@ -96,6 +96,6 @@ pub(super) const KINDS: &[Kind] = &[
         View,
         "sends a replica's data to the prospective primary",
     )
-    .title(text!("state transfer"))
+    .titled(text!("state transfer"))
     .with_article("a state transfer"),
 ];

@@ -17,7 +17,7 @@ pub(crate) const KINDS: &[Kind] = &[
         Request,
         "asks the service to execute an operation",
     )
-    .title("REQUEST")
+    .titled("REQUEST")
     .with_article("a REQUEST"),
     Kind::new(
         text!("proposal"),
@@ -25,7 +25,7 @@ pub(crate) const KINDS: &[Kind] = &[
         Number,
         "proposes a value for a round",
     )
-    .title("PROPOSAL")
+    .titled("PROPOSAL")
     .with_article("a PROPOSAL")
     .narration(
         "{Who}, the proposer, {who:proposes|propose} {value|a value} for height {slot} and \
@@ -37,7 +37,7 @@ pub(crate) const KINDS: &[Kind] = &[
         Number,
         "votes for the proposal, or for nil",
     )
-    .title("PREVOTE")
+    .titled("PREVOTE")
     .with_article("a PREVOTE")
     .narration(
         "{Who} {who:prevotes|prevote} for {value|another value} and {who:tells|tell} {to|all \
@@ -49,14 +49,14 @@ pub(crate) const KINDS: &[Kind] = &[
         Number,
         "says that it has locked the value, or votes for nil",
     )
-    .title("PRECOMMIT")
+    .titled("PRECOMMIT")
     .with_article("a PRECOMMIT")
     .narration(
         "{Who} {who:precommits|precommit} {value|another value} and {who:tells|tell} {to|all \
          others}: PRECOMMIT.",
     ),
     Kind::new(text!("reply"), 'A', Request, "tells the client the result")
-        .title("REPLY")
+        .titled("REPLY")
         .with_article("a REPLY"),
     Kind::new(
         text!("gossip"),
@@ -64,7 +64,7 @@ pub(crate) const KINDS: &[Kind] = &[
         State,
         "passes on the votes of the sender's height, or a proposal that the recipient lacks",
     )
-    .title("GOSSIP")
+    .titled("GOSSIP")
     .with_article("a GOSSIP message"),
     Kind::new(
         text!("decision"),
@@ -72,7 +72,7 @@ pub(crate) const KINDS: &[Kind] = &[
         State,
         "carries the proposals and precommits that decided earlier heights",
     )
-    .title("DECISION")
+    .titled("DECISION")
     .with_article("a DECISION")
     .narration(
         "{Who} {who:sends|send} {to|a validator that is behind} what was decided from height \

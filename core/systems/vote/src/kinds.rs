@@ -15,7 +15,7 @@ pub(super) const KINDS: &[Kind] = &[
         View,
         "says that the sender's current value is 0",
     )
-    .title(text!("REPORT(0)"))
+    .titled(text!("REPORT(0)"))
     .with_article("a REPORT(0)"),
     Kind::new(
         text!("report-1"),
@@ -23,7 +23,7 @@ pub(super) const KINDS: &[Kind] = &[
         View,
         "says that the sender's current value is 1",
     )
-    .title(text!("REPORT(1)"))
+    .titled(text!("REPORT(1)"))
     .with_article("a REPORT(1)"),
     Kind::new(
         text!("propose-0"),
@@ -31,7 +31,7 @@ pub(super) const KINDS: &[Kind] = &[
         View,
         "says that a majority reported 0",
     )
-    .title(text!("PROPOSE(0)"))
+    .titled(text!("PROPOSE(0)"))
     .with_article("a PROPOSE(0)"),
     Kind::new(
         text!("propose-1"),
@@ -39,7 +39,7 @@ pub(super) const KINDS: &[Kind] = &[
         View,
         "says that a majority reported 1",
     )
-    .title(text!("PROPOSE(1)"))
+    .titled(text!("PROPOSE(1)"))
     .with_article("a PROPOSE(1)"),
     Kind::new(
         text!("propose-none"),
@@ -47,6 +47,6 @@ pub(super) const KINDS: &[Kind] = &[
         View,
         "says that it saw no majority",
     )
-    .title(text!("PROPOSE(?)"))
+    .titled(text!("PROPOSE(?)"))
     .with_article("a PROPOSE(?)"),
 ];

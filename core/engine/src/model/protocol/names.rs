@@ -50,7 +50,6 @@ impl Kind {
     }
 
     setters! {
-        title => title: &'static str,
         with_article => one: &'static str,
         narration => news: &'static str,
     }
