@@ -4,12 +4,10 @@
 // processor four times slower, files come gzipped, and nothing was kept. What is told is the
 // median over the visits. Machines differ and are busy: compare rows of one sitting.
 
-import { closeAll, hasStarted, newPage, theSite } from './chromium.mjs';
+import { closeAll, hasStarted, theSite } from './chromium.mjs';
+import { slowPhone } from './slow-phone.mjs';
 
 const VISITS = Number(process.argv[2] ?? 5);
-const SLOW_4G = { offline: false, latency: 150, downloadThroughput: 1.6e6 / 8, uploadThroughput: 0.75e6 / 8 };
-const SLOWER = 4;
-const PHONE = { width: 390, height: 844, touch: true };
 const LINK = '#s=1.JcxBCoQwEETRu9Q6SLcZmSFXGURCDJpFOpIEN-LdbXBXPPh1IcqWJMKBBh4IBrnkKH3JDY7HiQxaqOnocP8L_vWJlNeiUai-7RpJWfXD3rNBrz7oZvpYHr9sfwZnrC0VUbwf';
 
 const ADDRESSES = {
@@ -39,11 +37,7 @@ function note() {
 
 /** One visit: milliseconds until there is a picture, until the run plays, until it has controls. */
 async function visit(options) {
-  const page = await newPage({ ...PHONE, ...options, url: 'about:blank', started: false });
-  const client = await page.context().newCDPSession(page);
-  await client.send('Network.enable');
-  await client.send('Network.emulateNetworkConditions', SLOW_4G);
-  await client.send('Emulation.setCPUThrottlingRate', { rate: SLOWER });
+  const page = await slowPhone();
   await page.addInitScript(note);
   const { origin, below } = await theSite();
   await page.goto(origin + below + (options.path ?? ''));
