@@ -24,3 +24,14 @@ export function holdFrames() {
     for (const callback of held.values()) request(callback);
   };
 }
+
+/**
+ * Runs in the page: its frames go on, but their time stands still, so playback does not advance.
+ * @returns {() => void} What lets the time run again.
+ */
+export function holdClock() {
+  const request = requestAnimationFrame;
+  const wall = performance.now();
+  globalThis.requestAnimationFrame = (callback) => request(() => callback(wall));
+  return () => { globalThis.requestAnimationFrame = request; };
+}

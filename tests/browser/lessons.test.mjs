@@ -4,6 +4,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { command, showBelow } from './controls.mjs';
 import { accessible, becomes, fitsSideways, openPage } from './harness.mjs';
+import { holdClock } from './held-frames.mjs';
+import { withoutWaiting } from './idle.mjs';
 import { fragment } from './lessons.mjs';
 import { STEP, TASKS } from './tasks.mjs';
 
@@ -182,8 +184,11 @@ test('two runs stand side by side, with a chart for each and evidence in the sec
   await fitsSideways(page);
   await becomes(async () => (await page.locator('.run-label').allInnerTexts()).join(), 'Near replicas,Distant replicas');
   await page.getByRole('radio', { name: 'The distant one' }).check();
+  const release = await page.evaluateHandle(holdClock);
   await button(page, 'Submit answer').click();
-  await button(page, 'Skip to the result').click();
+  // The page becomes idle only once its time runs.
+  await withoutWaiting(page, () => button(page, 'Skip to the result').click());
+  await release.evaluate((resume) => resume());
   await reply(page, 'Distant replicas · 80.0 ms');
   assert.equal(await clock(page), '80.0 ms');
   await page.locator('.stage.beside .sums', { hasText: '1 of 1 answered' }).waitFor();
