@@ -47,6 +47,19 @@ test('on a phone, Search leads to the table, and a tap plays a row', async () =>
   await becomes(() => page.locator('tr.playing').getAttribute('data-failure'), 'byzantine');
 });
 
+test('on a phone, the link opens with both groups of rows in sight, and a tap shows the stage', async () => {
+  const page = await openPage({ path: '?view=failures&autoplay=0', width: 390, height: 844, touch: true });
+  await complete(page);
+  /** @param {import('playwright-core').Locator} part */
+  const isInSight = (part) => part.evaluate((element) => {
+    const { top, bottom } = element.getBoundingClientRect();
+    return top > -1 && bottom < innerHeight + 1;
+  });
+  await becomes(() => isInSight(page.locator('.failure-table table')), true);
+  await row(page, 'partition').locator('.result').tap();
+  await becomes(() => isInSight(page.locator('.stages')), true);
+});
+
 test('a second system gets a column, which the files have too', async () => {
   const page = await openPage({ path: '?view=failures&beside=raft&autoplay=0' });
   await complete(page);
