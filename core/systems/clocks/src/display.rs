@@ -16,7 +16,7 @@ pub(crate) const NAMES: DisplayNames = DisplayNames {
         ("close", text!("Bounded clock skew")),
     ],
     choices: &[
-        ("mode", "none", text!("No synchronization")),
+        ("mode", "none", text!("No sync")),
         ("mode", "cristian", text!("Cristian's algorithm")),
         ("mode", "ntp", text!("NTP")),
         ("mode", "berkeley", text!("Berkeley algorithm")),
