@@ -122,13 +122,26 @@ fn every_picture_is_small() {
     }
 }
 
+/// The published manual takes its contents from these rows, and refuses any other entry.
 #[test]
-fn the_index_lists_every_page() {
+fn the_index_has_one_row_for_each_page() {
     let index = read("docs/README.md");
+    let rows = index.lines().filter(|line| line.starts_with("| ["));
+    let mut listed: Vec<_> = rows
+        .map(|row| format!("docs/{}", Document::parse(row).targets[0]))
+        .collect();
+    listed.sort();
     let mut pages = files(&["docs"]);
     pages.retain(|file| file.ends_with(".md") && !file.contains("/systems/"));
-    pages.retain(|file| !index.contains(&file.replacen("docs/", "](", 1)));
-    assert_eq!(pages, ["docs/README.md"]);
+    pages.retain(|file| file != "docs/README.md");
+    let others = [
+        "../ARCHITECTURE.md",
+        "../CONTRIBUTING.md",
+        "systems/README.md",
+    ];
+    pages.extend(others.map(|file| format!("docs/{file}")));
+    pages.sort();
+    assert_eq!(listed, pages);
 }
 
 #[test]
