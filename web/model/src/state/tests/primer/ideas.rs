@@ -5,6 +5,7 @@ use quorumscope_core::analysis::requests::Requests;
 use quorumscope_core::engine::base::time::{Span, Time};
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::trace::event_log::RequestRecord;
 use quorumscope_core::engine::world::{self, World, issued_requests};
 use quorumscope_core::export::link::read_over;
 use quorumscope_core::systems::metrics_of;
@@ -134,6 +135,24 @@ fn a_nearby_cache_answers_sooner_and_can_be_stale() {
     assert!(furthest_cache.times(4) < nearest_origin);
     let stale = |figure| measure(&*variant(figure, "reads_per_mille", "700"), "stale");
     assert!(stale(&none) == 0.0 && stale(&all) > 0.0);
+}
+
+#[test]
+fn a_request_pays_for_the_distance_only_before_the_first_copy_and_after_its_expiry() {
+    let [_, all] = Figure::at_ends("caching");
+    let world = all.finished();
+    let lifetime = all.scenario().settings.span("ttl_ms").unwrap();
+    let wait = |request: &RequestRecord| request.end().unwrap().since(request.at);
+    for client in nodes(&all, "clients") {
+        let requests = &world.event_log().asked[client.index()];
+        let shown = wait(requests.last().unwrap());
+        let slow = Vec::from_iter(requests.iter().filter(|request| wait(request) > shown));
+        let [first, again] = slow[..] else {
+            panic!("{slow:?}");
+        };
+        assert!(*first == requests[0] && again.end().unwrap().since(first.at) >= lifetime);
+        assert!(all.metric("latency_mean_ms") > shown.ms());
+    }
 }
 
 #[test]
