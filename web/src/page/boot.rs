@@ -184,6 +184,7 @@ impl EarlyRun {
             fact_micros: f64::INFINITY,
             now: session.now(),
             reduced_motion: *reduced_motion,
+            is_figure: false,
             flash_micros: flash,
             focus: Focus::default(),
             stroke: None,

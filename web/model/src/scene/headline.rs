@@ -1,6 +1,7 @@
 //! The line at the top of the stage: a title or an alert, and live metrics.
 
 use super::pen::Pen;
+use super::stage_view::StageView;
 use super::{Align, Ink, Scene};
 use crate::geometry::at;
 use crate::run::present::Present;
@@ -13,13 +14,17 @@ const MARGIN: f32 = 10.0;
 /// The minimum gap between metrics, and the gap between a label and its value.
 const METRIC_GAP: f32 = 12.0;
 const VALUE_GAP: f32 = 4.0;
+/// What systems write for a metric that has no value yet.
+const NO_VALUE: &str = "–";
 const VALUE: Pen = Pen {
     ink: Ink::Ink,
     ..Pen::TAG
 };
 
-/// Draws the headline. A node's local view has no metrics, alerts or notes.
-pub(super) fn draw(scene: &mut Scene, present: &Present, width: f32, observer: bool) {
+/// Draws the headline. A node's local view has no metrics, alerts or notes. A figure has no plain
+/// title, and no metric that still lacks a value.
+pub(super) fn draw(scene: &mut Scene, present: &Present, width: f32, view: &StageView<'_>) {
+    let observer = view.viewpoint.is_none();
     let headline = &present.board.headline;
     let notes = if observer {
         present.notes()
@@ -41,6 +46,9 @@ pub(super) fn draw(scene: &mut Scene, present: &Present, width: f32, observer: b
     let reserved = urgent.map_or(0.0, |text| text.width + METRIC_GAP);
     let (mut shown, mut taken) = (Vec::new(), 0.0);
     for metric in headline.figures.iter().filter(|_| observer) {
+        if view.is_figure && metric.value.full == NO_VALUE {
+            continue;
+        }
         let value = VALUE.measure(&metric.value, &metric.value.full);
         let label = Pen::NOTE.measure(&Text::default(), &metric.label);
         // Round up to 8 px, so that a changing value does not move its neighbours.
@@ -56,7 +64,8 @@ pub(super) fn draw(scene: &mut Scene, present: &Present, width: f32, observer: b
         label.draw(scene, at(x, CENTRE_Y), Align::End);
         value.draw(scene, at(x + VALUE_GAP, CENTRE_Y), Align::Start);
     }
-    if let Some(heading) = Pen::NOTE.fit(&heading, room - taken) {
+    let fitted = Pen::NOTE.fit(&heading, room - taken);
+    if let Some(heading) = fitted.filter(|_| is_urgent || !view.is_figure) {
         heading.draw(scene, at(MARGIN, CENTRE_Y), Align::Start);
     }
 }

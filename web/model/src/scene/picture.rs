@@ -100,6 +100,11 @@ pub(crate) fn of(present: &Present) -> Option<&dyn Picture> {
     }
 }
 
+/// Whether the picture of an instant draws on the lanes between the nodes.
+pub(super) fn has_underlay(present: &Present) -> bool {
+    of(present).is_some_and(|picture| !picture.underlay_keys().is_empty())
+}
+
 /// Positions the nodes in an empty layout, if the picture fits, and so does that of a paired run.
 pub(super) fn place(present: &Present, layout: &mut Layout) -> Option<()> {
     let board = &present.board;

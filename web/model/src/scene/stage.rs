@@ -19,12 +19,7 @@ pub fn draw_stage(present: &Present, layout: &Layout, view: &StageView<'_>) -> S
     }
     // Names, cards and metrics are placed first, so that message labels avoid them.
     if layout.has_headline {
-        headline::draw(
-            &mut top,
-            present,
-            layout.extent().0,
-            view.viewpoint.is_none(),
-        );
+        headline::draw(&mut top, present, layout.extent().0, view);
     }
     card::draw_frames(&mut scene, layout);
     let texts = scene.marks.iter().chain(&top.marks);

@@ -15,6 +15,8 @@ pub struct StageView<'a> {
     pub now: Time,
     /// Whether the user prefers reduced motion.
     pub reduced_motion: bool,
+    /// Whether it is a figure, which has no legend, and so leaves out the marks that add nothing.
+    pub is_figure: bool,
     /// How long a recent event stays highlighted, in simulated microseconds.
     pub flash_micros: f64,
     /// How long the facts of a violation stay, in simulated microseconds.
@@ -36,6 +38,7 @@ impl StageView<'_> {
         Self {
             now,
             reduced_motion: false,
+            is_figure: false,
             flash_micros: 1.0,
             fact_micros: f64::INFINITY,
             focus: Focus::default(),

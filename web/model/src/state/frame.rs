@@ -122,6 +122,7 @@ impl State {
             },
             now: track.session.now(),
             reduced_motion: ui.preferences.reduced_motion,
+            is_figure: ui.mode.is_figure,
             flash_micros: FLASH_MS * self.playback.micros_per_ms(),
             focus: track.focus,
             stroke: ui.tools.stroke,

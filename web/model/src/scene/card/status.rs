@@ -9,6 +9,9 @@ use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::model::stage::{Text, Tone};
 use quorumscope_core::t;
 
+/// A figure has a ring only for a timeout of which less than this is left.
+const ABOUT_TO_EXPIRE: f32 = 0.3;
+
 /// The protocol-independent indicators of a card.
 #[derive(Clone, Debug, Default)]
 #[expect(clippy::struct_excessive_bools, reason = "independent marks")]
@@ -62,7 +65,8 @@ impl<'a> Status<'a> {
             log_end: present.board.log_end,
             timeout: (nodes.iter().filter(|it| view.knows(**it)))
                 .filter_map(|it| *present.board.timeouts.get(it.index())?)
-                .reduce(f32::min),
+                .reduce(f32::min)
+                .filter(|left| !view.is_figure || *left < ABOUT_TO_EXPIRE),
             conflict: conflict::shown(present, view).filter(|it| it.has_values()),
             ..Self::default()
         };
@@ -79,7 +83,8 @@ impl<'a> Status<'a> {
         status.silent = actors().all(|actor| actor.status.silent);
         status.leads = present.is_crowned(first) && !status.down && nodes.len() == 1;
         status.side = first.status.side.filter(all_on_side);
-        status.tags = status.fault_tags(first, down, actors().any(|it| !it.status.honest));
+        let has_byzantine = actors().any(|actor| !actor.status.honest);
+        status.tags = status.fault_tags(first, down, has_byzantine, view);
         if let (Some(conflict), &[node]) = (&present.board.conflict, nodes) {
             status.counts = conflict.parts.get(node.index()).and_then(|it| it.counts);
             status.tells = if status.down {
@@ -92,7 +97,13 @@ impl<'a> Status<'a> {
         status
     }
 
-    fn fault_tags(&self, actor: &Actor, down: usize, has_byzantine: bool) -> Vec<Text> {
+    fn fault_tags(
+        &self,
+        actor: &Actor,
+        down: usize,
+        has_byzantine: bool,
+        view: &StageView<'_>,
+    ) -> Vec<Text> {
         let mut tags = Vec::new();
         let mut add = |on: bool, text: Text, tone| tags.extend(on.then(|| text.toned(tone)));
         let crashed = Text::from(t!("crashed")).or("×");
@@ -102,7 +113,8 @@ impl<'a> Status<'a> {
         }
         let byzantine = Text::from(t!("Byzantine")).or(t!("Byz.")).observed();
         add(has_byzantine, byzantine, Tone::Bad);
-        if let Some(side) = self.side {
+        // The line of the partition shows the sides, and no text of a figure uses their letters.
+        if let Some(side) = self.side.filter(|_| !view.is_figure) {
             let side = cut::letter(side);
             add(
                 true,

@@ -10,7 +10,7 @@ use crate::scene::measure::{SMALL, bounds};
 use crate::scene::shapes::on_circle;
 use crate::scene::stage_view::StageView;
 use crate::scene::token::is_free;
-use crate::scene::{Align, Ink, Mark, Scene, headline};
+use crate::scene::{Align, Ink, Mark, Scene, headline, picture};
 use quorumscope_core::engine::base::time::Span;
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::model::stage::Text;
@@ -67,7 +67,10 @@ pub(super) fn draw(
         is_own && !layout.cards.is_empty()
     };
     if conflict.replaces_rows && conflict.facts.iter().all(has_row) {
-        join_cards([nodes, above], conflict, layout, taken);
+        // On the arrow of an honest message, the sign would seem to mark a lie.
+        if !picture::has_underlay(present) {
+            join_cards([nodes, above], conflict, layout, taken);
+        }
         return;
     }
     // Two nodes keep their different values. Any other violation passes, and fades in its last half.

@@ -5,7 +5,8 @@ use crate::run::conflict::facts::tests::{at_end, runs};
 use crate::run::conflict::tests::{at, attacked, preset};
 use crate::scene::stage::draw_stage;
 use crate::scene::stage::legibility::{STAGES, problems, render, seek, texts};
-use crate::scene::{Mark, Seg};
+use crate::scene::signs::Sign;
+use crate::scene::{Mark, Seg, picture};
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::model::protocol::NodeId;
 
@@ -38,6 +39,18 @@ fn cards_show_who_is_told_what_and_the_two_facts() {
     assert_eq!(count(&scene, Ink::Traitor), 2);
     let is_red_frame = |mark: &&Mark| matches!(mark, Mark::Path { segs, stroke: Some((Ink::Bad, _)), .. } if segs.len() == 5);
     assert_eq!(scene.marks.iter().find(is_red_frame), None);
+}
+
+#[test]
+fn no_sign_lies_on_the_arrow_of_an_honest_order() {
+    let is_unequal = |(_, sign): (Rect, Sign)| sign == Sign::Symbol(Symbol::Unequal);
+    let generals = at_end(&mut preset("three-generals-liar"));
+    let (layout, scene) = render(&generals, STAGES[0]);
+    let on = |node: usize| texts_in(&scene, layout.nodes[node].bounds());
+    assert!(on(0).contains(&"orders ATTACK") && on(1).contains(&"decides RETREAT"));
+    assert!(!scene.signs().any(is_unequal));
+    let replicas = at(&mut attacked(4, 2, "two-faced"), 300);
+    assert!(render(&replicas, STAGES[0]).1.signs().any(is_unequal));
 }
 
 #[test]
@@ -176,7 +189,8 @@ fn flaws(present: &Present, size: (f32, f32)) -> Vec<String> {
             }
         )
     };
-    if conflict.is_pair && !scene.marks.iter().any(is_join) {
+    let are_lanes_taken = !layout.cards.is_empty() && picture::has_underlay(present);
+    if conflict.is_pair && !are_lanes_taken && !scene.marks.iter().any(is_join) {
         flaws.push("the facts are not joined".into());
     }
     if !conflict.facts.is_empty() {

@@ -131,6 +131,10 @@ fn draw(state: &State, instant: &TellingInstant, (width, height): (f32, f32)) ->
         verdict: None,
     };
     let layout = Layout::of((width, height - top), &view.present);
-    let stage = draw_stage(&view.present, &layout, &StageView::still(view.present.now));
+    let as_figure = StageView {
+        is_figure: true,
+        ..StageView::still(view.present.now)
+    };
+    let stage = draw_stage(&view.present, &layout, &as_figure);
     vec![(stage, top), (phases.arrows(width), 0.0)]
 }

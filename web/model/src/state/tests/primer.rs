@@ -5,6 +5,7 @@
 mod failures;
 mod figure;
 mod ideas;
+mod marks;
 
 use super::Page;
 use figure::Figure;

@@ -125,7 +125,11 @@ impl Plan {
             let cell = self.cell(task.node, column);
             let room = Grid::of(cell, count, cell.w)
                 .cell(job.tasks[..index].iter().filter(is_beside).count());
-            let room = at_most(room, (room.w - GAP, room.h - (room.h * 0.14).min(8.0)));
+            // The gap between tasks gives way if that lets each word have its own row.
+            let spare = room.h - (MIN_HEIGHT + GAP) * task.counts.len() as f32 - 0.01;
+            let usual = (room.h * 0.14).min(8.0);
+            let gap = if spare < 0.0 { usual } else { usual.min(spare) };
+            let room = at_most(room, (room.w - GAP, room.h - gap));
             at_most(
                 room,
                 (room.w, (HEIGHT + GAP) * words::rows(task, room) as f32),

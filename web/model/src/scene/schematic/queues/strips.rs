@@ -100,7 +100,7 @@ impl Plan {
 pub(super) fn draw(canvas: &mut Canvas<'_>, uptime: &Uptime, plan: &Plan) {
     for node in canvas.nodes() {
         canvas.frame(&node, node.bounds);
-        let title = canvas.present.names().title(node.ids);
+        let title = title(canvas, uptime, node.ids);
         canvas.name(&node, &title, &Text::default(), node.bounds.inflate(-2.0));
     }
     let now = canvas.present.now.min(uptime.until);
@@ -127,6 +127,16 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, uptime: &Uptime, plan: &Plan) {
     } else {
         draw_service(canvas, uptime, plan);
         mark_all_down(canvas, uptime, plan);
+    }
+}
+
+/// The title of a box. In a figure, the client of a separate server needs no number.
+fn title(canvas: &Canvas<'_>, uptime: &Uptime, nodes: &[NodeId]) -> Text {
+    let membership = &canvas.present.membership;
+    let is_plain_client = matches!(*nodes, [node] if membership.is_client(node) && membership.given_name(node).is_none());
+    match canvas.view.is_figure && uptime.are_separate && is_plain_client {
+        true => t!("Client").into(),
+        false => canvas.present.names().title(nodes),
     }
 }
 

@@ -7,6 +7,7 @@ use crate::action::{Action, Edit, UiAction};
 use crate::address::figure::choices;
 use crate::edit::setup::Field;
 use crate::edit::sliders::Move;
+use crate::scene::stage_view::StageView;
 use crate::state::features::figure::Illustrating;
 use crate::view::View;
 use crate::view::figure::FigureView;
@@ -131,6 +132,11 @@ impl Figure {
     /// All that the page shows.
     pub(super) fn view(&self) -> &View {
         &self.page.state.view
+    }
+
+    /// How the page draws its stage.
+    pub(super) fn stage_view(&self) -> StageView<'_> {
+        self.page.state.stage_view()
     }
 
     pub(super) fn scenario(&self) -> &Scenario {

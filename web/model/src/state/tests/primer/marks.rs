@@ -1,0 +1,63 @@
+//! The figures draw what the prose names, and leave out the marks that say nothing there.
+
+use super::Figure;
+use crate::scene::layout::Layout;
+use crate::scene::signs::{Sign, Symbol};
+use crate::scene::stage::draw_stage;
+use crate::scene::stage_view::StageView;
+
+/// The stage below a phase bar, in a column of text and on a phone.
+const STAGES: [(f32, f32); 2] = [(638.0, 258.0), (356.0, 258.0)];
+
+fn signs(figure: &Figure, view: &StageView<'_>, size: (f32, f32)) -> Vec<Sign> {
+    let present = &figure.view().present;
+    let scene = draw_stage(present, &Layout::of(size, present), view);
+    scene.signs().map(|(_, sign)| sign).collect()
+}
+
+fn count(figure: &Figure, size: (f32, f32), text: &str) -> usize {
+    let all = signs(figure, &figure.stage_view(), size).into_iter();
+    all.filter(|sign| *sign == Sign::Text(text.into())).count()
+}
+
+#[test]
+fn a_figure_lacks_the_marks_that_only_the_full_page_explains() {
+    let text = |words: &str| Sign::Text(words.into());
+    let balanced = Figure::at("operating-systems", 1);
+    for (figure, sign) in [
+        (balanced, text("Load balancing: Round robin")),
+        (Figure::of("network-failure"), text("side B")),
+        (Figure::of("reliability"), text("Client 2")),
+        (Figure::of("partition"), text("detection time")),
+        (Figure::of("partition"), Sign::Symbol(Symbol::Timer)),
+    ] {
+        let own = figure.stage_view();
+        let full_page = StageView {
+            is_figure: false,
+            ..own
+        };
+        let has_sign = |view| signs(&figure, &view, (638.0, 294.0)).contains(&sign);
+        assert_eq!([own, full_page].map(has_sign), [false, true], "{sign:?}");
+    }
+}
+
+#[test]
+fn a_word_can_be_followed_from_its_blocks_to_its_sum_on_any_number_of_datanodes() {
+    for datanodes in 1..=4 {
+        let figure = Figure::at("hadoop", datanodes);
+        for size in STAGES {
+            let words = ["Car 2", "Car 1", "Car 3", "Deer 1"];
+            let counts = words.map(|word| count(&figure, size, word));
+            assert_eq!(counts, [1, 1, 2, 2], "{datanodes} on {size:?}");
+        }
+    }
+}
+
+#[test]
+fn the_lying_primary_gets_m1_executed_and_leaves_one_replica_stuck_with_m2() {
+    let figure = Figure::of("pbft-bound");
+    for text in ["tells R3", "1: m2", "PREPARE 2 of 3"] {
+        assert_eq!(count(&figure, STAGES[0], text), 1, "{text}");
+    }
+    assert_eq!(count(&figure, STAGES[0], "executed m1"), 2);
+}
