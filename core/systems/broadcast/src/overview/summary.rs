@@ -20,9 +20,13 @@ pub(super) fn of(world: &dyn World) -> Option<(Time, String)> {
     }
     let arrows = world.event_log().events.iter().filter_map(Arrow::of);
     let delivered = arrows.filter(|arrow| arrow.lost.is_none());
-    let trips = delivered.map(|arrow| arrow.ended.since(arrow.transit.sent));
-    let time = duration(trips.max()?);
+    let trips = Vec::from_iter(delivered.map(|arrow| arrow.ended.since(arrow.transit.sent)));
     let sent = stats.total_sent();
+    // A message that is still on its way is slower than all of these.
+    if trips.len() as u64 + lost != sent {
+        return None;
+    }
+    let time = duration(trips.into_iter().max()?);
     let sentence = match lost {
         0 => t!(
             "With room for {capacity} in the queue, no message is lost, but the slowest takes {time}.",

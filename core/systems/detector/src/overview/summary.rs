@@ -1,6 +1,7 @@
 //! What a figure says about one monitor and its peer, or about a partition, and when it rests.
 
-use crate::spec::{settings, suspicions};
+use crate::spec::{Mode, settings, suspicions};
+use quorumscope_engine::analysis::space_time::Arrow;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::fault::FaultInjection;
 use quorumscope_engine::fault::names;
@@ -10,7 +11,13 @@ use quorumscope_engine::text::template::{Fields, say};
 use quorumscope_engine::world::World;
 use quorumscope_engine::{t, text};
 
+const PEER: NodeId = NodeId(1);
+
 pub(super) fn of(world: &dyn World) -> Option<(Time, String)> {
+    // SWIM has no heartbeats, and a timeout of its own need not end in a suspicion.
+    if settings(&world.scenario().settings).mode == Mode::Swim {
+        return None;
+    }
     match &world.scenario().script[..] {
         [action] if action.fault.name == names::PARTITION => partition(world, action),
         [action] if [names::CRASH, names::SLOW].contains(&action.fault.name) => {
@@ -24,20 +31,28 @@ pub(super) fn of(world: &dyn World) -> Option<(Time, String)> {
 fn one_peer(world: &dyn World, fault: &FaultInjection) -> Option<(Time, String)> {
     let scenario = world.scenario();
     let central = settings(&scenario.settings).central_monitor();
-    let monitor = central.filter(|_| world.nodes() == 2)?;
+    let is_slow = fault.fault.name == names::SLOW;
+    let target = fault.args.node(if is_slow { "from" } else { "node" });
+    let monitor = central.filter(|_| world.nodes() == 2 && target == Some(PEER))?;
     let fields = Fields::new(&scenario.cast)
         .node("who", monitor)
-        .node("node", NodeId(1));
+        .node("node", PEER);
     let Some(first) = suspicions(world).first().copied() else {
         let template =
             text!("{Who} waits long enough for the late heartbeats, and never suspects {node}.");
-        return (fault.fault.name == names::SLOW)
+        let mut arrows = world.event_log().events.iter().filter_map(Arrow::of);
+        let is_late = |arrow: Arrow| {
+            let sent = arrow.transit.sent;
+            sent >= fault.at && fault.until.is_none_or(|until| sent < until)
+        };
+        return (is_slow && arrows.any(is_late))
             .then(|| (world.now(), say(template, &fields).text));
     };
     let Some(crash) = first.down else {
         let template = text!("{Who} hears nothing, and suspects {node}: wrongly, for it is alive.");
-        // Only what follows shows that it was wrong.
-        return Some((world.now(), say(template, &fields).text));
+        // Only what follows shows that it was wrong, unless a crash follows.
+        let at = if is_slow { world.now() } else { first.at };
+        return Some((at, say(template, &fields).text));
     };
     let fields = fields.text("time", duration(first.at.since(crash)));
     let template =
@@ -59,10 +74,16 @@ fn partition(world: &dyn World, fault: &FaultInjection) -> Option<(Time, String)
     }
     let Some(last) = all.last() else {
         let sentence = t!("The network heals before a timeout expires, so nobody is suspected.");
-        return Some((fault.until?, sentence.into()));
+        let healed = fault.until.filter(|until| *until <= world.now())?;
+        return Some((healed, sentence.into()));
     };
     let is_mutual = all.len() == 2 * one.len() * other.len()
         && (all.iter()).all(|suspicion| suspicion.until.is_none_or(|until| until > last.at));
+    // A moment is no longer than it took to suspect anyone.
+    let moment = all.first()?.at.since(fault.at);
+    let is_brief = all.iter().all(|suspicion| {
+        (suspicion.until).is_some_and(|until| until.since(suspicion.at) <= moment)
+    });
     let fields = Fields::new(&world.scenario().cast)
         .nodes("who", one)
         .nodes("others", other);
@@ -74,5 +95,5 @@ fn partition(world: &dyn World, fault: &FaultInjection) -> Option<(Time, String)
             "The partition is brief: some timeouts expire, and live nodes are suspected for a moment."
         ),
     };
-    Some((last.at, say(template, &fields).text))
+    (is_mutual || is_brief).then(|| (last.at, say(template, &fields).text))
 }

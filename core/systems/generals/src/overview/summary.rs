@@ -26,6 +26,10 @@ pub(super) fn of(world: &dyn World) -> Option<(Time, String)> {
     if own.algorithm != Algorithm::Om || own.m != 1 || own.each {
         return None;
     }
+    // A general ignores a late message, and relays RETREAT in its place.
+    if scenario.max_delay()? > own.round {
+        return None;
+    }
     let loyal = scenario
         .cast
         .lanes()

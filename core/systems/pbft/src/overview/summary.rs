@@ -1,5 +1,6 @@
 //! What a figure says about a run with one request for each client, and when it rests.
 
+use crate::kinds::PATH;
 use quorumscope_engine::analysis::operations::Operations;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::overview::{Bound, byzantine_count};
@@ -24,13 +25,30 @@ pub(super) fn of(world: &dyn World) -> Option<(Time, String)> {
     }
 }
 
-/// The price of the normal case.
+/// The price of the normal case. A timeout adds messages that agreement does not need.
 fn cost(world: &dyn World) -> Option<(Time, String)> {
-    let mut requests = 0;
+    let mut requests = 0_u64;
     let mut end = None;
     for request in issued_requests(world) {
         requests += 1;
         end = end.max(Some(request.answered?.0));
+    }
+    // A read-only request goes to all replicas at once, and they agree on nothing.
+    let is_read_only = world.scenario().settings.flag("read_only");
+    if is_read_only && issued_requests(world).any(|request| request.op.read) {
+        return None;
+    }
+    let mut sent = world.kinds().iter().zip(&world.stats().sent);
+    let has_timed_out = sent.clone().any(|(kind, count)| match kind.name {
+        "request" => *count > requests,
+        name => name == "view-change" && *count > 0,
+    });
+    if has_timed_out {
+        let sentence = t!(
+            "No replica is faulty, yet a timeout expires, and the reply takes {time}.",
+            time = duration(end?.since(issued_requests(world).next()?.at))
+        );
+        return (requests == 1).then_some((end?, sentence));
     }
     let sentence = t!(
         "{n:One replica needs|# replicas need} {count} messages to agree on {requests:one request|# requests} and reply.",
@@ -38,7 +56,8 @@ fn cost(world: &dyn World) -> Option<(Time, String)> {
         count = world.stats().total_sent(),
         requests
     );
-    Some((end?, sentence))
+    let is_normal = sent.all(|(kind, count)| *count == 0 || PATH.contains(&kind.name));
+    is_normal.then_some((end?, sentence))
 }
 
 /// Whether the honest replicas agree on the first request, and whether that was promised.
@@ -48,6 +67,10 @@ fn agreement(world: &dyn World) -> Option<(Time, String)> {
     let is_within = Bound::byzantine(scenario, 3, 1).holds;
     let mut properties = world.properties().iter();
     let status = properties.find(|status| status.promise.name == "agreement")?;
+    // The sentences blame or credit the number of replicas, and not a quorum that was set by hand.
+    if !status.judged || is_within != (u32::from(n) > 3 * f) {
+        return None;
+    }
     if let Some(witness) = status.witnesses.first() {
         let sentence = t!(
             "{n} replicas are too few for {f:one traitor|# traitors}: honest replicas execute different requests after {time}.",
@@ -64,7 +87,7 @@ fn agreement(world: &dyn World) -> Option<(Time, String)> {
     let first = firsts.min_by_key(|executed| executed.at)?;
     let sentence = match is_within {
         true => t!(
-            "{n} replicas tolerate {f:one traitor|# traitors}: {request} is executed first, after {time}, and no honest replica disagrees.",
+            "{n} replicas are enough for {f:one traitor|# traitors}: {request} is executed first, after {time}, and no honest replica disagrees.",
             n,
             f,
             time = duration(first.at.since(Time::ZERO)),

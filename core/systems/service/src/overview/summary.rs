@@ -19,7 +19,7 @@ type Summary = (Time, String);
 pub(super) fn of(world: &dyn World) -> Option<Summary> {
     let scenario = world.scenario();
     if let Some(demo) = demo::of(scenario) {
-        return under_load(world, demo).filter(|_| demo.name == "scaling");
+        return under_load(world, demo);
     }
     let is_plain =
         scenario.settings.name("procedure") == Some("none") && scenario.cast.count(PROVIDERS) == 0;
@@ -36,7 +36,8 @@ pub(super) fn of(world: &dyn World) -> Option<Summary> {
     }
 }
 
-/// A demo's conclusion while the servers still work. At the end of the run, every queue is empty.
+/// The conclusion of a demo without a fault, while the servers still work. At the end of the run,
+/// every queue is empty.
 fn under_load(world: &dyn World, demo: &Demo) -> Option<Summary> {
     let failures = issued_requests(world).filter_map(|request| Some(request.failed?.0));
     let at = failures.fold(last_arrival(world)?, Time::max);
@@ -66,7 +67,8 @@ fn round_trip(world: &dyn World) -> Option<Summary> {
         latency = duration(latency),
         work = duration(Span(wait.0.checked_sub(2 * latency.0)?))
     );
-    let is_direct = requests.asked == 1 && world.stats().total_sent() == 2;
+    let is_direct =
+        requests.asked == 1 && world.stats().total_sent() == 2 && !scenario.has_message_costs();
     is_direct.then_some((issued + wait, sentence))
 }
 
@@ -84,13 +86,17 @@ fn one_user(world: &dyn World) -> Option<Summary> {
     }
     let at = last_arrival(world)?;
     let failed = failed_by(world, at);
+    let Requests {
+        asked, answered, ..
+    } = Requests::of(world);
+    let is_shared = answered == asked && asked >= servers.into() && own.scale_every.is_none();
     let sentence = match own.by_name {
         true => t!(
             "As in a network operating system, the client names its server. {idle:One other stays|# others stay} idle, and {failed:one request has|# requests have} failed.",
             idle = servers - 1,
             failed
         ),
-        false if Requests::of(world).failed == 0 => t!(
+        false if is_shared => t!(
             "As in a distributed operating system, the system picks the servers. All {servers} share the work, and no request fails.",
             servers
         ),

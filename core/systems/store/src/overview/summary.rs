@@ -18,13 +18,16 @@ pub(super) fn of(world: &dyn World) -> Option<(Time, String)> {
     let mut reads = issued_requests(world).filter(|request| request.op.read);
     let read = reads.next()?;
     let writes = issued_requests(world).filter(|request| !request.op.read);
-    let written = writes.map(|write| write.at).max()?;
+    let write = writes.max_by_key(|write| write.at)?;
+    let (written, _) = write.answered?;
     let node = crash.args.node("node")?;
     let has_missed_last_write = (crash.fault.name, restart.fault.name)
         == (names::CRASH, names::RESTART)
         && restart.args.node("node") == Some(node)
-        && (crash.at..restart.at).contains(&written)
-        && restart.at < read.at;
+        && crash.at <= write.at
+        && written <= restart.at
+        && restart.at < read.at
+        && write.op.key == read.op.key;
     let quorums = schematic::build(world, &[])?;
     let is_alone = faults.next().is_none() && reads.next().is_none();
     if !has_missed_last_write || !is_alone || quorums.written.contains(&node) {
@@ -36,10 +39,8 @@ pub(super) fn of(world: &dyn World) -> Option<(Time, String)> {
         .nodes("who", &quorums.read)
         .text("value", Operations::of(world).result(read.op, result)?);
     let mut properties = world.properties().iter();
-    let template = match properties
-        .find(|status| status.promise.name == "fresh")?
-        .holds()
-    {
+    let fresh = properties.find(|status| status.promise.name == "fresh" && status.judged)?;
+    let template = match fresh.holds() {
         true => text!(
             "{Node} was down during the last write. A read from {who} returns the latest value, {value}."
         ),

@@ -186,7 +186,7 @@ fn pbft_agrees_within_the_bound_at_any_latency_and_not_beyond() {
     let first = told.filter(|transit| transit.from == NodeId(0) && transit.label.sequence == 1);
     let digests = Vec::from_iter(first.map(|transit| transit.label.digest));
     assert!(digests.iter().any(|digest| *digest != digests[0]));
-    assert_says(&untouched, "4 replicas tolerate one traitor");
+    assert_says(&untouched, "4 replicas are enough for one traitor");
     let range = |name| untouched.ends(name).map(|end| end.parse::<u16>().unwrap());
     let ([min_n, max_n], [min_f, max_f]) = (range("n"), range("f"));
     for latency in range("latency") {

@@ -1,0 +1,122 @@
+//! Each figure's sentence is true of its run, and its link opens that run, wherever the controls stand.
+//!
+//! `--nocapture` prints the sentences.
+
+use super::super::Page;
+use super::{Figure, sections};
+use crate::edit::setup::byzantine_nodes;
+use quorumscope_core::analysis::requests::Requests;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_testkit::broken;
+
+/// A long range is tried in this many steps.
+const STEPS: u32 = 7;
+
+/// The name and the value of each control.
+type Positions = Vec<(String, String)>;
+
+fn values(figure: &Figure, control: &str) -> Vec<String> {
+    let ends = figure.ends(control);
+    let [Ok(low), Ok(high)] = ends.each_ref().map(|end| end.parse::<u32>()) else {
+        return ends.into();
+    };
+    let mut all = Vec::from_iter((0..=STEPS).map(|step| low + (high - low) * step / STEPS));
+    all.dedup();
+    all.iter().map(u32::to_string).collect()
+}
+
+fn combinations(figure: &Figure) -> Vec<Positions> {
+    let mut all = vec![Positions::new()];
+    for control in figure.controls() {
+        let mut longer = Vec::new();
+        for value in values(figure, &control) {
+            let position = [(control.clone(), value)];
+            longer.extend(all.iter().map(|rest| [&rest[..], &position].concat()));
+        }
+        all = longer;
+    }
+    all
+}
+
+/// Whether each phrase that the sentence has is true of the run.
+fn is_true(figure: &Figure) -> bool {
+    let (world, scenario) = (figure.finished(), figure.scenario());
+    let (requests, violated) = (Requests::of(&*world), broken(&*world));
+    let n = u32::from(scenario.servers());
+    let is_within = n > 3 * byzantine_nodes(scenario).len() as u32;
+    let has_split = violated.contains(&"agreement");
+    let is_everyone_up = figure
+        .world(|shown| (0..scenario.total_nodes()).all(|node| shown.node_status(NodeId(node)).up));
+    let says = |words: &str| figure.sentence().contains(words);
+    // REQUEST, PRE-PREPARE, PREPARE, COMMIT and REPLY.
+    let normal_case = 1 + (n - 1) + (n - 1) * (n - 1) + n * (n - 1) + n;
+    let failures = format!(" {} of {} requests", requests.failed, requests.asked);
+    let laws = [
+        ("to agree on", says(&format!(" {normal_case} messages"))),
+        (
+            "yet a timeout",
+            world.stats().total_sent() > normal_case.into(),
+        ),
+        ("are enough for", is_within && !has_split),
+        ("are too few for", !is_within),
+        ("execute different", has_split),
+        ("does not split", !has_split),
+        ("no request fails", requests.answered == requests.asked),
+        (" requests fail", says(&failures)),
+        ("No machine has crashed", is_everyone_up),
+        ("alive", is_everyone_up),
+        ("wrongly", violated.contains(&"accuracy")),
+        ("rightly", !is_everyone_up && violated.is_empty()),
+        ("never suspects", violated.is_empty()),
+        ("nobody is suspected", violated.is_empty()),
+        ("the latest value", says("x = 2") && violated.is_empty()),
+        ("a stale value", violated.contains(&"fresh")),
+        ("disobeys", violated.contains(&"IC2")),
+        ("is outvoted", violated.is_empty()),
+    ];
+    laws.iter().all(|(words, holds)| *holds || !says(words))
+}
+
+#[test]
+#[ignore = "slow tier"]
+fn each_sentence_is_true_and_each_link_opens_its_run_in_every_combination() {
+    let mut faults = Vec::new();
+    for section in sections() {
+        for positions in combinations(&Figure::of(section.anchor)) {
+            let mut figure = Figure::of(section.anchor);
+            for (control, value) in &positions {
+                figure = figure.with(control, value);
+            }
+            let (sentence, change) = (figure.sentence(), figure.change());
+            let case = format!("{} {positions:?}: {sentence} {change}", section.anchor);
+            println!("{case}");
+            let opened = Page::open(&figure.view().place_link);
+            if opened.state.view.scenario.canonical() != figure.scenario().canonical() {
+                faults.push(format!("another run: {case}"));
+            }
+            if !is_true(&figure) {
+                faults.push(format!("false: {case}"));
+            }
+        }
+    }
+    assert!(faults.is_empty(), "{}", faults.join("\n"));
+}
+
+#[test]
+fn what_a_timeout_sends_is_not_the_price_of_agreement() {
+    let honest = || Figure::of("pbft-bound").with("f", 0).with("n", 7);
+    assert!(honest().sentence().contains("need 92 messages"));
+    // First the client asks again, and then the backups replace the primary.
+    for latency in [200, 400] {
+        let figure = honest().with("latency", latency);
+        assert!(figure.finished().stats().total_sent() > 92);
+        let says = figure.sentence();
+        assert!(says.contains("a timeout expires"), "{says}");
+    }
+}
+
+#[test]
+fn a_node_is_called_alive_only_before_its_crash() {
+    let hasty = Figure::at("fail-stop", 90);
+    assert!(hasty.sentence().contains("alive") && is_true(&hasty));
+}
