@@ -73,6 +73,13 @@ impl<'a> Presentation<'a> {
         scenario.settings.name(demo::SETTING).is_some()
     }
 
+    /// The name of the run's topic, where its system has several.
+    #[must_use]
+    pub fn topic(&self) -> Option<&'static str> {
+        self.preset
+            .filter(|_| demo::all(self.scenario.spec.name).len() > 1)
+    }
+
     /// The names of the main settings, as in `Opening::settings`.
     #[must_use]
     pub fn settings(&self) -> Vec<&'static str> {

@@ -6,7 +6,7 @@ use crate::browser::language::current;
 use crate::widgets::PageContext;
 use crate::widgets::dropdown::{self, Dropdown};
 use crate::widgets::topic;
-use quorumscope_core::analysis::demo;
+use quorumscope_core::systems::Presentation;
 use quorumscope_core::t;
 use quorumscope_model::action::{Change, UiAction, commands};
 use quorumscope_model::study::{CourseAction, Section};
@@ -37,10 +37,9 @@ fn short(title: &str) -> &str {
 
 /// The name of the system, or of the run's topic where a system has several.
 fn subject(view: &View) -> &'static str {
-    let spec = view.scenario.spec;
-    let demo = demo::of(&view.scenario).filter(|_| demo::all(spec.name).len() > 1);
-    demo.and_then(|demo| topic::title(demo.name))
-        .unwrap_or_else(|| short(spec.title))
+    let name = Presentation::of(&view.scenario).topic();
+    name.and_then(topic::title)
+        .unwrap_or_else(|| short(view.scenario.spec.title))
 }
 
 /// The title of the chapter or scenario, or else the node counts.
