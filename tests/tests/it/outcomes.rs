@@ -89,6 +89,26 @@ proptest! {
     }
 }
 
+/// With seed 38, four of six validators start round 1, and then all decide the block of round 0.
+#[test]
+fn validators_that_move_on_without_a_quorum_replace_no_proposer() {
+    for seed in 30..50 {
+        let cluster = read(&json!({ "protocol": "tendermint", "nodes": 6, "seed": seed }));
+        let world = recorded(&with_latency(&cluster, Span::from_ms(500)));
+        let outcome = outcome::of(&*world).unwrap();
+        assert_eq!(Trace::of(&*world).check(&outcome), Ok(()), "{seed}");
+        assert!(seed != 38 || outcome.says().contains("replaced 6 times"));
+    }
+}
+
+#[test]
+fn the_title_does_not_take_a_lying_leader_for_the_one_that_was_wronged() {
+    let (scenario, _) = quorumscope_core::export::link::open("?preset=lying-primary&n=7").unwrap();
+    let outcome = outcome::of(&*run(&scenario)).unwrap();
+    assert_eq!(outcome.title(), "Honest leader replaced");
+    assert!(outcome.says().contains("Replica 1 lost its office"));
+}
+
 #[test]
 fn every_preset_has_an_outcome() {
     for preset in systems::presets::known() {

@@ -18,7 +18,7 @@ use super::compare::factors::Cause;
 use super::explainer::Reason;
 pub(super) use super::explainer::scenario_fields as fields;
 use super::figure::Roll;
-use super::measure::Record;
+use super::measure::{Fault, Record};
 use super::{Grade, Outcome, OutcomeKind};
 pub(super) use contrasts::clause;
 use quorumscope_engine::check::property::Property;
@@ -118,7 +118,13 @@ fn title(evidence: &Evidence) -> String {
             t!("Fallbacks served")
         }
         Finding::Tolerated if run.leaders.is_unstable() => t!("No stable leader"),
-        Finding::Tolerated if run.deposed().is_some() => t!("Running leader replaced"),
+        Finding::Tolerated if run.deposed().is_some() => {
+            // A traitor runs too, but its replacement is not meant.
+            match run.acted().any(Fault::is_traitor) {
+                true => t!("Honest leader replaced"),
+                false => t!("Running leader replaced"),
+            }
+        }
         Finding::Tolerated if run.has_timed_out => t!("Requests timed out"),
         Finding::Excused(_) => t!("Violation excused"),
         Finding::Unchecked(_) => t!("Not checked"),

@@ -231,6 +231,8 @@ impl<'a> Trace<'a> {
             .claims()
             .any(|it| matches!(it.1, Claim::Entered { round: 0, .. }));
         let mut slots = BTreeMap::new();
+        let mut places = BTreeMap::new();
+        let scenario = self.world.scenario();
         let (mut leaders, mut last) = (Vec::new(), None);
         leaders.extend(self.voters().find(|it| leads_at_first(self.world, *it)));
         for (node, claim) in entered {
@@ -244,12 +246,22 @@ impl<'a> Trace<'a> {
                 } if label.sequence == 0 => (label.view, node),
                 Claim::Applied { label, .. } if has_slots => {
                     slots.insert(node, label.sequence);
+                    places.remove(&node);
                     continue;
                 }
                 _ => continue,
             };
             let slot = slots.get(&node).copied().unwrap_or(0);
-            if last < Some((slot, round)) {
+            places.insert(node, (slot, round));
+            // Those who have missed a decision move on, but replace nobody unless they are a quorum.
+            let present = places
+                .values()
+                .filter(|own| own.0 == slot && own.1 >= round);
+            let is_stray = has_slots
+                && round > 0
+                && scenario.script.is_empty()
+                && present.count() < scenario.votes().quorum as usize;
+            if !is_stray && last < Some((slot, round)) {
                 if has_slots && last.is_none_or(|(before, _)| before < slot) {
                     leaders.pop();
                 }
@@ -259,7 +271,7 @@ impl<'a> Trace<'a> {
         }
         leaders.pop();
         let correct = leaders.iter().filter(|it| self.is_correct(**it)).count() as u64;
-        match self.world.scenario().script.is_empty() && self.world.scenario().quorums().is_some() {
+        match scenario.script.is_empty() && scenario.quorums().is_some() {
             true => vec![correct],
             false => (1..=correct + self.failed_rotations()).collect(),
         }
