@@ -43,10 +43,7 @@ pub(crate) const CUES: &[Cue] = &[
     ),
     Cue::recovery(Sign::Leader, "{Who} takes over as the active NameNode.")
         .means(text!("new NameNode")),
-    Cue::recovery(
-        Sign::Rule("again"),
-        "{Who} {who:schedules|schedule} the lost tasks again.",
-    ),
+    Cue::recovery(Sign::Rule("again"), "The lost tasks are scheduled again."),
     Cue::recovery(
         Sign::Rule("mend"),
         "{Who} {who:has|have} the under-replicated blocks copied again.",
