@@ -93,6 +93,10 @@ impl Settings {
         self.speeds.iter().all(|speed| *speed == 1000)
     }
 
+    pub(crate) fn has_unequal_speeds(&self) -> bool {
+        self.speeds.iter().any(|speed| *speed != self.speed(0))
+    }
+
     /// A server's speed by its index, in thousandths of normal.
     #[must_use]
     pub fn speed(&self, index: usize) -> u32 {

@@ -107,6 +107,16 @@ fn a_preset_shows_the_figures_that_it_is_about() {
 }
 
 #[test]
+fn only_servers_of_unequal_speed_put_the_tail_before_the_mean() {
+    for (speeds, expected) in [("4000", "recent latency"), ("1000,4000", "recent p99")] {
+        let query = format!("?protocol=service&requests=500&speeds_per_mille={speeds}");
+        let page = paused(&quorumscope_core::export::link::open(&query).unwrap().0);
+        let figures = &page.state.view.present.board.headline.figures;
+        assert_eq!(figures[1].label, expected);
+    }
+}
+
+#[test]
 fn no_experiment_of_a_demo_ends_on_jargon() {
     const JARGON: [&str; 6] = ["goodput", "p99", "replicated", "violat", "design", "GET"];
     for demo in demos() {

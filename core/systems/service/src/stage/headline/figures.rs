@@ -48,7 +48,7 @@ fn topic(run: &Run<'_>) -> [Measure; 2] {
         [Measure::Offered, Measure::Goodput]
     } else if scenario.script.iter().any(FaultInjection::is_failure) {
         [Measure::Answered, Measure::Lost]
-    } else if !settings.all_normal_speed() {
+    } else if settings.has_unequal_speeds() {
         [Measure::Throughput, Measure::TailLatency]
     } else {
         [Measure::Throughput, Measure::MeanLatency]
