@@ -316,6 +316,23 @@ fn what_has_no_effect_gets_a_notice() {
 }
 
 #[test]
+fn a_failure_by_chance_does_not_make_more_servers_look_less_available() {
+    let mut page = open("?figure=n&preset=availability&n=4");
+    for servers in [6, 8] {
+        resize(&mut page, servers);
+        assert!(instant(&page).sentence.contains("1 of 120 requests fails"));
+        let says = change(&page);
+        let shares = Vec::from_iter(says.split_whitespace().flat_map(str::parse::<f64>));
+        assert!(
+            says.contains("(16 runs)") && shares[0] > shares[1],
+            "{says}"
+        );
+    }
+    resize(&mut page, 2);
+    assert!(change(&page).contains("was 100"), "{}", change(&page));
+}
+
+#[test]
 fn view_chooses_the_one_picture() {
     for (query, has_stage) in [
         ("", true),

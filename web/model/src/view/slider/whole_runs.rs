@@ -31,19 +31,23 @@ pub(super) async fn compared(
         let [now, before] = [failed, failed_before].map(|count| count.to_string());
         parts.push(contrast(t!("Failed requests"), Some(&now), Some(&before)));
     }
-    // A figure has no curve, and its numbers must be those of its picture.
-    let slider = field.slider(newer).filter(|_| sentence.is_none());
-    let seeds = slider.map_or(1, |slider| slider.seeds);
+    let seeds = field.slider(newer).map_or(1, |slider| slider.seeds);
     for (index, metric) in figures.into_iter().enumerate() {
         let mut values = worlds.each_ref().map(|world| measure(metric, &**world));
         let mut title = t(metric.title).to_owned();
+        let mut is_of_picture = true;
         // By chance, one run can show a loss where the curve shows a gain.
         if index == 0 && seeds > 1 {
-            values = [
+            let means = [
                 mean(newer, metric, seeds).await,
                 mean(older, metric, seeds).await,
             ];
-            title = t!("{title} ({seeds} runs)", title, seeds);
+            // A figure has no curve, and keeps the numbers of its picture unless they mislead.
+            if sentence.is_none() || are_opposed(values, means) {
+                values = means;
+                title = t!("{title} ({seeds} runs)", title, seeds);
+                is_of_picture = false;
+            }
         }
         // The requests that have failed are missing from such a figure, so its fall is no gain.
         let flatters = fails_more && metric.omits_failures() && values[0] < values[1];
@@ -51,7 +55,7 @@ pub(super) async fn compared(
             continue;
         }
         let [now, before] = values.map(|value| Some(quantity(metric.unit, value?)));
-        let part = match (sentence, &now, &before) {
+        let part = match (sentence.filter(|_| is_of_picture), &now, &before) {
             (Some(sentence), Some(now), Some(before)) if now != before && states(sentence, now) => {
                 t!("Before: {value}.", value = before)
             }
@@ -62,6 +66,11 @@ pub(super) async fn compared(
     }
     parts.truncate(2);
     Some(parts.join(" · ")).filter(|text| !text.is_empty())
+}
+
+/// Whether one pair of values rises where the other falls.
+fn are_opposed([now, before]: [Option<f64>; 2], [later, earlier]: [Option<f64>; 2]) -> bool {
+    now > before && later < earlier || now < before && later > earlier
 }
 
 /// Whether a sentence has this value. A single digit may be there by chance.
