@@ -61,7 +61,7 @@ pub const EXTRAS: Extras = Extras {
     closed_forms: charts::CLOSED_FORMS,
     aliases: &[("load-balancing load-balancer rpc", "")],
     rule_terms: rules::TERMS,
-    scenario_opening: overview::rpc_opening,
+    scenario_opening: overview::scenario_opening,
     facts: facts::of,
     meanings: &[
         ("timeout_ms", Meaning::Timeout),

@@ -53,11 +53,18 @@ fn is_rpc(scenario: &Scenario) -> bool {
     matches!(scenario.settings.name("procedure"), Some("add" | "set"))
 }
 
-/// The initial view of a run with remote procedure calls, which is about call semantics, not load.
-pub(super) fn rpc_opening(scenario: &Scenario) -> Option<Opening> {
-    is_rpc(scenario).then_some(Opening {
-        settings: &["attempts", "duplicate_table", "timeout_ms"],
-        ..Opening::DEFAULT
+/// The initial view of a run that is not about load balancing: one with remote procedure calls, or
+/// one without a load balancer, which has no use for a policy.
+pub(super) fn scenario_opening(scenario: &Scenario) -> Option<Opening> {
+    if is_rpc(scenario) {
+        return Some(Opening {
+            settings: &["attempts", "duplicate_table", "timeout_ms"],
+            ..Opening::DEFAULT
+        });
+    }
+    (scenario.cast.count(BALANCERS) == 0).then_some(Opening {
+        settings: &["servers", "rate_per_s", "latency"],
+        ..crate::stage::OPENING
     })
 }
 

@@ -4,7 +4,7 @@ use super::ScriptField;
 use quorumscope_core::analysis::demo::{self, Slider};
 use quorumscope_core::analysis::opening::Opening;
 use quorumscope_core::engine::check::ignored::has_effect;
-use quorumscope_core::engine::model::knob::{Parameter, ParameterType};
+use quorumscope_core::engine::model::knob::{Parameter, ParameterType, Value};
 use quorumscope_core::engine::model::spec::Spec;
 use quorumscope_core::engine::network::latency::Latency;
 use quorumscope_core::engine::scenario::{Scenario, costs, resize, top_level};
@@ -96,6 +96,9 @@ impl Field {
     pub fn primary(scenario: &Scenario) -> Vec<Self> {
         let mut fields = Self::listed(scenario.spec, &Presentation::of(scenario).settings());
         fields.retain(|field| !field.is_replaced_by_text(scenario));
+        // A later setting must not take the place of one that it can bring back, and then vanish.
+        fields.truncate(3);
+        fields.retain(|field| field.applies_to(scenario));
         for field in [Self::Latency, Self::Loss] {
             if !fields.contains(&field) {
                 fields.push(field);
@@ -103,6 +106,24 @@ impl Field {
         }
         fields.truncate(3);
         fields
+    }
+
+    /// Whether the other settings leave it an effect. Its own value has no say, or the field could
+    /// vanish while it is moved.
+    fn applies_to(self, scenario: &Scenario) -> bool {
+        let Self::System(index) = self else {
+            return true;
+        };
+        let (spec, parameter) = (scenario.spec, &scenario.spec.knobs[index]);
+        let mut probe = scenario.clone();
+        probe.settings = spec.with(&scenario.settings, parameter.name, None);
+        // A setting without a value is never found to be ignored.
+        if let ParameterType::Number { min, .. } = parameter.takes
+            && !probe.settings.0.contains_key(parameter.name)
+        {
+            probe.settings.0.insert(parameter.name, Value::Number(min));
+        }
+        has_effect(&probe, parameter.name)
     }
 
     /// Whether a given text takes its place, so that its own value would mislead.
@@ -222,7 +243,7 @@ pub fn reconciled(scenario: Scenario, edited: &str) -> Scenario {
 mod tests {
     use super::*;
     use crate::edit::setup::check;
-    use quorumscope_core::engine::model::knob::{self, Value};
+    use quorumscope_core::engine::model::knob;
     use quorumscope_core::systems;
     use quorumscope_testkit::expected::expected;
 

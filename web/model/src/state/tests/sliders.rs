@@ -6,11 +6,13 @@ use crate::edit::setup::{Field, byzantine_nodes, check, latency, loss, opening_r
 use crate::edit::sliders::{Move, Setup, Sliders};
 use crate::edit::stops;
 use crate::edit::typed_link::TypedLink;
+use crate::run::session::beginning;
 use crate::state::settings;
 use quorumscope_core::analysis::outcome::slices::finish;
 use quorumscope_core::analysis::outcome::{self, OutcomeKind};
 use quorumscope_core::engine::base::time::Span;
 use quorumscope_core::engine::model::knob::{self, ParameterType};
+use quorumscope_core::engine::model::workload;
 use quorumscope_core::export::{link, source};
 use quorumscope_core::systems;
 use quorumscope_testkit::sample;
@@ -426,6 +428,92 @@ fn no_main_setting_of_a_preset_shows_another_value_than_the_only_one_that_it_tak
         }
     }
     assert_eq!(fixed, []);
+}
+
+/// The runs that the positions of a main setting give.
+fn runs_of(run: &Scenario, field: Field) -> Vec<Scenario> {
+    let moved = |change| Some(Sliders::default().moved(run, &change).ok()?.scenario);
+    let all = positions(run, field).into_iter();
+    all.filter_map(moved).collect()
+}
+
+/// Whether some position of a main setting gives another trace. Most do within the first steps.
+fn changes_the_run(run: &Scenario, field: Field) -> bool {
+    let moved = runs_of(run, field);
+    [300, 30_000].into_iter().any(|steps| {
+        let trace = beginning(run, steps).trace_hash();
+        let differs = |other: &Scenario| beginning(other, steps).trace_hash() != trace;
+        moved.iter().any(differs)
+    })
+}
+
+/// Main settings that a preset has as shown, but never comes to use: it has no duplicate, no read,
+/// no write, no lookup, or only scripted blocks.
+const UNUSED: &[(&str, &str)] = &[
+    ("rpc-lost-request", "duplicate_table"),
+    ("rpc-server-crash", "duplicate_table"),
+    ("stand-ins", "r"),
+    ("all-keys-alike", "coherence"),
+    ("thundering-herd", "coherence"),
+    ("one-line", "coherence"),
+    ("no-answer-without-origin", "coherence"),
+    ("three-entries", "coherence"),
+    ("ring-of-three", "coherence"),
+    ("herd-of-three", "coherence"),
+    ("three-coalesced", "coherence"),
+    ("chord-join", "routing"),
+    ("chord-repair", "routing"),
+    ("chord-repair", "fingers"),
+    ("chord-lost-successor", "routing"),
+    ("chord-dead-joiner", "routing"),
+    ("nakamoto-fork", "attacker_percent"),
+    ("nakamoto-partition", "attacker_percent"),
+    ("nakamoto-short-branch", "attacker_percent"),
+    ("nakamoto-double-spend", "attacker_percent"),
+    ("nakamoto-beside-pbft", "attacker_percent"),
+];
+
+#[test]
+#[ignore = "slow tier"]
+fn every_main_setting_of_every_preset_changes_its_run_alone_or_with_a_neighbour() {
+    let mut inert = Vec::new();
+    for preset in systems::presets::known() {
+        let run = preset.scenario();
+        let mut fields = Field::main(&run);
+        // `positions` has only the main role's sizes, and no rate for a closed loop.
+        fields.retain(|field| match *field {
+            Field::Count(role) => role == run.spec.main_role(),
+            Field::Workload(_) => workload::applies(&run.workload, field.name(run.spec)),
+            _ => true,
+        });
+        // Another number of nodes is always another run, even if the script leaves them idle.
+        for &field in fields
+            .iter()
+            .filter(|field| !field.sizes_the_cluster(run.spec))
+        {
+            let near = |other: &Field| runs_of(&run, *other).into_iter().take(4);
+            let neighbours = fields.iter().flat_map(near);
+            let mut runs = std::iter::once(run.clone()).chain(neighbours);
+            if !runs.any(|run| changes_the_run(&run, field)) {
+                inert.push((preset.name, field.name(run.spec)));
+            }
+        }
+    }
+    assert_eq!(inert, UNUSED);
+}
+
+#[test]
+fn a_setting_of_another_mode_or_of_an_absent_node_is_no_main_setting() {
+    for (preset, expected) in [
+        ("two-primaries", ["replicas", "latency", "loss"]),
+        ("second-opinion", ["beat_ms", "loss", "latency"]),
+        ("pick-a-machine", ["servers", "rate_per_s", "latency"]),
+    ] {
+        let run = systems::presets::find(preset).unwrap().scenario();
+        let fields = Field::primary(&run).into_iter();
+        let names = Vec::from_iter(fields.map(|field| field.name(run.spec)));
+        assert_eq!(names, expected, "{preset}");
+    }
 }
 
 #[test]
