@@ -13,6 +13,7 @@ use crate::visibility::Fact;
 use quorumscope_core::analysis::outcome::story::{Part, Story};
 use quorumscope_core::engine::base::time::{Span, Time};
 use quorumscope_core::engine::model::protocol::Rule;
+use quorumscope_core::engine::model::schematic::Schematic;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::engine::trace::{Event, EventKind};
 use quorumscope_core::systems::overview;
@@ -246,9 +247,48 @@ impl Screenplay {
                 "rule:" | "stage:" | "event:" => Rank::Decision,
                 _ => Rank::Step,
             };
-            all.push((rank, shot.clone()));
+            let mut still = shot.clone();
+            if rank == Rank::Phase && shot.phase.is_some() && self.is_job() {
+                still.at = self.end_of_phase(shot);
+                still.told = still.at;
+            }
+            all.push((rank, still));
+        }
+        // The end of a job's last phase is the outcome, and a lesser step must not take its place.
+        let is_phase = |(rank, _): &Candidate| *rank == Rank::Phase;
+        if self.is_job() && all.iter().filter(|step| is_phase(step)).count() >= STILLS.1 - 1 {
+            all.retain(is_phase);
         }
         all
+    }
+
+    /// Whether the stage is a job's data flow. That shows what a phase has produced, and so is
+    /// complete only at the phase's end; other stages show a phase by its messages in flight.
+    pub(super) fn is_job(&self) -> bool {
+        let schematic = self.state.view.scenario.spec.extensions().schematic;
+        matches!(schematic, Some(Schematic::Job(_)))
+    }
+
+    /// When a shot's phase has ended, or the last shot before a fault that interrupts it. Phases
+    /// alternate where tasks take turns, so only the job's last phase closes the search.
+    fn end_of_phase(&self, shot: &Shot) -> Time {
+        let faults = stories::told(&self.state).iter().map(Story::start);
+        let fault = faults.filter(|start| *start > shot.at).min();
+        let last = self.state.view.phases.last().map(|state| state.phase.title);
+        let (mut end, mut previous) = (shot.at, shot);
+        for later in self.shots.iter().filter(|other| other.at > shot.at) {
+            if fault.is_some_and(|start| later.at >= start) {
+                break;
+            }
+            if previous.phase == shot.phase {
+                end = later.at;
+            }
+            if later.phase != shot.phase && [later.phase, shot.phase].contains(&last) {
+                break;
+            }
+            previous = later;
+        }
+        end
     }
 }
 

@@ -14,6 +14,8 @@ use quorumscope_core::export::Size;
 
 /// The width of a page of notes in the units of a scene, and in pixels.
 const NOTES: (f32, f32) = (680.0, 720.0);
+/// The greatest height of a stage on such a page.
+const NOTES_STAGE: f32 = 280.0;
 /// The room between two stills, and around a caption.
 const GAP: f32 = 6.0;
 /// The height of the title.
@@ -29,10 +31,11 @@ impl Screenplay {
     pub async fn strip(mut self, title: &str, size: Option<Size>) -> String {
         let stills = self.stills();
         let (width, pixels) = size.map_or(NOTES, |it| (figure::room(it).0, it.pixels().0 as f32));
-        let columns = if size == Some(Size::Slide) && stills.len() != 4 {
-            3
-        } else {
-            2
+        let columns = match size {
+            Some(Size::Slide) if stills.len() != 4 => 3,
+            // The words of a job need the whole width, and only notes have the height for that.
+            None if self.is_job() => 1,
+            _ => 2,
         };
         let each = (width - GAP) / columns as f32 - GAP;
         let captions = Vec::from_iter(
@@ -45,7 +48,7 @@ impl Screenplay {
             .map(|row| LINE * row.iter().map(Vec::len).max().unwrap_or(0) as f32 + 2.0 * GAP);
         let heights = Vec::from_iter(heights);
         let used = TITLE + heights.iter().map(|it| it + GAP).sum::<f32>();
-        let most = size.map_or(f32::INFINITY, |it| {
+        let most = size.map_or(NOTES_STAGE, |it| {
             (figure::room(it).1 - used) / heights.len() as f32
         });
         let stage = (each, (each * 0.8).min(most).floor());

@@ -128,6 +128,22 @@ fn a_strip_has_the_phases_of_a_job_a_repair_and_each_note() {
 }
 
 #[test]
+fn the_strip_of_a_job_has_whole_words_and_what_each_phase_has_produced() {
+    for query in ["?preset=parallelism", "?preset=deer-bear-river"] {
+        let play = played(&scenario(query), false);
+        assert_eq!(titles(&play)[..4], ["Store", "Map", "Shuffle", "Reduce"]);
+        let svg = finish(play.strip("", None));
+        assert!(!svg.contains('…'), "{query}");
+        // The title comes before the stills.
+        let stills = Vec::from_iter(svg.split("\n<g transform=").skip(2));
+        assert_eq!(stills[1].matches(">River 1<").count(), 2, "{query}");
+        assert!(stills[3].contains(">River 2<"), "{query}");
+        assert_eq!(stills[4].matches(">River 2<").count(), 2, "{query}");
+        assert_eq!(stills.len(), 5, "{query}: the result is the last still");
+    }
+}
+
+#[test]
 fn a_strip_ends_on_a_violation() {
     let all = titles(&played(&scenario("?preset=one-who-appoints-itself"), false));
     assert!(all.last().unwrap().contains("iolated"), "{all:?}");
