@@ -2,10 +2,9 @@
 
 use anyhow::{Context, Result, anyhow};
 use quorumscope_core::analysis::outcome::slices::finish;
+use quorumscope_core::course::search::primer::{self, Section};
 use quorumscope_model::address;
 use quorumscope_model::state::snippet::Snippet;
-
-const PRIMER: &str = include_str!("../../../primer/index.md");
 
 /// The HTML of each figure in the current language, by its link, as JSON.
 pub(crate) fn stills(language: &str) -> Result<String> {
@@ -20,8 +19,7 @@ pub(crate) fn stills(language: &str) -> Result<String> {
 }
 
 fn links() -> impl Iterator<Item = &'static str> {
-    let lines = PRIMER.lines().map(str::trim_end);
-    lines.filter_map(|line| line.strip_prefix("![](")?.strip_suffix(')'))
+    primer::sections().flat_map(Section::figures)
 }
 
 /// What *Share* writes for a figure, without the script, which the page has once.
@@ -40,7 +38,7 @@ mod tests {
     #[test]
     fn each_figure_has_a_still_and_a_link_into_the_site() {
         let stills: serde_json::Value = serde_json::from_str(&stills("en").unwrap()).unwrap();
-        assert_eq!(links().count(), PRIMER.matches("\n### ").count());
+        assert_eq!(links().count(), primer::sections().count());
         for link in links() {
             let html = stills[link].as_str().unwrap();
             assert!(html.starts_with("<figure") && html.contains("src=\"data:image/svg"));

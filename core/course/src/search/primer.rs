@@ -1,4 +1,8 @@
-//! The sections of `primer/index.md`, as far as the search reads them.
+//! The sections of `primer/index.md`.
+
+mod block;
+
+pub use block::Block;
 
 const SOURCE: &str = include_str!(concat!(env!("CARGO_MANIFEST_DIR"), env!("PRIMER_PATH")));
 
@@ -9,47 +13,57 @@ pub struct Section {
     pub heading: &'static str,
     /// The identifier of its heading in the page; empty for the opening.
     pub anchor: &'static str,
-    /// The Markdown below its heading.
-    body: &'static str,
+    /// The index of its first block after the heading.
+    start: usize,
 }
 
 impl Section {
-    /// Reads what follows the `#` signs of a heading.
-    fn read(source: &'static str) -> Self {
-        let (line, body) = source.split_once('\n').unwrap_or((source, ""));
-        let (heading, anchor) = line.split_once("{#").unwrap_or((line, ""));
-        Self {
-            heading: heading.trim(),
-            anchor: anchor.trim_end().trim_end_matches('}'),
-            body,
-        }
+    /// What stands below its heading.
+    pub fn blocks(self) -> impl Iterator<Item = Block<'static>> {
+        let below = blocks().skip(self.start);
+        below.take_while(|block| !matches!(block, Block::Part(_) | Block::Idea { .. }))
+    }
+
+    /// The links of its figures.
+    pub fn figures(self) -> impl Iterator<Item = &'static str> {
+        self.blocks().filter_map(|block| match block {
+            Block::Figure { link } => Some(link),
+            _ => None,
+        })
+    }
+
+    fn paragraphs(self) -> impl Iterator<Item = &'static str> {
+        self.blocks().filter_map(|block| match block {
+            Block::Paragraph(text) => Some(text),
+            _ => None,
+        })
     }
 
     /// The sentences of its paragraphs, without the addresses of links.
     pub(super) fn sentences(self) -> impl Iterator<Item = &'static str> {
-        // The other lines are a figure, the link to the course, and the heading of the next part.
-        let lines = self.body.lines();
-        let paragraphs = lines.filter(|line| !line.starts_with(['!', '[', '#']));
-        paragraphs
+        self.paragraphs()
             .flat_map(|paragraph| paragraph.split_inclusive(". "))
             .flat_map(without_addresses)
     }
 
     /// Its short title in the primer's contents.
     pub(super) fn label(self) -> Option<&'static str> {
-        let (before, _) = opening().body.split_once(&format!("](#{})", self.anchor))?;
-        Some(before.rsplit_once('[')?.1)
+        opening().blocks().find_map(|block| match block {
+            Block::ListedIdea { name, anchor } if anchor == self.anchor => Some(name),
+            _ => None,
+        })
     }
 
     /// The terms that it introduces, which are bold.
     pub(super) fn terms(self) -> impl Iterator<Item = &'static str> {
-        self.body.split("**").skip(1).step_by(2)
+        self.paragraphs()
+            .flat_map(|paragraph| paragraph.split("**").skip(1).step_by(2))
     }
 
     /// The preset of its figure.
     pub(super) fn preset(self) -> Option<&'static str> {
-        let (_, rest) = self.body.split_once("preset=")?;
-        rest.split(['&', ')']).next()
+        let (_, rest) = self.figures().next()?.split_once("preset=")?;
+        rest.split('&').next()
     }
 }
 
@@ -60,14 +74,34 @@ fn without_addresses(text: &str) -> impl Iterator<Item = &str> {
     first.into_iter().chain(after_links)
 }
 
+/// The blocks of the whole primer. A line with a mistake fails the build of the primer's page.
+fn blocks() -> impl Iterator<Item = Block<'static>> {
+    block::read(SOURCE).filter_map(|(_, block)| block.ok())
+}
+
 /// The opening, which stands for the whole primer.
 #[must_use]
 pub fn opening() -> Section {
-    let before_parts = SOURCE.split("\n#").next().unwrap_or_default();
-    Section::read(before_parts.trim_start_matches('#'))
+    Section {
+        heading: match blocks().next() {
+            Some(Block::Title(title)) => title,
+            _ => "",
+        },
+        anchor: "",
+        start: 1,
+    }
 }
 
 /// The sections, in order.
 pub fn sections() -> impl Iterator<Item = Section> {
-    SOURCE.split("\n### ").skip(1).map(Section::read)
+    (1..)
+        .zip(blocks())
+        .filter_map(|(start, block)| match block {
+            Block::Idea { heading, anchor } => Some(Section {
+                heading,
+                anchor,
+                start,
+            }),
+            _ => None,
+        })
 }

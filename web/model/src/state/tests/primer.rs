@@ -2,6 +2,7 @@
 //!
 //! The test of the section `{#scale-out}` opens `Figure::of("scale-out")` or its like.
 
+mod combinations;
 mod failures;
 mod figure;
 mod ideas;
@@ -9,68 +10,48 @@ mod marks;
 
 use super::Page;
 use figure::Figure;
+use quorumscope_core::course::search::primer::{Block, Section, sections};
 
-const PRIMER: &str = include_str!("../../../../../primer/index.md");
 const CLAIMS: [&str; 2] = [
     include_str!("primer/ideas.rs"),
     include_str!("primer/failures.rs"),
 ];
 
-/// One idea of the primer.
-struct Section {
-    anchor: &'static str,
-    /// The lines below its heading.
-    body: &'static str,
-}
-
-impl Section {
-    /// The queries of its figures.
-    fn figures(&self) -> Vec<&'static str> {
-        let lines = self.body.lines();
-        let queries = lines.filter_map(|line| line.strip_prefix("![](../")?.strip_suffix(')'));
-        queries.collect()
-    }
-
-    /// The text and the query of each link to the page.
-    fn links(&self) -> Vec<(&'static str, &'static str)> {
-        let link = |rest: &'static str| {
-            let (text, rest) = rest.split_once("](../")?;
-            Some((text, rest.split_once(')')?.0)).filter(|_| !text.is_empty())
-        };
-        self.body.split('[').skip(1).filter_map(link).collect()
-    }
-
-    fn words(&self) -> usize {
-        let is_prose = |line: &&str| !line.starts_with("![") && !line.starts_with("[Try it");
-        let prose = self.body.lines().filter(is_prose);
-        prose.flat_map(str::split_whitespace).count()
-    }
-}
-
-fn sections() -> Vec<Section> {
-    let section = |text: &'static str| {
-        let (heading, rest) = text.split_once('\n').unwrap();
-        let (_, anchor) = heading.split_once("{#").unwrap();
-        Section {
-            anchor: anchor.trim_end_matches('}'),
-            body: rest.split("\n## ").next().unwrap(),
-        }
+/// The text and the query of each link of a section to the page.
+fn links(section: Section) -> Vec<(&'static str, &'static str)> {
+    let inline = |rest: &'static str| {
+        let (text, rest) = rest.split_once("](")?;
+        Some((text, rest.split_once(')')?.0))
     };
-    PRIMER.split("\n### ").skip(1).map(section).collect()
+    let all = section.blocks().flat_map(|block| match block {
+        Block::Step { label, link } => vec![(label, link)],
+        Block::Paragraph(text) => text.split('[').skip(1).filter_map(inline).collect(),
+        _ => Vec::new(),
+    });
+    all.filter_map(|(text, link)| Some((text, link.strip_prefix("../")?)))
+        .collect()
+}
+
+fn words(section: Section) -> usize {
+    let count = |block| match block {
+        Block::Paragraph(text) => text.split_whitespace().count(),
+        _ => 0,
+    };
+    section.blocks().map(count).sum()
 }
 
 fn section(anchor: &str) -> Section {
-    let found = sections().into_iter().find(|own| own.anchor == anchor);
+    let found = sections().find(|own| own.anchor == anchor);
     found.unwrap_or_else(|| panic!("the primer has no section {anchor}"))
 }
 
 #[test]
 fn each_section_has_one_figure_a_test_and_100_to_200_words() {
-    assert_eq!(sections().len(), 19);
+    assert_eq!(sections().count(), 19);
     for section in sections() {
         let anchor = section.anchor;
-        assert_eq!(section.figures().len(), 1, "{anchor}");
-        let words = section.words();
+        assert_eq!(section.figures().count(), 1, "{anchor}");
+        let words = words(section);
         assert!((100..=200).contains(&words), "{anchor}: {words} words");
         let opening = format!("(\"{anchor}\"");
         let is_tested = CLAIMS.iter().any(|tests| tests.contains(&opening));
@@ -98,7 +79,7 @@ fn each_figure_says_something_else_when_a_control_moves_from_end_to_end() {
 fn each_section_links_to_a_step_by_its_title() {
     for section in sections() {
         let mut steps = 0;
-        for (text, query) in section.links() {
+        for (text, query) in links(section) {
             let mut page = Page::open(query);
             page.settle();
             assert_eq!(page.notice(), "", "{query}");

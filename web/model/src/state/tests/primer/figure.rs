@@ -28,7 +28,8 @@ pub(super) struct Figure {
 impl Figure {
     /// The figure of a section, untouched.
     pub(super) fn of(anchor: &'static str) -> Self {
-        let mut page = Page::open(section(anchor).figures()[0]);
+        let link = section(anchor).figures().next().unwrap();
+        let mut page = Page::open(link.trim_start_matches("../"));
         page.state.install(CONTROLLERS.len(), &Illustrating);
         page.settle();
         assert_eq!(page.notice(), "", "{anchor}");

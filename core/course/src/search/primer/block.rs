@@ -1,0 +1,87 @@
+//! Reads the primer's Markdown. Each line is one block.
+//!
+//! `xtask` includes this file by its path, so it uses only the standard library.
+
+/// A line of the primer. Its texts are Markdown.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Block<'a> {
+    /// `# Title`
+    Title(&'a str),
+    /// `## Part`
+    Part(&'a str),
+    /// `### Heading {#anchor}`
+    Idea {
+        /// The heading's text.
+        heading: &'a str,
+        /// Its identifier in the page.
+        anchor: &'a str,
+    },
+    /// `- Part`, in the contents.
+    ListedPart(&'a str),
+    /// `  - [Name](#anchor)`, in the contents.
+    ListedIdea {
+        /// The idea's short title.
+        name: &'a str,
+        /// The identifier of its heading.
+        anchor: &'a str,
+    },
+    /// `![](../?preset=NAME&figure=SETTING)`
+    Figure {
+        /// The address of its run.
+        link: &'a str,
+    },
+    /// A line that is nothing but a link, to a step of the course.
+    Step {
+        /// The link's text.
+        label: &'a str,
+        /// The address of the step.
+        link: &'a str,
+    },
+    /// Any other line.
+    Paragraph(&'a str),
+}
+
+/// The number of each line that is not blank, with its block or its mistake.
+pub(super) fn read(source: &str) -> impl Iterator<Item = (usize, Result<Block<'_>, &'static str>)> {
+    let lines = source.trim_start_matches('\u{feff}').lines();
+    (1..)
+        .zip(lines.map(str::trim_end))
+        .filter(|(_, line)| !line.is_empty())
+        .map(|(number, line)| (number, block(line)))
+}
+
+fn block(line: &str) -> Result<Block<'_>, &'static str> {
+    Ok(if let Some(title) = line.strip_prefix("# ") {
+        Block::Title(title)
+    } else if let Some(part) = line.strip_prefix("## ") {
+        Block::Part(part)
+    } else if let Some(idea) = line.strip_prefix("### ") {
+        let parts = idea
+            .strip_suffix('}')
+            .and_then(|idea| idea.rsplit_once(" {#"));
+        let (heading, anchor) = parts.ok_or("a heading ends in {#anchor}")?;
+        Block::Idea { heading, anchor }
+    } else if let Some(part) = line.strip_prefix("- ") {
+        Block::ListedPart(part)
+    } else if let Some(item) = line.strip_prefix("  - ") {
+        let parts = whole_link(item).and_then(|(name, link)| Some((name, link.strip_prefix('#')?)));
+        let (name, anchor) = parts.ok_or("an entry of the contents is [Name](#anchor)")?;
+        Block::ListedIdea { name, anchor }
+    } else if let Some(image) = line.strip_prefix('!') {
+        match whole_link(image) {
+            Some(("", link)) if link.starts_with("../?") => Block::Figure { link },
+            _ => return Err("a figure is ![](../?QUERY)"),
+        }
+    } else if let Some((label, link)) = whole_link(line) {
+        Block::Step { label, link }
+    } else {
+        Block::Paragraph(line)
+    })
+}
+
+/// The label and the target of a text that is one link.
+fn whole_link(text: &str) -> Option<(&str, &str)> {
+    let inside = text.strip_prefix('[')?.strip_suffix(')')?;
+    let (label, target) = inside.split_once("](")?;
+    (!target.contains(')')).then_some((label, target))
+}
