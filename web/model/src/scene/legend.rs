@@ -342,7 +342,7 @@ fn message_sample(present: &Present, setup: MessageSetup) -> Scene {
     traffic::ghosts(&mut scene, &present, &layout, &view);
     let mut messages = token::draw(&mut scene, &present, (&layout, &view), &mut Vec::new());
     scene.append(&mut messages);
-    traffic::flashes(&mut scene, &present, &layout, &view);
+    traffic::flashes(&mut scene, &present, (&layout, &view), &mut Vec::new());
     scene
 }
 

@@ -18,6 +18,8 @@ use std::rc::Rc;
 
 /// The length of the line's pieces, and the pitch of the grid on which a border is traced.
 const STEP: f32 = 6.0;
+/// The width of the double line.
+const WIDTH: f32 = 6.0;
 /// The least distance between two sides that a straight line may pass through.
 const MIN_MARGIN: f32 = 8.0;
 /// The sizes of the line's label: with room for a long name, and for a short one.
@@ -285,7 +287,11 @@ pub(super) fn draw(
         return;
     };
     let mut line = Scene::default();
-    draw_line(&mut line, &border.pieces);
+    // Its round ends stay out of the headline.
+    let top = f32::from(layout.has_headline) * (headline::HEIGHT + WIDTH / 2.0);
+    let below_headline = |piece: &Piece| piece.map(|end| at(end.x, end.y.max(top)));
+    let pieces = Vec::from_iter(border.pieces.iter().map(below_headline));
+    draw_line(&mut line, &pieces);
     // It lies on the frames of groups, and under all texts.
     let (shapes, texts): (Vec<_>, Vec<_>) = below
         .marks
@@ -307,6 +313,6 @@ pub(super) fn draw_line(scene: &mut Scene, pieces: &[Piece]) {
         .iter()
         .flat_map(|it| [Seg::Move(it[0]), Seg::Line(it[1])]);
     let segs = Vec::from_iter(segs);
-    scene.path(segs.clone(), None, Some((Ink::Ink, 6.0)));
+    scene.path(segs.clone(), None, Some((Ink::Ink, WIDTH)));
     scene.path(segs, None, Some((Ink::Paper, 3.0)));
 }

@@ -55,11 +55,11 @@ pub fn draw_stage(present: &Present, layout: &Layout, view: &StageView<'_>) -> S
     if !drawn.messages {
         messages = token::draw(&mut scene, present, (layout, view), &mut taken);
     }
+    traffic::flashes(&mut messages, present, (layout, view), &mut taken);
     links::draw(&mut scene, present, (layout, view), &mut taken);
     scene.append(&mut highlight);
     traffic::selected_path(&mut scene, present, layout, view);
     links::labels(&mut scene, present, layout, &mut taken);
-    traffic::flashes(&mut messages, present, layout, view);
     scene.append(&mut messages);
     scene.append(&mut top);
     scene.append(&mut front);

@@ -9,6 +9,7 @@ use super::layout::Layout;
 use super::signs::Symbol;
 use super::stage_view::StageView;
 use super::{Ink, Scene, conflict};
+use crate::geometry::Rect;
 use crate::run::present::{FlashKind, Present};
 use crate::scene::shapes::{colour, shape, style};
 use crate::ui::Target;
@@ -177,8 +178,13 @@ fn resting_progress(view: &StageView<'_>, transit: &Transit) -> f32 {
     }
 }
 
-/// Draws a fading cross where a message was lost.
-pub(super) fn flashes(scene: &mut Scene, present: &Present, layout: &Layout, view: &StageView<'_>) {
+/// Draws a fading cross where a message was lost, and adds it to `taken`.
+pub(super) fn flashes(
+    scene: &mut Scene,
+    present: &Present,
+    (layout, view): (&Layout, &StageView<'_>),
+    taken: &mut Vec<Rect>,
+) {
     if view.viewpoint.is_some() || present.is_dense() {
         return;
     }
@@ -203,6 +209,7 @@ pub(super) fn flashes(scene: &mut Scene, present: &Present, layout: &Layout, vie
         }
         let centre = lane.at(place);
         scene.sign(centre, Symbol::Loss);
+        taken.push(Rect::from_center(centre, (2.0 * r, 2.0 * r)));
         for y in [r, -r] {
             let line = scene.line(
                 centre.offset(-r, -y),

@@ -10,6 +10,7 @@ use crate::scene::measure::{SMALL, bounds};
 use crate::scene::shapes::on_circle;
 use crate::scene::stage_view::StageView;
 use crate::scene::token::is_free;
+use crate::scene::traffic::progress;
 use crate::scene::{Align, Ink, Mark, Scene, headline, picture};
 use quorumscope_core::engine::base::time::Span;
 use quorumscope_core::engine::model::protocol::NodeId;
@@ -26,11 +27,14 @@ const GAPS: [f32; 4] = [7.0, 24.0, 48.0, 80.0];
 const DIRECTIONS: u8 = 16;
 /// How many of its best places each of two labels offers to the pair.
 const SHORTLIST: usize = 20;
+/// Labels keep clear of up to this many messages. More leave no free place.
+const MAX_AVOIDED: usize = 24;
 
 /// What a place costs, in pixels of distance from the node.
 mod cost {
     pub(super) const SHORT_FORM: f32 = 110.0;
     pub(super) const COVERED_TEXT: f32 = 90.0;
+    pub(super) const COVERED_MESSAGE: f32 = 80.0;
     pub(super) const COVERED_NODE: f32 = 200.0;
     pub(super) const ON_CARD: f32 = 260.0;
     pub(super) const ON_A_PATH: f32 = 70.0;
@@ -41,6 +45,13 @@ mod cost {
     pub(super) const OVERLAP: f32 = 1e5;
     /// For each pixel of the line between two labels.
     pub(super) const LENGTH: f32 = 0.08;
+}
+
+/// What a label should not cover.
+#[derive(Clone, Copy)]
+struct Obstacles<'a> {
+    texts: &'a [Rect],
+    messages: &'a [Point],
 }
 
 /// A possible place for a fact's label.
@@ -83,7 +94,14 @@ pub(super) fn draw(
     if strength <= 0.0 {
         return;
     }
-    let labels = place(conflict, present, layout, taken);
+    let obstacles = Obstacles {
+        texts: taken,
+        messages: &resting_messages(conflict, present, (layout, view)),
+    };
+    let apart = place(conflict, present, layout, obstacles);
+    let joined = as_one(conflict, &apart, present, layout);
+    let labels = (joined.as_ref()).map_or(apart, |one| place(one, present, layout, obstacles));
+    let conflict = joined.as_ref().unwrap_or(conflict);
     for (fact, label) in conflict.facts.iter().zip(&labels) {
         erase([below, nodes, above], label.area);
         draw_stem(
@@ -120,6 +138,58 @@ pub(super) fn draw(
             false => note(above, &label.text, label.area, strength),
         }
     }
+}
+
+/// Where the messages are in a figure that rests on the violation. While they move, a label stays.
+fn resting_messages(
+    conflict: &Conflict,
+    present: &Present,
+    (layout, view): (&Layout, &StageView<'_>),
+) -> Vec<Point> {
+    let is_resting = view.is_figure && view.now == conflict.at;
+    if !is_resting || present.flights.len() > MAX_AVOIDED {
+        return Vec::new();
+    }
+    let positions = present.flights.iter().filter_map(|flight| {
+        let lane = Lane::between(layout, flight.transit.from, flight.transit.to)?;
+        Some(lane.at(progress(flight, (&lane, (present, layout)), view)))
+    });
+    positions.collect()
+}
+
+/// Two facts of one node in one label, if one of their own labels would stand at another node.
+fn as_one(
+    conflict: &Conflict,
+    labels: &[Label],
+    present: &Present,
+    layout: &Layout,
+) -> Option<Conflict> {
+    let [first, second] = &conflict.facts[..] else {
+        return None;
+    };
+    let own = layout.nodes[first.node.index()].bounds();
+    let is_astray = |label: &Label| is_nearer_to_another(label.area, own, layout);
+    if first.node != second.node || conflict.replaces_rows || !labels.iter().any(is_astray) {
+        return None;
+    }
+    let link = if conflict.is_pair { " ≠ " } else { " · " };
+    let full = [&*first.text.full, &*second.text.full].join(link);
+    let label = Text::from(format!("{}: {full}", present.names().tag(first.node)));
+    let width = Chip::new(first.look, &label, f32::MAX).width();
+    let mut joined = conflict.clone();
+    joined.is_pair = false;
+    joined.facts = vec![Fact {
+        text: full.into(),
+        ..first.clone()
+    }];
+    (width <= MAX_WIDTH).then_some(joined)
+}
+
+/// Whether a label's middle is nearer to another card than to its own node.
+fn is_nearer_to_another(label: Rect, own: Rect, layout: &Layout) -> bool {
+    let middle = Rect::from_center(label.center(), (0.0, 0.0));
+    let is_nearer = |card: &Rect| card.gap(middle) < own.gap(middle);
+    layout.cards.iter().any(is_nearer)
 }
 
 /// Removes the texts that would lie under an area.
@@ -200,9 +270,14 @@ fn draw_time(scene: &mut Scene, sign: Rect, time: &str, layout: &Layout, taken: 
 }
 
 /// The best places for all labels. Those of a pair leave room for the sign between them.
-fn place(conflict: &Conflict, present: &Present, layout: &Layout, taken: &[Rect]) -> Vec<Label> {
+fn place(
+    conflict: &Conflict,
+    present: &Present,
+    layout: &Layout,
+    obstacles: Obstacles<'_>,
+) -> Vec<Label> {
     let mut placed: Vec<Label> = Vec::new();
-    let options = |fact| options(fact, present, layout, taken);
+    let options = |fact| options(fact, present, layout, obstacles);
     let overlap = |a: &Label, b: &Label| f32::from(a.area.gap(b.area) < 1.0) * cost::OVERLAP;
     if let ([a, b], true) = (&conflict.facts[..], conflict.is_pair) {
         let (mut least, others) = (f32::MAX, options(b));
@@ -247,7 +322,12 @@ fn line_cost(labels: [Rect; 2], layout: &Layout) -> f32 {
 }
 
 /// The best places for a fact: around its node and clear of all cards, or else on its own card.
-fn options(fact: &Fact, present: &Present, layout: &Layout, taken: &[Rect]) -> Vec<Label> {
+fn options(
+    fact: &Fact,
+    present: &Present,
+    layout: &Layout,
+    obstacles: Obstacles<'_>,
+) -> Vec<Label> {
     let top = if layout.has_headline {
         headline::HEIGHT
     } else {
@@ -285,16 +365,11 @@ fn options(fact: &Fact, present: &Present, layout: &Layout, taken: &[Rect]) -> V
         let penalty = penalty + f32::from(size.0 > room) * cost::NO_SIGN;
         for area in around(own, (size.0.min(room), CHIP)).map(|it| it.clamp_to(stage)) {
             if layout.cards.iter().all(|card| card.gap(area) >= 2.0) {
-                let texts = taken.iter().filter(|it| it.intersects(area)).count() as f32;
-                let nodes = layout.nodes.iter().filter(|it| it.bounds().gap(area) < 2.0);
-                let covered =
-                    texts * cost::COVERED_TEXT + nodes.count() as f32 * cost::COVERED_NODE;
+                let covered = covering_cost(area, layout, obstacles);
                 // Paths do not move, so the label stays where it is while messages pass.
                 let in_the_way = f32::from(is_crossed(area, &paths)) * cost::ON_A_PATH;
-                let middle = Rect::from_center(area.center(), (0.0, 0.0));
-                let is_nearer = |card: &Rect| card.gap(middle) < own.gap(middle);
                 let misleading =
-                    f32::from(layout.cards.iter().any(is_nearer)) * cost::NEARER_TO_ANOTHER;
+                    f32::from(is_nearer_to_another(area, own, layout)) * cost::NEARER_TO_ANOTHER;
                 add(
                     area,
                     &text,
@@ -316,6 +391,15 @@ fn options(fact: &Fact, present: &Present, layout: &Layout, taken: &[Rect]) -> V
         }
     }
     all
+}
+
+/// The cost of what a label would hide.
+fn covering_cost(area: Rect, layout: &Layout, obstacles: Obstacles<'_>) -> f32 {
+    let texts = obstacles.texts.iter().filter(|text| text.intersects(area));
+    let is_under = |node: &&NodePlace| node.bounds().gap(area) < 2.0;
+    texts.count() as f32 * cost::COVERED_TEXT
+        + layout.nodes.iter().filter(is_under).count() as f32 * cost::COVERED_NODE
+        + f32::from(is_crossed(area, obstacles.messages)) * cost::COVERED_MESSAGE
 }
 
 /// Points on the lanes to and from a node. Of many other nodes, a sample is taken.

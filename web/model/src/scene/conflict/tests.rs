@@ -3,9 +3,9 @@
 use super::*;
 use crate::run::conflict::facts::tests::{at_end, runs};
 use crate::run::conflict::tests::{at, attacked, preset};
+use crate::scene::signs::Sign;
 use crate::scene::stage::draw_stage;
 use crate::scene::stage::legibility::{STAGES, problems, render, seek, texts};
-use crate::scene::signs::Sign;
 use crate::scene::{Mark, Seg, picture};
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::model::protocol::NodeId;
@@ -151,6 +151,26 @@ fn looks_faulty(scene: &Scene, place: NodePlace) -> bool {
     })
 }
 
+/// Whether one label has both facts, with the sign between them.
+fn share_a_label(conflict: &Conflict, scene: &Scene) -> bool {
+    let facts = Vec::from_iter(conflict.facts.iter().map(|fact| &*fact.text.full));
+    let both = facts.join(" ≠ ");
+    texts(scene).iter().any(|(text, ..)| text.ends_with(&both))
+}
+
+#[test]
+fn the_facts_of_one_miner_do_not_stand_over_the_next() {
+    let present = at_end(&mut preset("nakamoto-partition"));
+    let (layout, scene) = render(&present, (640.0, 296.0));
+    let mut labels = texts(&scene);
+    labels.retain(|(text, ..)| text.starts_with("M0: "));
+    assert!(!labels.is_empty());
+    for (text, _, place) in labels {
+        let own = layout.nodes[0].bounds();
+        assert!(place.center().x < own.right(), "{text}");
+    }
+}
+
 /// What the stage lacks or gets wrong at an instant.
 fn flaws(present: &Present, size: (f32, f32)) -> Vec<String> {
     let (layout, scene) = render(present, size);
@@ -173,7 +193,10 @@ fn flaws(present: &Present, size: (f32, f32)) -> Vec<String> {
         let forms = [&fact.text.full, &fact.text.short]
             .into_iter()
             .filter(|it| !it.is_empty());
-        let shows = |form: &String| near.iter().any(|it| it.ends_with(form.as_str()));
+        // Two facts of one node may share a label.
+        let parts = near.iter().flat_map(|text| text.split(['≠', '·']));
+        let parts = Vec::from_iter(parts.map(str::trim_end).chain(near.iter().copied()));
+        let shows = |form: &String| parts.iter().any(|part| part.ends_with(form.as_str()));
         let is_abridged = conflict.replaces_rows && near.iter().any(|it| it.ends_with('…'));
         if !forms.clone().any(shows) && !is_abridged {
             flaws.push(format!("`{}` is not at its node", fact.text.full));
@@ -190,7 +213,8 @@ fn flaws(present: &Present, size: (f32, f32)) -> Vec<String> {
         )
     };
     let are_lanes_taken = !layout.cards.is_empty() && picture::has_underlay(present);
-    if conflict.is_pair && !are_lanes_taken && !scene.marks.iter().any(is_join) {
+    let is_joined = scene.marks.iter().any(is_join) || share_a_label(&conflict, &scene);
+    if conflict.is_pair && !are_lanes_taken && !is_joined {
         flaws.push("the facts are not joined".into());
     }
     if !conflict.facts.is_empty() {

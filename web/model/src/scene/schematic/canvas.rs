@@ -123,8 +123,10 @@ impl<'a> Canvas<'a> {
         let is_tall = room.h >= 2.0 * LINE - 2.0;
         let is_long = self.has_longer_peer(node, pen, room.w);
         let fits = |word: &str| word.len() > 2 && width(word, pen.size, pen.bold) <= room.w;
-        let halves = title.full.split_once(' ');
-        let halves = halves.filter(|(first, second)| fits(first) && fits(second));
+        // The last space comes first, so that "Server 1 ×0.5" keeps its number.
+        let breaks = [title.full.rsplit_once(' '), title.full.split_once(' ')];
+        let mut breaks = breaks.into_iter().flatten();
+        let halves = breaks.find(|(first, second)| fits(first) && fits(second));
         // Two lines of words read better than an abbreviation.
         if let Some(halves) = halves.filter(|_| is_long && is_tall && note.is_empty()) {
             let lines = super::at_most(room, (room.w, 2.0 * LINE));
