@@ -109,6 +109,6 @@ test('a read-only page names the sides, and has no buttons on the stage', async 
 
 test('a violation is read out as its facts, each with its node', async () => {
   const page = await openPage({ path: '?preset=snapshot-naive-loses&autoplay=0&t=0.1' });
-  await page.getByRole('img', { name: /These facts conflict: N1: sent \$10; N0: not recorded\.$/ }).waitFor();
-  await page.getByRole('button', { name: /^Node 0, .*not recorded/ }).waitFor();
+  await page.getByRole('img', { name: /These facts conflict: N1: sent \$10; N0: never recorded it\.$/ }).waitFor();
+  await page.getByRole('button', { name: /^Node 0, .*never recorded it/ }).waitFor();
 });

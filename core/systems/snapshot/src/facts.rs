@@ -98,7 +98,7 @@ fn miscounted(violation: &Violation<'_>) -> Option<Facts> {
     let some = money(transfer.amount);
     let sent = fact(from, t!("sent {some}", some));
     Some(match (transfer.is_debited, transfer.credits) {
-        (true, 0) => sent.but(fact(transfer.to, t!("not recorded"))),
+        (true, 0) => sent.but(fact(transfer.to, t!("never recorded it"))),
         (true, _) => sent.but(fact(transfer.to, t!("recorded twice"))),
         (false, _) => sent_late(from, &some).but(fact(transfer.to, t!("recorded it too"))),
     })

@@ -91,7 +91,7 @@ pub(super) const LIES: &[Law] = &[
         said.agrees("count", askers.len() as u64)
             && askers.iter().all(|node| said.nodes("who").contains(node))
     }),
-    law(&["could not verify them"], |said| {
+    law(&["could not verify requests"], |said| {
         said.agrees("count", said.run.uses("unverified").count() as u64)
     }),
     law(&["delayed every proposal"], |said| {

@@ -60,7 +60,7 @@ const SPURIOUS_VIEW_CHANGE: Defence = (
     Premise::FewTraitors,
 );
 const UNVERIFIABLE: Defence = (
-    "Replicas rejected requests of {who} {count:once|# times}, because they could not verify them.",
+    "Replicas could not verify requests of {who}, and rejected them {count:once|# times}.",
     "A replica votes only for a request that it can verify, and {quorum} votes are needed to order \
         one.",
     Premise::Rules,
