@@ -1,5 +1,7 @@
 //! What the page's first screen says about this system, and the experiments that it offers.
 
+mod summary;
+
 use quorumscope_engine::declarations::experiment::{Experiment, on_spare, spare_awaits};
 use quorumscope_engine::declarations::overview::{Brief, Overview, Topic};
 use quorumscope_engine::text;
@@ -7,6 +9,7 @@ use serde_json::json;
 
 pub(super) const OVERVIEW: Overview = Overview {
     figures: Some(["mean_wait_ms", "messages_per_entry"]),
+    summary: Some(summary::of),
     violations: &[
         ("mutual-exclusion", text!("Two nodes inside")),
         ("fairness", text!("Entry out of order")),

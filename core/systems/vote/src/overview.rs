@@ -1,5 +1,6 @@
 //! What the page's first screen says about this system, and the experiments that it offers.
 
+mod summary;
 pub(crate) mod voting;
 
 use quorumscope_engine::declarations::experiment::{Experiment, on_spare};
@@ -9,6 +10,7 @@ use serde_json::json;
 
 pub(super) const OVERVIEW: Overview = Overview {
     figures: Some(["rounds", "messages"]),
+    summary: Some(summary::of),
     phases: &[
         Phase::new(text!("Report"), &["report-0", "report-1"]),
         Phase::new(

@@ -3,7 +3,7 @@
 mod lessons;
 mod metrics;
 mod properties;
-mod settings;
+pub(crate) mod settings;
 
 use super::{Voter, kinds, rules};
 use quorumscope_engine::fault::behaviours::{DELAY, SILENT, WITHHOLD};

@@ -3,7 +3,7 @@
 use crate::hooks;
 use crate::run::card_sizes::Partner;
 use crate::run::colours;
-use crate::run::conflict::Conflict;
+use crate::run::conflict::{Callouts, Conflict};
 use crate::run::names::Names;
 use crate::run::node_panel::Panel;
 use crate::run::present::{Actor, Present};
@@ -151,7 +151,12 @@ fn timeouts(world: &dyn World, present: &Present) -> Vec<Option<f32>> {
 
 impl Board {
     /// Builds the board for `present`.
-    pub(super) fn of(world: &dyn World, present: &Present, active: ActiveNodes) -> Self {
+    pub(super) fn of(
+        world: &dyn World,
+        present: &Present,
+        active: ActiveNodes,
+        callouts: Callouts,
+    ) -> Self {
         let (visuals, illustrate) = (world.visuals(), present.spec.extensions().illustration);
         let regions = match &world.scenario().latency {
             Latency::Regions(regions) => Some(Rc::clone(regions)),
@@ -166,7 +171,7 @@ impl Board {
         let mut board = Self {
             headline: headline(world, &*visuals),
             timeouts: timeouts(world, present),
-            conflict: Conflict::of(world, present),
+            conflict: Conflict::of(world, present, callouts),
             illustration: illustrate.map(|it| Rc::new(it(world, active.selected[0]))),
             node_panel: Panel::of(world, present, active.viewpoint.or(active.selected[0])),
             regions,

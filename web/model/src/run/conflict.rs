@@ -1,10 +1,13 @@
 //! The conflict that the stage shows: two values, who states which to whom, and the facts of a
 //! violation. All of it is read from the events of the run and from its witnesses.
 
+mod callouts;
 pub(crate) mod facts;
 mod statements;
 #[cfg(test)]
 pub(crate) mod tests;
+
+pub(crate) use callouts::Callouts;
 
 use crate::hooks;
 use crate::run::present::Present;
@@ -151,8 +154,12 @@ pub struct Conflict {
 
 impl Conflict {
     /// The conflict of `present`, if it has one. It finds none in faults that `present` hides.
-    pub(super) fn of(world: &dyn World, present: &Present) -> Option<Self> {
-        hooks::installed().find_conflict?(world, present)
+    pub(super) fn of(world: &dyn World, present: &Present, callouts: Callouts) -> Option<Self> {
+        let find = hooks::installed().find_conflict?;
+        find(
+            world,
+            callouts.narrowed(present).as_ref().unwrap_or(present),
+        )
     }
 
     pub(crate) fn find(world: &dyn World, present: &Present) -> Option<Self> {

@@ -12,6 +12,7 @@ mod present;
 mod steps;
 mod undo;
 
+use crate::run::conflict::Callouts;
 use crate::run::exercise::Concealment;
 use crate::run::focus::Focus;
 use crate::run::marks::ViolationMark;
@@ -53,6 +54,7 @@ pub struct Session {
     version: u64,
     budget: Budget,
     concealment: Concealment,
+    callouts: Callouts,
     /// Whether the run from before the last edit (the "ghost" run) is overlaid on this one.
     shows_ghost: bool,
     /// The target time of the last seek or advance.
@@ -103,6 +105,7 @@ impl Session {
             version: 0,
             budget,
             concealment: Concealment::None,
+            callouts: Callouts::Any,
             shows_ghost: false,
             target: Time::ZERO,
             min_end: Time::ZERO,
@@ -113,6 +116,12 @@ impl Session {
     pub fn conceal(&mut self, concealment: Concealment) {
         self.concealment = concealment;
         self.version += 1;
+    }
+
+    /// Chooses the violation that its snapshots mark.
+    pub(crate) fn set_callouts(&mut self, callouts: Callouts) {
+        self.version += u64::from(self.callouts != callouts);
+        self.callouts = callouts;
     }
 
     pub(crate) const fn concealment(&self) -> Concealment {

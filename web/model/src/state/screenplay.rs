@@ -3,6 +3,7 @@
 //! A page without a browser plays the run up to its deciding event, or through its last fault. So the
 //! pace, the captions and what an exercise hides have no second definition here.
 
+mod finding;
 mod mechanism;
 mod stills;
 mod strip;

@@ -1,6 +1,7 @@
 //! What a figure shows below its picture.
 
 use crate::edit::setup::Field;
+use crate::run::conflict::Callouts;
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::scenario::Scenario;
 use std::rc::Rc;
@@ -15,6 +16,8 @@ pub struct TellingInstant {
     pub at: Time,
     /// What has happened by then.
     pub sentence: Rc<str>,
+    /// The violation that the sentence tells.
+    pub(crate) callouts: Callouts,
     /// Whether the sentence holds the number that matters, so that no comparison follows it.
     pub(crate) stands_alone: bool,
 }

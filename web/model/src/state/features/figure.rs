@@ -187,6 +187,7 @@ fn work(state: &mut State) {
 fn arrive(state: &mut State, instant: TellingInstant) {
     let at = instant.at;
     state.track.session.set_min_end(at);
+    state.track.session.set_callouts(instant.callouts);
     // After a fault by hand, and with `autoplay`, playback is on its way there.
     if state.playback.is_playing() && state.track.session.now() < at {
         fit_speed(state, state.track.session.now(), at);

@@ -3,11 +3,11 @@
 //! A strip tells its story in several captions. A figure has one, so that begins with its subject: the
 //! title of the author's run, or else the fault.
 
+use super::finding::Finding;
 use super::{Screenplay, Shot};
 use crate::action::Navigation;
 use crate::address::link_view::LinkView;
 use crate::address::options::Options;
-use crate::narration::verdict::reason_title;
 use crate::run::notes;
 use crate::run::session::point::{self, Point};
 use crate::state::features::links::preset_of;
@@ -67,8 +67,8 @@ impl TellingInstant {
         };
         let mut play = Screenplay::open(scenario, &LinkView::default(), None, options);
         play.settle().await;
-        let result = match moment.or(summary.as_ref().map(|(at, _)| *at)) {
-            Some(moment) => play.go_to(moment).await,
+        let finding = match moment.or(summary.as_ref().map(|(at, _)| *at)) {
+            Some(moment) => Finding::given(play.go_to(moment).await),
             None => play.go_to_result().await,
         };
         let at = play.state.view.present.now;
@@ -79,12 +79,13 @@ impl TellingInstant {
         let lead = (at.since(cause).0 / LEAD).max(delay);
         let sentence = match &summary {
             Some((_, sentence)) => play.on_stage(sentence),
-            None => play.with_subject(&result),
+            None => play.with_subject(&finding.says),
         };
         Self {
             start: Time(cause.0.saturating_sub(lead)),
             at,
             sentence: with_rounded_times(&sentence).into(),
+            callouts: finding.callouts,
             // A demo's sliders declare what to compare.
             stands_alone: summary.is_some() && Presentation::of(scenario).sliders.is_empty(),
         }
@@ -104,7 +105,7 @@ async fn summary(scenario: &Scenario) -> Option<(Time, String)> {
 
 impl Screenplay {
     /// Goes to the deciding event, and says what has become of the run.
-    async fn go_to_result(&mut self) -> String {
+    async fn go_to_result(&mut self) -> Finding {
         follow::follow(&mut self.state, Cue::Run);
         self.settle().await;
         let kind = self
@@ -119,7 +120,7 @@ impl Screenplay {
         let is_unharmed = !is_to_come && (!has_failed || kind == Some(OutcomeKind::OutOfTime));
         if let Some(shot) = is_unharmed.then(|| self.on_the_way(kind)).flatten() {
             self.go_to(shot.at).await;
-            return shot.caption.to_string();
+            return Finding::plain(shot.caption.to_string());
         }
         let last = stories::told(&self.state).last();
         let action = last.and_then(|story| story.actions.first().copied());
@@ -142,14 +143,19 @@ impl Screenplay {
         } else {
             self.conclude().await;
         }
-        self.result()
+        self.finding().await
     }
 
     /// The point of a titled run that ends well: the rule that its author describes, or an outage.
     fn on_the_way(&self, kind: Option<OutcomeKind>) -> Option<Shot> {
         let scenario = &self.state.view.scenario;
+        // Without clients, an attack is tolerated only once the nodes have decided.
+        let mut stories = stories::told(&self.state).iter();
+        let is_undecided = kind == Some(OutcomeKind::Tolerated)
+            && scenario.clients() == 0
+            && stories.any(|story| story.is_attack);
         let description = match preset_of(scenario) {
-            _ if Presentation::of(scenario).plays_whole() => return None,
+            _ if is_undecided || Presentation::of(scenario).plays_whole() => return None,
             Some(preset) => [preset.title, preset.story, preset.watch].join(" "),
             None => self.state.view.given_title()? + " " + &scenario.description(),
         };
@@ -171,8 +177,8 @@ impl Screenplay {
         })
     }
 
-    /// Goes to an author's moment, and says what happens there.
-    async fn go_to(&mut self, moment: Time) -> String {
+    /// Goes to a moment, and says what happens there.
+    pub(super) async fn go_to(&mut self, moment: Time) -> String {
         let moment = moment.min(self.state.track.scenario.until);
         self.state.navigate(&Navigation::PauseAt(moment));
         self.settle().await;
@@ -180,7 +186,7 @@ impl Screenplay {
     }
 
     /// The page's caption, without the title of a beat.
-    fn caption(&self) -> String {
+    pub(super) fn caption(&self) -> String {
         let view = &self.state.view;
         let Some(line) = view.caption.as_deref() else {
             return String::new();
@@ -190,45 +196,14 @@ impl Screenplay {
     }
 
     /// The beats up to the present instant, the latest first.
-    fn past_beats(&self) -> impl Iterator<Item = (&Story, &Beat)> {
+    pub(super) fn past_beats(&self) -> impl Iterator<Item = (&Story, &Beat)> {
         let now = self.state.view.present.now;
         let stories = stories::told(&self.state).iter();
         let all = stories.flat_map(|story| story.beats.iter().map(move |beat| (story, beat)));
         all.filter(move |(_, beat)| beat.during.start <= now).rev()
     }
 
-    fn result(&self) -> String {
-        let view = &self.state.view;
-        let Some(explanation) = &view.explanation else {
-            return self.caption();
-        };
-        let (outcome, kind) = (&explanation.outcome, explanation.outcome.kind());
-        let reason = self.on_stage(outcome.sentences()[0]);
-        let has_beat = view
-            .caption
-            .as_ref()
-            .is_some_and(|line| line.beat.is_some());
-        if Presentation::of(&view.scenario).plays_whole() {
-            return self.caption();
-        } else if kind == OutcomeKind::Violated {
-            return match self.title() {
-                Some(_) => reason,
-                None => format!("{}: {reason}", reason_title(outcome, &view.present)),
-            };
-        }
-        // The reason counts the whole run, of which the picture may show only the first request.
-        if has_beat || kind == OutcomeKind::Normal && !view.is_over() {
-            return self.caption();
-        }
-        let ending = self.past_beats().next().filter(|(story, beat)| {
-            let is_ending = matches!(beat.part, Part::Detection | Part::Recovery | Part::Masked);
-            let is_apt = kind >= OutcomeKind::Recovered || kind == OutcomeKind::OutOfTime;
-            is_ending && is_apt && !story.is_attack
-        });
-        ending.map_or(reason, |(_, beat)| self.on_stage(&beat.says))
-    }
-
-    fn title(&self) -> Option<String> {
+    pub(super) fn title(&self) -> Option<String> {
         let view = &self.state.view;
         // The title of a pair is about two runs, and a figure shows one.
         let preset = preset_of(&view.scenario).filter(|preset| paired_with(preset.name).is_none());

@@ -20,7 +20,6 @@ use crate::state::{State, update};
 use crate::ui::BottomPanel;
 use crate::view::figure::TellingInstant;
 use quorumscope_core::analysis::outcome::slices::pause;
-use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::t;
 use std::rc::Rc;
 
@@ -43,7 +42,7 @@ pub(super) struct Still {
 
 impl Still {
     pub(super) async fn of(snippet: &Snippet, instant: &TellingInstant) -> Self {
-        let state = page_at(snippet, instant.at).await;
+        let state = page_at(snippet, instant).await;
         let view = &state.view;
         let preset = snippet.preset.map(|preset| t(preset.title).into());
         let title = view
@@ -86,19 +85,20 @@ fn first_sentences(text: &str) -> &str {
 }
 
 /// A page that has come to rest at an instant, with the figure's panel open.
-async fn page_at(snippet: &Snippet, instant: Time) -> State {
+async fn page_at(snippet: &Snippet, instant: &TellingInstant) -> State {
     let environment = Rc::new(Headless {
         tick: TICK_MS,
         ..Headless::default()
     });
     let run = RequestedRun {
         scenario: snippet.scenario.clone(),
-        view: LinkView::at(instant),
+        view: LinkView::at(instant.at),
         ..RequestedRun::default()
     };
     let startup = Startup::of(Options::default(), Ok(run), &*environment);
     let mut state = State::new(startup, environment);
     state.ui.bottom.panel = snippet.panel;
+    state.track.session.set_callouts(instant.callouts);
     state.install(0, &Diagram);
     state.install(1, &Charts);
     // The frame after the last of the work fits the diagram and the chart to its result.

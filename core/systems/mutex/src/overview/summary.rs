@@ -1,0 +1,45 @@
+//! What a figure says about a run without faults. It rests on the first entry, since at the end the
+//! critical section and all queues are empty.
+
+use crate::spec::metrics::record;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::text;
+use quorumscope_engine::text::template::{Fields, say};
+use quorumscope_engine::world::{World, open};
+
+/// The replay up to the first entry does not pause, so it gets only this many steps.
+const MAX_STEPS: u64 = 5_000;
+
+pub(super) fn of(world: &dyn World) -> Option<(Time, String)> {
+    let scenario = world.scenario();
+    let mut script = scenario.script.iter();
+    let is_faultless = script.all(|action| scenario.spec.owns(action.fault));
+    let is_correct = world.properties().iter().all(|status| status.holds());
+    if !is_faultless || !is_correct {
+        return None;
+    }
+    let entries = &record(world)?.entries;
+    let at = entries.iter().map(|(_, at)| *at).min()?;
+    let mut then = open(scenario);
+    if !then.run_until(at, MAX_STEPS) {
+        return None;
+    }
+    let occupancy = &record(&*then)?.occupancy;
+    let [(holder, _)] = occupancy.inside() else {
+        return None;
+    };
+    let mut waiting = Vec::from_iter(occupancy.waiting().map(|(request, _)| request.node));
+    waiting.sort_unstable();
+    let fields = Fields::new(&scenario.cast)
+        .node("node", holder.node)
+        .nodes("who", &waiting)
+        .number("count", entries.len() as u64)
+        .number("messages", world.stats().total_sent());
+    let template = text!(
+        "{Node} is in the critical section, and {who} {who:waits|wait}. The whole run takes \
+         {messages} messages for {count:one entry|# entries}."
+    );
+    let algorithm = world.visuals().headline().title.full;
+    let sentence = format!("{algorithm}. {}", say(template, &fields).text);
+    (!waiting.is_empty()).then_some((at, sentence))
+}

@@ -1,0 +1,31 @@
+//! What a figure says about a run without faults: the picture of its end lacks the initial values.
+
+use crate::spec::settings;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::t;
+use quorumscope_engine::world::World;
+
+pub(super) fn of(world: &dyn World) -> Option<(Time, String)> {
+    let scenario = world.scenario();
+    let settings = settings::read(&scenario.settings, &scenario.cast);
+    let nodes = (0..scenario.cast.total()).map(NodeId);
+    let all = nodes.len();
+    let ones = nodes.clone().filter(|node| settings.initial_value(*node));
+    let ones = ones.count();
+    // A process's state is 0 until it decides, and then one more than its decision.
+    let mut decisions = nodes.map(|node| world.sketch(node).state.checked_sub(1));
+    let value = decisions.next()??;
+    let is_agreed = decisions.all(|other| other == Some(value));
+    let is_split = (1..all).contains(&ones);
+    if !scenario.script.is_empty() || !is_agreed || !is_split {
+        return None;
+    }
+    let sentence = t!(
+        "{ones} of {all} processes {ones:starts|start} with 1, and the rest with 0. All decide {value}.",
+        ones,
+        all,
+        value
+    );
+    Some((world.now(), sentence))
+}

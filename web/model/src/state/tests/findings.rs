@@ -1,0 +1,138 @@
+//! A figure's sentence, callouts and instant are about the same thing.
+
+use super::Page;
+use crate::run::conflict::Callouts;
+use crate::state::features::figure::Illustrating;
+use crate::state::screenplay::TellingInstant;
+use quorumscope_core::analysis::requests::Requests;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_testkit::sample;
+
+/// The figure of a preset, at its rest.
+fn open(preset: &str) -> (Page, TellingInstant) {
+    let mut page = Page::open(&format!("?figure&preset={preset}"));
+    page.state.install(super::CONTROLLERS.len(), &Illustrating);
+    page.settle();
+    let figure = page.state.view.figure.as_ref().unwrap();
+    let instant = figure.current().unwrap().clone();
+    (page, instant)
+}
+
+/// The texts of the facts on the stage.
+fn callouts(page: &Page) -> Vec<&str> {
+    let conflict = page.state.view.present.board.conflict.iter();
+    let facts = conflict.flat_map(|conflict| &conflict.facts);
+    facts.map(|fact| &*fact.text.full).collect()
+}
+
+fn numbers(text: &str) -> Vec<u64> {
+    let words = text.split(|letter: char| !letter.is_ascii_digit());
+    words.flat_map(str::parse).collect()
+}
+
+/// The first number of "18 of 160 requests failed", or of the same with another verb.
+fn count_of(sentence: &str, verb: &str) -> Option<u64> {
+    let (before, _) = sentence.split_once(&format!(" requests {verb}"))?;
+    let (before, all) = before.rsplit_once(" of ")?;
+    all.parse::<u64>().ok()?;
+    numbers(before).pop()
+}
+
+/// What the picture of a figure has that its sentence does not tell, or lacks although that does.
+fn contradictions(preset: &str) -> Vec<String> {
+    let (page, instant) = open(preset);
+    let (view, sentence) = (&page.state.view, &*instant.sentence);
+    let mut found = Vec::new();
+    // A system that writes the sentence also answers for the picture.
+    if instant.callouts == Callouts::Any {
+        return found;
+    }
+    if let Some(conflict) = &view.present.board.conflict
+        && !conflict.facts.is_empty()
+    {
+        let is_told = |index: usize| {
+            let first = view.present.properties[index].witnesses.first();
+            first.is_some_and(|witness| (witness.at, conflict.at) == (instant.at, instant.at))
+        };
+        if !matches!(instant.callouts, Callouts::First(index) if is_told(index)) {
+            found.push(format!("{:?} at {}", callouts(&page), conflict.at));
+        }
+    }
+    let requests = view.reader.with_world(Requests::of);
+    for (verb, shown) in [
+        ("failed", requests.failed),
+        ("got a response", requests.answered),
+    ] {
+        let stated = count_of(sentence, verb).filter(|stated| *stated != shown as u64);
+        let is_of_failures = requests.failed > 0 && verb != "failed";
+        if stated.is_some() && !is_of_failures {
+            found.push(format!("only {shown} {verb}"));
+        }
+    }
+    let described = |flaw| format!("{preset} at {}: {sentence} But: {flaw}", instant.at);
+    found.into_iter().map(described).collect()
+}
+
+#[test]
+#[ignore = "slow tier"]
+fn no_preset_marks_an_untold_violation_or_counts_what_is_yet_to_come() {
+    let presets = sample::presets().into_iter();
+    let found = Vec::from_iter(presets.flat_map(|preset| contradictions(preset.name)));
+    assert!(found.is_empty(), "{}", found.join("\n"));
+}
+
+#[test]
+fn the_callouts_have_the_values_of_the_sentence() {
+    for preset in ["two-primaries", "all-forget", "stale-while-revalidate"] {
+        let (page, instant) = open(preset);
+        let (marked, told) = (callouts(&page).join(" "), numbers(&instant.sentence));
+        let last = callouts(&page).into_iter().map(|text| numbers(text).pop());
+        let values = Vec::from_iter(last.flatten().filter(|value| *value > 0));
+        assert!(!values.is_empty(), "{preset}");
+        assert!(
+            values.iter().all(|value| told.contains(value)) && !marked.contains("prepared"),
+            "{marked} beside {}",
+            instant.sentence
+        );
+    }
+    for preset in ["one-server-shedding", "one-false-clock"] {
+        assert_eq!(callouts(&open(preset).0), [""; 0], "{preset}");
+    }
+}
+
+#[test]
+fn a_count_of_the_whole_run_rests_where_it_is_complete() {
+    for preset in ["fast-clock", "one-server-shedding"] {
+        assert_eq!(contradictions(preset), [""; 0]);
+    }
+    for preset in ["unverifiable", "tendermint-slow-network"] {
+        let (page, _) = open(preset);
+        assert!(page.state.view.is_over(), "{preset}");
+    }
+}
+
+#[test]
+fn a_run_without_damage_states_what_sets_it_apart() {
+    for (preset, says) in [
+        ("two-choices", "got a response. Mean latency: 166 ms."),
+        ("own-anti-entropy", "The run satisfies “Convergence”."),
+        ("a-loyal-king", "Generals 1, 2 and 3 obey ATTACK."),
+        ("a-vote", "2 of 3 processes start with 1"),
+    ] {
+        let sentence = open(preset).1.sentence.replace('\u{a0}', " ");
+        assert!(sentence.contains(says), "{sentence}");
+    }
+}
+
+#[test]
+fn a_lock_is_shown_while_one_node_holds_it_and_another_waits() {
+    let (page, instant) = open("mutex-lamport");
+    let sentence = "Mutual exclusion: Lamport. Node 0 is in the critical section, and node 1 waits. \
+        The whole run takes 12 messages for 2 entries.";
+    assert_eq!((&*instant.sentence, instant.at), (sentence, Time(20_000)));
+    let cards = format!("{:?}", page.state.view.present.board.cards);
+    assert!(
+        cards.contains("held") && cards.contains("wanted"),
+        "{cards}"
+    );
+}
