@@ -48,8 +48,8 @@ impl Screenplay {
             .map(|row| LINE * row.iter().map(Vec::len).max().unwrap_or(0) as f32 + 2.0 * GAP);
         let heights = Vec::from_iter(heights);
         let used = TITLE + heights.iter().map(|it| it + GAP).sum::<f32>();
-        let most = size.map_or(NOTES_STAGE, |it| {
-            (figure::room(it).1 - used) / heights.len() as f32
+        let most = size.map_or(NOTES_STAGE, |size| {
+            (figure::room(size).1 - used) / heights.len() as f32
         });
         let stage = (each, (each * 0.8).min(most).floor());
 
