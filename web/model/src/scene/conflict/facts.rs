@@ -168,7 +168,8 @@ fn as_one(
         return None;
     };
     let own = layout.nodes[first.node.index()].bounds();
-    let is_astray = |label: &Label| is_nearer_to_another(label.area, own, layout);
+    let nodes = Vec::from_iter(layout.nodes.iter().map(|node| node.bounds()));
+    let is_astray = |label: &Label| is_nearer_to_another(label.area, own, &nodes);
     if first.node != second.node || conflict.replaces_rows || !labels.iter().any(is_astray) {
         return None;
     }
@@ -185,11 +186,11 @@ fn as_one(
     (width <= MAX_WIDTH).then_some(joined)
 }
 
-/// Whether a label's middle is nearer to another card than to its own node.
-fn is_nearer_to_another(label: Rect, own: Rect, layout: &Layout) -> bool {
+/// Whether a label's middle is nearer to one of these areas than to its own node.
+fn is_nearer_to_another(label: Rect, own: Rect, others: &[Rect]) -> bool {
     let middle = Rect::from_center(label.center(), (0.0, 0.0));
-    let is_nearer = |card: &Rect| card.gap(middle) < own.gap(middle);
-    layout.cards.iter().any(is_nearer)
+    let is_nearer = |other: &Rect| other.gap(middle) < own.gap(middle);
+    others.iter().any(is_nearer)
 }
 
 /// Removes the texts that would lie under an area.
@@ -368,8 +369,8 @@ fn options(
                 let covered = covering_cost(area, layout, obstacles);
                 // Paths do not move, so the label stays where it is while messages pass.
                 let in_the_way = f32::from(is_crossed(area, &paths)) * cost::ON_A_PATH;
-                let misleading =
-                    f32::from(is_nearer_to_another(area, own, layout)) * cost::NEARER_TO_ANOTHER;
+                let misleading = f32::from(is_nearer_to_another(area, own, &layout.cards))
+                    * cost::NEARER_TO_ANOTHER;
                 add(
                     area,
                     &text,

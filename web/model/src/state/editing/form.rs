@@ -142,6 +142,12 @@ fn dropped_actions_notice(state: &State, before: &Scenario, changed: &Scenario) 
     if lost.is_empty() || before.spec != changed.spec || !state.ui.allows(Fact::Script) {
         return None;
     }
+    // A figure has no Undo, and the list would cover its picture.
+    if state.ui.mode.is_figure {
+        return Some(Notice::info(
+            t!("Actions of removed nodes are left out.").into(),
+        ));
+    }
     let narrator = Narrator {
         scenario: before,
         properties: &[],

@@ -237,6 +237,13 @@ fn a_broken_node_plays_to_the_new_rest_and_reset_restores_the_figure() {
 }
 
 #[test]
+fn a_setting_that_drops_actions_says_so_in_one_line() {
+    let mut page = open("?figure=n&preset=nakamoto-double-spend");
+    resize(&mut page, 2);
+    assert_eq!(page.notice(), "Actions of removed nodes are left out.");
+}
+
+#[test]
 fn settings_are_named_as_in_links() {
     for (value, expected) in [
         ("", &["replicas"][..]),
