@@ -1,6 +1,9 @@
 //! An outcome is about the subject of its run, and its sentences read the run's own settings.
 
 use super::evidence::{at, check};
+use quorumscope_core::analysis::outcome;
+use quorumscope_core::export::link;
+use quorumscope_testkit::run;
 use serde_json::json;
 
 #[test]
@@ -22,6 +25,16 @@ fn what_is_given_up_by_design_hides_no_fault_and_no_failed_request() {
         "the crash",
         &[],
     );
+}
+
+#[test]
+fn no_title_says_that_a_violated_run_held() {
+    for preset in ["nakamoto-selfish", "one-false-clock"] {
+        let (scenario, _) = link::open(&format!("?preset={preset}")).unwrap();
+        let outcome = outcome::of(&*run(&scenario)).unwrap();
+        assert!(outcome.says().contains("is violated"), "{preset}");
+        assert_eq!(outcome.title(), "Violation by design");
+    }
 }
 
 #[test]
