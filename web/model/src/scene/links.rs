@@ -174,6 +174,33 @@ fn cut_both_ways(present: &Present, a: NodeId, b: NodeId) -> bool {
     cut(a, b) && cut(b, a)
 }
 
+/// Whether the picture has a way between two nodes. A client talks to no other client, and of a
+/// tier only to the nodes that it is linked to, or else to all of a neighbouring one.
+fn are_linked(present: &Present, from: NodeId, to: NodeId) -> bool {
+    let is_client = |node: NodeId| present.actors[node.index()].client;
+    let (client, server) = match (is_client(from), is_client(to)) {
+        (true, false) => (from, to),
+        (false, true) => (to, from),
+        (are_clients, _) => return !are_clients,
+    };
+    let Arrangement { tiers, links, .. } = &present.board.arrangement;
+    let tier_of = |node: NodeId| {
+        tiers.iter().position(|tier| {
+            let mut slots = tier.iter().flat_map(|group| &group.slots);
+            slots.any(|slot| slot.nodes.contains(&node))
+        })
+    };
+    let Some((near, far)) = tier_of(client).zip(tier_of(server)) else {
+        return true;
+    };
+    let peers = links.iter().flatten().filter_map(|link| match link.ends {
+        (end, peer) | (peer, end) if end == client => Some(peer),
+        _ => None,
+    });
+    let peers = Vec::from_iter(peers.filter(|peer| tier_of(*peer) == Some(far)));
+    peers.contains(&server) || peers.is_empty() && near.abs_diff(far) <= 1
+}
+
 /// Each faulty link with its worst fault, excluding network-wide faults.
 fn link_faults(present: &Present) -> Vec<(NodeId, NodeId, LinkFaultKind)> {
     let mut found: Vec<(NodeId, NodeId, LinkFaultKind)> = Vec::new();
@@ -186,11 +213,15 @@ fn link_faults(present: &Present) -> Vec<(NodeId, NodeId, LinkFaultKind)> {
     };
     let is_targeted = |rule: &&Impairment| rule.from.is_some() || rule.to.is_some();
     for rule in present.impairments.iter().filter(is_targeted) {
-        if !few && (rule.from.is_none() || rule.to.is_none()) {
+        let is_of_node = rule.from.is_none() || rule.to.is_none();
+        if !few && is_of_node {
             continue;
         }
         for from in all(rule.from) {
             for to in all(rule.to) {
+                if is_of_node && !are_linked(present, from, to) {
+                    continue;
+                }
                 let known = found.iter().position(|(a, b, _)| (*a, *b) == (from, to));
                 match known {
                     Some(known) => found[known].2 = found[known].2.min(rule.ill),
@@ -277,4 +308,35 @@ pub(super) fn draw_drag(scene: &mut Scene, from: Point, to: Point, layout: &Layo
         Seg::Line(back.offset(dy * 0.6, -dx * 0.6)),
     ];
     scene.path(head, None, Some((Ink::Accent, 3.0)));
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::run::conflict::facts::tests::at;
+    use crate::run::session::Session;
+    use quorumscope_core::engine::base::time::Time;
+    use quorumscope_core::engine::scenario::Scenario;
+    use quorumscope_core::export::link;
+    use serde_json::json;
+
+    /// The nodes to which an arrow leads if the first client is slow.
+    fn targets(query: &str) -> Vec<u16> {
+        let mut document = link::open(query).unwrap().0.to_value();
+        let open = |document: &serde_json::Value| {
+            let scenario = Scenario::parse(&document.to_string()).unwrap();
+            at(&mut Session::open(&scenario), Time(1000))
+        };
+        let client = open(&document).servers();
+        document["script"] = json!([{ "do": "slow", "from": client, "extra_ms": 100 }]);
+        let faults = link_faults(&open(&document));
+        Vec::from_iter(faults.iter().map(|(_, to, _)| to.0))
+    }
+
+    #[test]
+    fn a_fault_of_a_client_is_drawn_only_on_the_links_that_it_uses() {
+        assert_eq!(targets("?protocol=pbft&clients=2"), [0, 1, 2, 3]);
+        assert_eq!(targets("?protocol=service"), [0], "the load balancer");
+        assert_eq!(targets("?protocol=cache").len(), 1, "its own cache");
+    }
 }
