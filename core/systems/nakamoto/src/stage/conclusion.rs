@@ -4,6 +4,18 @@ use super::{Run, percentage};
 use crate::attacker::Strategy;
 use crate::spec::metrics;
 use quorumscope_engine::t;
+use quorumscope_engine::world::World;
+
+/// Whether a branch that an attacker counts as a double spend may have replaced no payment. It
+/// judges by the blocks that have reached it, and does not learn whether its own arrive.
+fn may_have_missed(world: &dyn World) -> bool {
+    let has_lost_blocks = world.stats().dropped.iter().any(|count| *count > 0);
+    let deepest = metrics::deepest_reorg(world);
+    metrics::attackers(world).any(|(miner, attacker)| {
+        attacker.double_spends > 0
+            && (has_lost_blocks || deepest < miner.context.settings.confirmations)
+    })
+}
 
 /// The length of the chain, and what an attacker has gained.
 pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
@@ -23,6 +35,12 @@ pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
             Some(Strategy::DoubleSpend { .. }) if metrics::attacks(world) == 0 => t!(
                 "The longest chain has {height:# block|# blocks}, and no attempt to double-spend has ended",
                 height
+            ),
+            Some(Strategy::DoubleSpend { .. }) if may_have_missed(world) => t!(
+                "The longest chain has {height:# block|# blocks}, and the attacker published a branch in {count} of {all:# attempt|# attempts} to double-spend",
+                height,
+                count = metrics::double_spends(world),
+                all = metrics::attacks(world)
             ),
             Some(Strategy::DoubleSpend { .. }) => t!(
                 "The longest chain has {height:# block|# blocks}, and {count} of {all:# attempt|# attempts} to double-spend succeeded",

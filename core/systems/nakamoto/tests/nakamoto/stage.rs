@@ -141,3 +141,20 @@ fn an_attack_that_is_still_under_way_is_not_counted_as_none_of_none() {
         "{conclusion}"
     );
 }
+
+#[test]
+fn a_branch_that_reaches_nobody_is_no_successful_double_spend() {
+    let conclusion = |change| {
+        let world = preset_with("double-spend", &change);
+        world.visuals().conclusion().unwrap()
+    };
+    assert!(conclusion(json!({})).ends_with("1 of 1 attempt to double-spend succeeded"));
+    let cut_off = json!({ "at_ms": 650, "do": "isolate", "node": 3 });
+    let mut script = super::preset("nakamoto-double-spend").to_value()["script"].take();
+    script.as_array_mut().unwrap().push(cut_off);
+    let unheard = conclusion(json!({ "script": script }));
+    assert!(
+        unheard.contains("published a branch in 1 of 1"),
+        "{unheard}"
+    );
+}
