@@ -46,7 +46,7 @@ pub(crate) const CUES: &[Cue] = &[
     Cue::recovery(Sign::Rule("again"), "The lost tasks are scheduled again."),
     Cue::recovery(
         Sign::Rule("mend"),
-        "{Who} {who:has|have} the under-replicated blocks copied again.",
+        "{Who} {who:orders|order} new copies of the under-replicated blocks.",
     ),
     Cue::recovery(
         Sign::Rule("back-up"),

@@ -1,6 +1,5 @@
 //! The facts of a violation, which the stage shows at their nodes.
 
-use crate::spec::ENTERED;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::facts::{Facts, Violation, fact};
 use quorumscope_engine::model::stage::duration;
@@ -11,13 +10,10 @@ pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
     let (first, last) = (violation.node(0)?, violation.last_node()?);
     Some(match violation.property {
         "mutual-exclusion" => {
-            let time = |at: Time| duration(at.since(Time::ZERO));
-            let (entry, _) = violation.reached(ENTERED).find(|it| it.0.node == first)?;
-            let inside = fact(first, t!("inside since {time}", time = time(entry.at)));
-            let entered = fact(
-                last,
-                t!("entered at {time}", time = time(violation.witness.at)),
-            );
+            // The facts stay on the stage after both have left, so each names its instant.
+            let time = duration(violation.witness.at.since(Time::ZERO));
+            let inside = fact(first, t!("still inside at {time}", time));
+            let entered = fact(last, t!("entered at {time}", time));
             inside.or(t!("inside")).and(entered.or(t!("inside")))
         }
         "fairness" => {

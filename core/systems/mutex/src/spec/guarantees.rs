@@ -51,7 +51,7 @@ pub(super) fn mutual_exclusion(faults: &FaultAssumptions) -> Guarantee {
         // An exit at the instant of expiry comes first, unless the entry is in that instant too.
         let stay = stay.max(Span(1));
         if faults.slowest.is_none_or(|latency| stay + latency > lease) {
-            return Never(t!("A lease can expire while its holder is inside, unless it lasts at least the hold time plus the latency.").into());
+            return Never(t!("A lease can expire while its holder is inside, unless it lasts at least the longest stay plus the latency.").into());
         } else if faults.may_have(Delay) || faults.may_have(Restart) || faults.adrift > 0 {
             return NotNow(t!("After a late grant or a clock fault, a lease can expire while its holder is inside.").into());
         }

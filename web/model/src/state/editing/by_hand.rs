@@ -100,7 +100,7 @@ fn inject(state: &mut State, entries: &[Value], future: Future) {
     }
     if earlier.is_some() {
         state.notice = Some(Notice::info(t!(
-            "This system runs once, and the fault came too late to matter. The run is replayed with it at {time}.",
+            "This system runs once, so the run is replayed with the fault at {time}.",
             time = ms(at)
         )));
     }
