@@ -91,6 +91,10 @@ fn headline(run: &Run<'_>) -> Headline {
             let share = metrics::attacker_share(world).map_or_else(|| "–".into(), percentage);
             Figure::new(t!("attacker's blocks"), share)
         }
+        Some(Strategy::DoubleSpend { .. }) if conclusion::may_have_missed(world) => {
+            let published = fraction(metrics::double_spends(world), metrics::attacks(world));
+            Figure::new(t!("branches published"), published)
+        }
         Some(Strategy::DoubleSpend { .. }) => {
             let won = metrics::double_spends(world);
             Figure::new(
@@ -122,7 +126,7 @@ fn card(run: &Run<'_>, id: NodeId) -> Card {
         Row::Cells(Cells {
             label: t!("power").into(),
             cells: vec![Cell::new(
-                Text::from(power(node)).or(power(node).replace(' ', "")),
+                Text::from(power(node)).or(power(node).replace([' ', '%'], "")),
                 miner_hue(id),
                 Fill::Solid,
                 power(node),

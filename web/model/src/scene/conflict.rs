@@ -81,8 +81,15 @@ impl Painter for Conflicts {
         (layout, view): (&Layout, &StageView<'_>),
         taken: &mut Vec<Rect>,
     ) {
-        partition::draw([below, front], present, layout, taken);
+        let name = partition::draw(below, present, layout, taken);
+        let earlier = taken.len();
         facts::draw([below, nodes, front], present, (layout, view), taken);
+        // Where a fact needs the room, no empty frame is left under it.
+        let is_uncovered =
+            |name: &Rect| !taken[earlier..].iter().any(|fact| fact.intersects(*name));
+        if let Some(name) = name.filter(is_uncovered) {
+            partition::draw_name(front, name);
+        }
     }
 }
 

@@ -276,16 +276,14 @@ fn label(points: &[Point], size: (f32, f32), stage: Rect, layout: &Layout) -> Op
     Some(places.max_by(|a, b| a.0.total_cmp(&b.0))?.1)
 }
 
-/// Draws the line on the layer below the messages, and its name on the one above them.
+/// Draws the line on the layer below the messages, and returns the place for its name, if it has one.
 pub(super) fn draw(
-    [below, above]: [&mut Scene; 2],
+    below: &mut Scene,
     present: &Present,
     layout: &Layout,
     taken: &mut Vec<Rect>,
-) {
-    let Some(border) = Border::of(present, layout) else {
-        return;
-    };
+) -> Option<Rect> {
+    let border = Border::of(present, layout)?;
     let mut line = Scene::default();
     // Its round ends stay out of the headline.
     let top = f32::from(layout.has_headline) * (headline::HEIGHT + WIDTH / 2.0);
@@ -300,11 +298,15 @@ pub(super) fn draw(
     below.marks = [shapes, line.marks, texts].concat();
     let (name, centre) = (t!("partition"), border.label.center());
     let area = bounds(centre, name, (SMALL, true), Align::Middle).inflate(4.0);
-    if area.w <= border.label.w && is_clear(area, layout, taken) {
-        above.rounded_rect(area, 5.0, Some(Ink::Paper), Some((Ink::Ink, 1.0)));
-        above.bold(centre, name, SMALL, Ink::Ink);
-    }
+    let fits = area.w <= border.label.w && is_clear(area, layout, taken);
     taken.push(border.label);
+    fits.then_some(area)
+}
+
+/// Draws the line's name in its frame.
+pub(super) fn draw_name(scene: &mut Scene, area: Rect) {
+    scene.rounded_rect(area, 5.0, Some(Ink::Paper), Some((Ink::Ink, 1.0)));
+    scene.bold(area.center(), t!("partition"), SMALL, Ink::Ink);
 }
 
 /// Draws a double line in the colour of text, which no term, value or kind of message has.

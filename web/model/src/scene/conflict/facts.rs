@@ -25,6 +25,8 @@ const MAX_WIDTH: f32 = 250.0;
 /// The distances from its node at which a label may stand, and the number of directions.
 const GAPS: [f32; 4] = [7.0, 24.0, 48.0, 80.0];
 const DIRECTIONS: u8 = 16;
+/// Farther from its node, a label seems to be about what lies between them.
+const MAX_NEAR: f32 = 40.0;
 /// How many of its best places each of two labels offers to the pair.
 const SHORTLIST: usize = 20;
 /// Labels keep clear of up to this many messages. More leave no free place.
@@ -39,7 +41,7 @@ mod cost {
     pub(super) const ON_CARD: f32 = 260.0;
     pub(super) const ON_A_PATH: f32 = 70.0;
     pub(super) const CROSSED_CARD: f32 = 45.0;
-    pub(super) const NEARER_TO_ANOTHER: f32 = 40.0;
+    pub(super) const NEARER_TO_ANOTHER: f32 = 85.0;
     pub(super) const AGAINST_READING_ORDER: f32 = 12.0;
     pub(super) const NO_SIGN: f32 = 300.0;
     pub(super) const OVERLAP: f32 = 1e5;
@@ -157,7 +159,7 @@ fn resting_messages(
     positions.collect()
 }
 
-/// Two facts of one node in one label, if one of their own labels would stand at another node.
+/// Two facts of one node in one label, if one of their own labels would stand at something else.
 fn as_one(
     conflict: &Conflict,
     labels: &[Label],
@@ -169,7 +171,9 @@ fn as_one(
     };
     let own = layout.nodes[first.node.index()].bounds();
     let nodes = Vec::from_iter(layout.nodes.iter().map(|node| node.bounds()));
-    let is_astray = |label: &Label| is_nearer_to_another(label.area, own, &nodes);
+    let is_astray = |label: &Label| {
+        own.gap(label.area) > MAX_NEAR || is_nearer_to_another(label.area, own, &nodes)
+    };
     if first.node != second.node || conflict.replaces_rows || !labels.iter().any(is_astray) {
         return None;
     }
