@@ -29,6 +29,8 @@ use quorumscope_core::t;
 const MAX_LENGTH: usize = 190;
 /// The part of a replay that shows the system at work before the cause is one in this many.
 const LEAD: u64 = 8;
+/// The most simulated time that the greatest speed replays within ten seconds.
+const MAX_REPLAY: Span = Span::from_ms(180_000);
 /// The most events of a run whose summary can read them.
 const MAX_RECORDED: u64 = 500;
 
@@ -81,8 +83,9 @@ impl TellingInstant {
             Some((_, sentence)) => play.on_stage(sentence),
             None => play.with_subject(&finding.says),
         };
+        let earliest = at.0.saturating_sub(MAX_REPLAY.0);
         Self {
-            start: Time(cause.0.saturating_sub(lead)),
+            start: Time(cause.0.saturating_sub(lead).max(earliest)),
             at,
             sentence: with_rounded_times(&sentence).into(),
             callouts: finding.callouts,
