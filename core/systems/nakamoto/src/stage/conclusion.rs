@@ -8,7 +8,7 @@ use quorumscope_engine::world::World;
 
 /// Whether a branch that an attacker counts as a double spend may have replaced no payment. It
 /// judges by the blocks that have reached it, and does not learn whether its own arrive.
-fn may_have_missed(world: &dyn World) -> bool {
+pub(super) fn may_have_missed(world: &dyn World) -> bool {
     let has_lost_blocks = world.stats().dropped.iter().any(|count| *count > 0);
     let deepest = metrics::deepest_reorg(world);
     metrics::attackers(world).any(|(miner, attacker)| {

@@ -157,4 +157,10 @@ fn a_branch_that_reaches_nobody_is_no_successful_double_spend() {
         unheard.contains("published a branch in 1 of 1"),
         "{unheard}"
     );
+    let label = |change| {
+        let world = preset_with("double-spend", &change);
+        world.visuals().headline().figures[1].label.clone()
+    };
+    assert_eq!(label(json!({})), "double spends");
+    assert_eq!(label(json!({ "script": script })), "branches published");
 }
