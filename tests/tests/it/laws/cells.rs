@@ -103,7 +103,7 @@ pub(super) const LAWS: &[Law] = &[
                 .any(|(event, _)| said.span().contains(&event.at))
         },
     ),
-    law(&["masked"], |said| {
+    law(&["tolerated"], |said| {
         said.run.failed() <= said.run.baseline().failed()
             && delays(said).is_empty()
             && said.run.is_done()

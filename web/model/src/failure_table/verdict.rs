@@ -253,7 +253,7 @@ async fn survival(
         "" if stories.first().is_some_and(|story| story.is_masked)
             && !stories.iter().any(is_late) =>
         {
-            t!("masked")
+            t!("tolerated")
         }
         "" => &decided.unwrap_or_else(|| plain(world)),
         told => told,
