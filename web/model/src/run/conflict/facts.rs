@@ -69,10 +69,15 @@ impl Conflict {
     fn add_values(&mut self, violation: &Violation<'_>, is_logged: bool) -> Option<()> {
         let nodes = [violation.node(0)?, violation.node(1)?];
         let values = [violation.value(0)?, violation.value(1)?];
-        let done = t(violation.world.scenario().spec.words.done);
+        let spec = violation.world.scenario().spec;
+        let done = t(spec.words.done);
         let slot = violation.witness.sequence;
         for index in [0, 1] {
-            let value = violation.operations().compact(t(values[index]));
+            let value = match values[index] {
+                // A system that does not speak of null has its own term, such as a no-op.
+                "null" if !spec.sentences.null.contains("null") => t(spec.sentences.null).into(),
+                name => violation.operations().compact(t(name)),
+            };
             let is_first = (values[index], index) < (values[1 - index], 1 - index);
             self.facts.push(Fact {
                 node: nodes[index],
