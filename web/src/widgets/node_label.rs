@@ -51,7 +51,7 @@ fn summary_label(view: &View, actor: &Actor, lag: u64) -> String {
         |it: &&Text| !it.is_empty() && (!it.observed || view.ui.allows(Fact::GlobalState));
     parts.extend(principal.filter(is_known).map(|it| it.full.clone()));
     parts.push(t(summary.phase).into());
-    parts.push(format!("{} {}", summary.done, t(words.done)));
+    parts.push(format!("{}: {}", t(words.done), summary.done));
     parts.extend(view.present.votes_text(&summary));
     parts.join(", ")
 }
