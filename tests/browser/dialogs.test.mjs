@@ -22,7 +22,7 @@ const DIALOGS = [
   ['draft', 'Write a lesson', '?course'],
 ];
 /** The dialogs whose buttons are in the main menu. */
-const IN_MENU = ['help', 'files', 'editor'];
+const IN_MENU = ['help', 'files', 'editor', 'finder'];
 
 /** @type {(page: Page) => Promise<string[]>} */
 const openDialogs = (page) => page.locator('dialog[open]').evaluateAll((all) => all.map(({ classList }) => [...classList].at(-1)));
