@@ -71,8 +71,8 @@ fn first_counted(world: &dyn World) -> usize {
     }
 }
 
-/// The mean detection time and the number of false positives.
-fn quality(world: &dyn World) -> (Option<Span>, u64) {
+/// The mean detection time, the number of detections, and that of false positives.
+fn quality(world: &dyn World) -> (Option<Span>, u64, u64) {
     let history = world.history();
     let recent = &history[first_counted(world)..];
     // Find the nodes that were down when the window began, by undoing its crashes and restarts.
@@ -105,7 +105,8 @@ fn quality(world: &dyn World) -> (Option<Span>, u64) {
             _ => {}
         }
     }
-    (total.checked_div(detections).map(Span), false_positives)
+    let mean = total.checked_div(detections).map(Span);
+    (mean, detections, false_positives)
 }
 
 fn headline(run: &Run<'_>) -> Headline {
@@ -116,7 +117,12 @@ fn headline(run: &Run<'_>) -> Headline {
         Mode::Phi => t!("phi accrual"),
         Mode::Swim => "SWIM",
     };
-    let (detection, false_positives) = quality(run.world);
+    let (detection, detections, false_positives) = quality(run.world);
+    // A caption tells how long the last of several detections took, which is another number.
+    let measured = match detections > 1 {
+        true => t!("mean detection"),
+        false => t!("detection time"),
+    };
     let detection = Text::from(detection.map_or_else(|| "–".into(), duration));
     let count = Text::from(false_positives.to_string()).bad_if(false_positives > 0);
     let counted = match first_counted(run.world) > 0 {
@@ -129,7 +135,7 @@ fn headline(run: &Run<'_>) -> Headline {
     Headline {
         title: Text::from(format!("{system}: {variant}")).or(system),
         figures: vec![
-            Figure::new(t!("detection time"), detection.observed()),
+            Figure::new(measured, detection.observed()),
             Figure::new(counted, count.observed()),
         ],
         alert: stalled.then(|| t!("Stalled: all nodes are down").into()),
