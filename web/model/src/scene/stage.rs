@@ -51,11 +51,18 @@ pub fn draw_stage(present: &Present, layout: &Layout, view: &StageView<'_>) -> S
         links::draw_selected(&mut scene, layout, link);
     }
     traffic::ghosts(&mut scene, present, layout, view);
+    let (mut losses, mut crosses) = (Scene::default(), Vec::new());
+    traffic::flashes(&mut losses, present, (layout, view), &mut crosses);
+    // A figure rests, so a cross would stay on a label. Elsewhere, giving way would make it flicker.
+    if view.is_figure {
+        taken.append(&mut crosses);
+    }
     // Message labels have priority over link labels.
     if !drawn.messages {
         messages = token::draw(&mut scene, present, (layout, view), &mut taken);
     }
-    traffic::flashes(&mut messages, present, (layout, view), &mut taken);
+    messages.append(&mut losses);
+    taken.append(&mut crosses);
     links::draw(&mut scene, present, (layout, view), &mut taken);
     scene.append(&mut highlight);
     traffic::selected_path(&mut scene, present, layout, view);

@@ -27,6 +27,8 @@ const GAPS: [f32; 4] = [7.0, 24.0, 48.0, 80.0];
 const DIRECTIONS: u8 = 16;
 /// Farther from its node, a label seems to be about what lies between them.
 const MAX_NEAR: f32 = 40.0;
+/// A label that takes more of the nodes' width than this leaves them no room.
+const MAX_SHARE: f32 = 0.8;
 /// How many of its best places each of two labels offers to the pair.
 const SHORTLIST: usize = 20;
 /// Labels keep clear of up to this many messages. More leave no free place.
@@ -104,6 +106,10 @@ pub(super) fn draw(
     let joined = as_one(conflict, &apart, present, layout);
     let labels = (joined.as_ref()).map_or(apart, |one| place(one, present, layout, obstacles));
     let conflict = joined.as_ref().unwrap_or(conflict);
+    // A figure's sentence tells the facts too, and its reader cannot look under a label.
+    if view.is_figure && labels.iter().any(|label| is_cramped(label.area, layout)) {
+        return;
+    }
     for (fact, label) in conflict.facts.iter().zip(&labels) {
         erase([below, nodes, above], label.area);
         draw_stem(
@@ -140,6 +146,12 @@ pub(super) fn draw(
             false => note(above, &label.text, label.area, strength),
         }
     }
+}
+
+/// Whether a label lies on a node, or fills the width that the nodes have.
+fn is_cramped(label: Rect, layout: &Layout) -> bool {
+    let is_under = |node: &NodePlace| node.bounds().intersects(label);
+    label.w > MAX_SHARE * layout.size.0 || layout.nodes.iter().any(is_under)
 }
 
 /// Where the messages are in a figure that rests on the violation. While they move, a label stays.
@@ -222,13 +234,32 @@ fn join_cards(
 
 /// Draws the line from a node to its label.
 fn draw_stem(scene: &mut Scene, node: NodePlace, label: Rect, ink: Ink) -> &mut Mark {
+    let [start, end] = stem(node, label);
+    scene.line(start, end, ink, 2.0)
+}
+
+/// The ends of the line from a node to its label.
+fn stem(node: NodePlace, label: Rect) -> [Point; 2] {
     let x = node.at.x.max(label.x + 8.0).min(label.right() - 8.0);
     let (end, bounds) = (at(x, label.center().y), node.bounds().inflate(-4.0));
     let start = match node.card {
         Some(_) => Rect::from_center(end, (0.0, 0.0)).clamp_to(bounds).center(),
         None => node.at,
     };
-    scene.line(start, end, ink, 2.0)
+    [start, end]
+}
+
+/// Whether the line from a node to its label passes through a text between them.
+fn strikes_text(node: NodePlace, label: Rect, layout: &Layout, texts: &[Rect]) -> bool {
+    const STEPS: u8 = 12;
+    let [start, end] = stem(node, label);
+    let points = (1..STEPS).map(|step| start.lerp(end, f32::from(step) / f32::from(STEPS)));
+    let is_hidden = |point: Point| {
+        let mut covers = layout.cards.iter().copied().chain([node.bounds(), label]);
+        covers.any(|cover| cover.contains(point))
+    };
+    let mut visible = points.filter(|point| !is_hidden(*point));
+    visible.any(|point| texts.iter().any(|text| text.contains(point)))
 }
 
 /// The ends of the line between two labels.
@@ -370,7 +401,9 @@ fn options(
         let penalty = penalty + f32::from(size.0 > room) * cost::NO_SIGN;
         for area in around(own, (size.0.min(room), CHIP)).map(|it| it.clamp_to(stage)) {
             if layout.cards.iter().all(|card| card.gap(area) >= 2.0) {
-                let covered = covering_cost(area, layout, obstacles);
+                let is_struck = strikes_text(node, area, layout, obstacles.texts);
+                let covered = covering_cost(area, layout, obstacles)
+                    + f32::from(is_struck) * cost::COVERED_TEXT;
                 // Paths do not move, so the label stays where it is while messages pass.
                 let in_the_way = f32::from(is_crossed(area, &paths)) * cost::ON_A_PATH;
                 let misleading = f32::from(is_nearer_to_another(area, own, &layout.cards))

@@ -1,10 +1,12 @@
 //! The figures draw what the prose names, and leave out the marks that say nothing there.
 
 use super::Figure;
+use crate::geometry::Rect;
 use crate::scene::layout::Layout;
 use crate::scene::signs::{Sign, Symbol};
 use crate::scene::stage::draw_stage;
 use crate::scene::stage_view::StageView;
+use crate::scene::{Ink, Mark, Scene, Seg};
 
 /// The stage below a phase bar, in a column of text and on a phone.
 const STAGES: [(f32, f32); 2] = [(638.0, 258.0), (356.0, 258.0)];
@@ -60,4 +62,47 @@ fn the_lying_primary_gets_m1_executed_and_leaves_one_replica_stuck_with_m2() {
         assert_eq!(count(&figure, STAGES[0], text), 1, "{text}");
     }
     assert_eq!(count(&figure, STAGES[0], "executed m1"), 2);
+}
+
+/// The places of a text.
+fn places(scene: &Scene, words: &str) -> Vec<Rect> {
+    let has_words = |mark: &&Mark| matches!(mark, Mark::Text { text, .. } if text == words);
+    let texts = scene.marks.iter().filter(has_words);
+    texts.filter_map(Mark::text_bounds).collect()
+}
+
+/// The area of a straight red line, such as a stem or a stroke of a cross.
+fn red_line(mark: &Mark) -> Option<Rect> {
+    let Mark::Path {
+        segs,
+        stroke: Some((Ink::Bad, _)),
+        ..
+    } = mark
+    else {
+        return None;
+    };
+    let [Seg::Move(from), Seg::Line(to)] = segs[..] else {
+        return None;
+    };
+    let size = ((from.x - to.x).abs() + 1.0, (from.y - to.y).abs() + 1.0);
+    Some(Rect::from_center(from.lerp(to, 0.5), size))
+}
+
+#[test]
+fn neither_a_stem_nor_a_cross_strikes_through_a_text() {
+    for (figure, words) in [
+        (Figure::of("delegation"), "They run this"),
+        (Figure::at("partition", 50), "heartbeat"),
+    ] {
+        let present = &figure.view().present;
+        for size in [(638.0, 294.0), (356.0, 294.0)] {
+            let scene = draw_stage(present, &Layout::of(size, present), &figure.stage_view());
+            let lines = Vec::from_iter(scene.marks.iter().filter_map(red_line));
+            assert!(!lines.is_empty(), "{words} on {size:?}");
+            for place in places(&scene, words) {
+                let is_struck = lines.iter().any(|line| line.intersects(place));
+                assert!(!is_struck, "{words} on {size:?}");
+            }
+        }
+    }
 }
