@@ -98,14 +98,19 @@ impl View {
     /// The run's title.
     #[must_use]
     pub fn title(&self) -> String {
-        let scenario = &self.scenario;
         if let Some(title) = self.given_title() {
             return title;
         }
-        if let Some(preset) = self.preset {
-            return t(preset.title).into();
-        }
-        format!("{} · {}", t(scenario.spec.title), self.membership_summary())
+        // The title of a pair is about two runs, and a figure shows one.
+        let is_half = self.figure.as_ref().is_some_and(|figure| figure.is_of_pair);
+        let preset = self.preset.filter(|_| !is_half);
+        preset.map_or_else(|| self.plain_title(), |preset| t(preset.title).into())
+    }
+
+    /// The system and its nodes.
+    pub(crate) fn plain_title(&self) -> String {
+        let system = t(self.scenario.spec.title);
+        format!("{system} · {}", self.membership_summary())
     }
 
     /// The name of the main run's system, while another system runs beside it outside a lesson.

@@ -5,6 +5,7 @@ use super::Screenplay;
 use crate::action::Navigation;
 use crate::narration::verdict::reason_title;
 use crate::run::conflict::Callouts;
+use crate::run::sorting::sorted_by_key;
 use crate::text::quantity;
 use quorumscope_core::analysis::metric::Metric;
 use quorumscope_core::analysis::outcome::figure::Figure;
@@ -12,6 +13,8 @@ use quorumscope_core::analysis::outcome::story::{Beat, Ending, Part, Story};
 use quorumscope_core::analysis::outcome::{Outcome, OutcomeKind};
 use quorumscope_core::analysis::requests::Requests;
 use quorumscope_core::analysis::situation::Violation;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::model::schematic::Schematic;
 use quorumscope_core::engine::text::template::capital;
 use quorumscope_core::engine::world::{World, issued_requests};
 use quorumscope_core::systems::Presentation;
@@ -20,6 +23,8 @@ use std::rc::Rc;
 
 /// In a run with at most this many requests, what one of them gives up by design is the point.
 const FEW_REQUESTS: usize = 5;
+/// From this many requests on, they are a load, and none of them is the point.
+const MANY_REQUESTS: usize = 20;
 
 /// A sentence about the instant at which the screenplay stands.
 pub(super) struct Finding {
@@ -76,7 +81,30 @@ impl Screenplay {
             return Finding::plain(says);
         }
         self.go_to_proof(outcome).await;
-        Finding::plain(self.with_measures(outcome, 1))
+        let under_load = self.go_to_load(outcome).await;
+        Finding::plain(under_load.unwrap_or_else(|| self.with_measures(outcome, 1)))
+    }
+
+    /// Goes from the end of a plain run, where every queue is empty, to the middle of its load.
+    async fn go_to_load(&mut self, outcome: &Outcome) -> Option<String> {
+        let view = Rc::clone(&self.state.view);
+        let schematic = view.scenario.spec.extensions().schematic;
+        let has_queues = matches!(schematic, Some(Schematic::Queues(_)));
+        if !has_queues || outcome.kind() != OutcomeKind::Normal || !view.is_over() {
+            return None;
+        }
+        let (middle, says) = view.reader.with_world(|world| {
+            // Halfway to its response, a request is at a server.
+            let halfway = issued_requests(world)
+                .filter_map(|request| Some(request.at.0.midpoint(request.answered?.0.0)));
+            let times = sorted_by_key(halfway.collect(), |micros| *micros);
+            let middle = Time(*times.get(times.len() / 2)?);
+            let (metric, value) = measures(world).into_iter().next()?;
+            let says = t!("{metric} over the whole run: {value}.", metric, value);
+            (times.len() >= MANY_REQUESTS).then_some((middle, says))
+        })?;
+        self.go_to(middle).await;
+        Some(says)
     }
 
     /// Tells of a service that has given up a property by design: the first violation if the run
@@ -164,18 +192,23 @@ impl Screenplay {
             if world.scenario().spec.is_programmable() {
                 return kept_property(world).unwrap_or(fact);
             }
-            let metrics = Presentation::of(world.scenario()).figures("");
-            let metrics = metrics.filter(|_| Requests::of(world).answered > 0);
-            let stated = |metric: &Metric| {
-                let value = (metric.measure)(world).filter(|value| *value > 0.0)?;
-                let value = quantity(metric.unit, value);
-                Some(format!("{}: {value}.", t(metric.title)))
-            };
+            let stated = measures(world).into_iter().take(count);
             let mut parts = vec![fact];
-            parts.extend(metrics.into_iter().flatten().filter_map(stated).take(count));
+            parts.extend(stated.map(|(metric, value)| format!("{metric}: {value}.")));
             parts.join(" ")
         })
     }
+}
+
+/// The titles and values of the metrics that set an ended run apart.
+fn measures(world: &dyn World) -> Vec<(&'static str, String)> {
+    let metrics = Presentation::of(world.scenario()).figures("");
+    let metrics = metrics.filter(|_| Requests::of(world).answered > 0);
+    let stated = |metric: &Metric| {
+        let value = (metric.measure)(world).filter(|value| *value > 0.0)?;
+        Some((t(metric.title), quantity(metric.unit, value)))
+    };
+    metrics.into_iter().flatten().filter_map(stated).collect()
 }
 
 /// The most specific property that was checked and holds. Those of every program are listed first.

@@ -20,6 +20,7 @@ use crate::state::{State, update};
 use crate::ui::BottomPanel;
 use crate::view::figure::TellingInstant;
 use quorumscope_core::analysis::outcome::slices::pause;
+use quorumscope_core::systems::comparison::paired_with;
 use quorumscope_core::t;
 use std::rc::Rc;
 
@@ -44,7 +45,10 @@ impl Still {
     pub(super) async fn of(snippet: &Snippet, instant: &TellingInstant) -> Self {
         let state = page_at(snippet, instant).await;
         let view = &state.view;
-        let preset = snippet.preset.map(|preset| t(preset.title).into());
+        let preset = snippet.preset.map(|preset| match paired_with(preset.name) {
+            Some(_) => view.plain_title(),
+            None => t(preset.title).into(),
+        });
         let title = view
             .given_title()
             .or(preset)

@@ -2,10 +2,14 @@
 
 use super::Page;
 use crate::run::conflict::Callouts;
+use crate::scene::layout::Layout;
+use crate::scene::signs::Sign;
+use crate::scene::stage::draw_stage;
 use crate::state::features::figure::Illustrating;
 use crate::state::screenplay::TellingInstant;
 use quorumscope_core::analysis::requests::Requests;
 use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::systems::comparison::paired_with;
 use quorumscope_testkit::sample;
 
 /// The figure of a preset, at its rest.
@@ -114,7 +118,7 @@ fn a_count_of_the_whole_run_rests_where_it_is_complete() {
 #[test]
 fn a_run_without_damage_states_what_sets_it_apart() {
     for (preset, says) in [
-        ("two-choices", "got a response. Mean latency: 166 ms."),
+        ("two-choices", "Mean latency over the whole run: 166 ms."),
         ("own-anti-entropy", "The run satisfies “Convergence”."),
         ("a-loyal-king", "Generals 1, 2 and 3 obey ATTACK."),
         ("a-vote", "2 of 3 processes start with 1"),
@@ -135,4 +139,61 @@ fn a_lock_is_shown_while_one_node_holds_it_and_another_waits() {
         cards.contains("held") && cards.contains("wanted"),
         "{cards}"
     );
+}
+
+#[test]
+fn a_mean_in_the_headline_is_named_so_beside_the_time_of_the_last_detection() {
+    for (preset, label) in [
+        ("silence-is-noticed", "mean detection"),
+        ("too-patient", "mean detection"),
+        ("heartbeats-stop", "detection time"),
+    ] {
+        let (page, instant) = open(preset);
+        let figure = &page.state.view.present.board.headline.figures[0];
+        assert_eq!(figure.label, label, "{preset}");
+        let is_told = instant.sentence.contains(&*figure.value.full);
+        assert_eq!(is_told, label == "detection time", "{}", instant.sentence);
+    }
+}
+
+#[test]
+fn a_plain_run_of_a_service_rests_while_its_queues_are_in_use() {
+    let (page, instant) = open("two-looks");
+    let actors = page.state.view.present.actors.iter();
+    let queues = actors.filter(|actor| !actor.client && actor.summary.waiting > 0);
+    assert!(queues.count() >= 10);
+    let sentence = "The power of two choices. Mean latency over the whole run: 20 ms.";
+    assert_eq!(instant.sentence.replace('\u{a0}', " "), sentence);
+}
+
+#[test]
+fn one_run_of_a_pair_does_not_have_the_title_of_both() {
+    let mut pairs = sample::presets();
+    pairs.retain(|preset| paired_with(preset.name).is_some());
+    assert!(!pairs.is_empty());
+    for preset in pairs {
+        let (page, instant) = open(preset.name);
+        let told = format!("{} {}", page.state.view.title(), instant.sentence);
+        assert!(!told.contains(preset.title), "{told}");
+    }
+}
+
+#[test]
+fn a_figure_leaves_out_the_facts_for_which_it_has_no_room() {
+    for (preset, fact) in [
+        ("not-my-machine", "single point"),
+        ("hotstuff-fork", "executed 1"),
+        ("dies-with-the-primary", "does not store it"),
+    ] {
+        let (page, _) = open(preset);
+        let present = &page.state.view.present;
+        let shows_fact = |size| {
+            let layout = Layout::of(size, present);
+            let scene = draw_stage(present, &layout, &page.state.stage_view());
+            let mut signs = scene.signs();
+            signs.any(|(_, sign)| matches!(sign, Sign::Text(text) if text.contains(fact)))
+        };
+        let sizes = [(638.0, 294.0), (356.0, 294.0)];
+        assert_eq!(sizes.map(shows_fact), [true, false], "{preset}");
+    }
 }
