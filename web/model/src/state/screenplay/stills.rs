@@ -51,6 +51,11 @@ impl Screenplay {
     /// The instants of the strip, each with its caption. The last is the outcome.
     #[must_use]
     pub fn stills(&self) -> Vec<Shot> {
+        self.stills_up_to(STILLS.1)
+    }
+
+    /// Those of a strip with room for this many.
+    pub(super) fn stills_up_to(&self, most: usize) -> Vec<Shot> {
         let Some(end) = self.shots.last() else {
             return Vec::new();
         };
@@ -67,7 +72,7 @@ impl Screenplay {
         for rivals in
             sorted_by_key(all, |(rank, _)| *rank as u64).chunk_by(|one, other| one.0 == other.0)
         {
-            let room = (STILLS.1 - 1).saturating_sub(chosen.len());
+            let room = (most - 1).saturating_sub(chosen.len());
             for index in spread(
                 rivals.len(),
                 if rivals[0].0 == Rank::Unusual {

@@ -25,16 +25,21 @@ const TEXT: f32 = 12.0;
 const LINE: f32 = 15.0;
 /// A longer caption is cut short.
 const MAX_LINES: usize = 5;
+/// The most stills of a job in a given size. More would leave no room for its data flow.
+const JOB_STILLS: usize = 4;
 
 impl Screenplay {
     /// The strip as an SVG image: for a page of notes, unless it has a size.
     pub async fn strip(mut self, title: &str, size: Option<Size>) -> String {
-        let stills = self.stills();
+        let stills = match size {
+            Some(_) if self.is_job() => self.stills_up_to(JOB_STILLS),
+            _ => self.stills(),
+        };
         let (width, pixels) = size.map_or(NOTES, |it| (figure::room(it).0, it.pixels().0 as f32));
         let columns = match size {
-            Some(Size::Slide) if stills.len() != 4 => 3,
-            // The words of a job need the whole width, and only notes have the height for that.
-            None if self.is_job() => 1,
+            Some(Size::Slide) if stills.len() > 4 || stills.len() < 4 && !self.is_job() => 3,
+            // The words of a job need the whole width of a page.
+            None | Some(Size::Column) if self.is_job() => 1,
             _ => 2,
         };
         let each = (width - GAP) / columns as f32 - GAP;

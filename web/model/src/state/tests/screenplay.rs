@@ -5,6 +5,7 @@ use crate::address::link_view::LinkView;
 use crate::edit::setup::opening_run;
 use crate::state::screenplay::Screenplay;
 use quorumscope_core::analysis::outcome::slices::finish;
+use quorumscope_core::export::Size;
 use quorumscope_core::systems;
 
 const ATTACK: &str = "?n=4&f=2&attack=two-faced&latency=40";
@@ -156,4 +157,15 @@ fn a_strip_ends_on_a_violation() {
 fn no_still_is_spent_on_skipping_ahead() {
     let titles = titles(&played(&scenario("?preset=one-who-appoints-itself"), false));
     assert!(!titles.concat().contains("Skipping"), "{titles:?}");
+}
+
+#[test]
+fn in_every_size_each_still_of_a_job_is_its_data_flow() {
+    for size in Size::ALL {
+        let play = played(&scenario("?preset=parallelism"), false);
+        let svg = finish(play.strip("", Some(*size)));
+        let stills = Vec::from_iter(svg.split("\n<g transform=").skip(2));
+        assert_eq!(stills.len(), 4, "{size:?}");
+        assert!(stills.iter().all(|still| still.contains(">Shuffle<")));
+    }
 }
