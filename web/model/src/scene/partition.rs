@@ -90,7 +90,9 @@ impl Border {
         if let Some(panel) = layout.panel.filter(|it| it.w > 0.0) {
             let is_at_top = panel.y < top + 4.0 * STEP;
             let above = if is_at_top { panel.y } else { 0.0 };
-            let panel = rect(panel.x, panel.y - above, panel.w, panel.h + above);
+            let is_at_right = panel.right() > stage.right() - 4.0 * STEP;
+            let beyond = if is_at_right { 5.0 * STEP } else { 0.0 };
+            let panel = rect(panel.x, panel.y - above, panel.w + beyond, panel.h + above);
             pieces.retain(|it| !panel.contains(it[0]));
         }
         let on_line = pieces
@@ -107,8 +109,9 @@ impl Border {
             (corners.as_flattened(), 1),
         ];
         let found = tries.map(|(points, size)| label(points, LABELS[size], stage, layout));
-        let clear = found.into_iter().flatten().find(|it| it.1 > 0.0);
-        let (label, _) = clear.or(found[1])?;
+        let mut clear = found.into_iter().flatten().filter(|(_, gap)| *gap > 0.0);
+        let apart = clear.clone().find(|(area, _)| !crowds_panel(*area, layout));
+        let (label, _) = apart.or_else(|| clear.next()).or(found[1])?;
         Some(Self { pieces, label })
     }
 
@@ -255,6 +258,11 @@ fn traced(sites: &[Site], stage: Rect) -> Vec<Piece> {
     pieces
 }
 
+/// Whether a label is on or next to the panel, at whose edge a chart has its axes.
+fn crowds_panel(label: Rect, layout: &Layout) -> bool {
+    (layout.panel).is_some_and(|panel| panel.w > 0.0 && panel.gap(label) < MIN_MARGIN)
+}
+
 /// The best place at one of these points for a label, and its distance from the nearest node.
 fn label(points: &[Point], size: (f32, f32), stage: Rect, layout: &Layout) -> Option<(Rect, f32)> {
     /// Farther from a node than this, a label is clear of that node's own labels too.
@@ -271,7 +279,8 @@ fn label(points: &[Point], size: (f32, f32), stage: Rect, layout: &Layout) -> Op
         // Messages cross the middle.
         let outward = area.center().distance(layout.middle) / 4.0;
         let score = gap + outward - area.center().distance(*point);
-        (score + f32::from(gap > 0.0) * 1e4, (area, gap))
+        let penalty = f32::from(crowds_panel(area, layout)) * 1e3;
+        (score - penalty + f32::from(gap > 0.0) * 1e4, (area, gap))
     });
     Some(places.max_by(|a, b| a.0.total_cmp(&b.0))?.1)
 }

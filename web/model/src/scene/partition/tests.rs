@@ -185,3 +185,24 @@ fn labels_that_avoid_the_line_still_name_both_sides() {
         }
     }
 }
+
+#[test]
+fn the_label_keeps_clear_of_a_chart_beside_the_nodes() {
+    for (nodes, cut) in [(8, 1), (8, 2), (16, 1), (16, 4), (16, 5), (16, 8), (64, 16)] {
+        let groups = [Vec::from_iter(0..cut), Vec::from_iter(cut..nodes)];
+        let script = json!([{ "do": "partition", "groups": groups }]);
+        let mut session = scripted(json!({ "protocol": "gossip", "nodes": nodes }), script);
+        let present = seek(&mut session, Time(1_000));
+        for size in STAGES {
+            let layout = Layout::of(size, &present);
+            let border = Border::of(&present, &layout).unwrap();
+            let chart = layout.panel.unwrap();
+            let is_stub = |[start, _]: &Piece| {
+                start.x > chart.right() && (chart.y..chart.bottom()).contains(&start.y)
+            };
+            assert!(!border.pieces.iter().any(is_stub), "{cut} of {nodes}");
+            let gap = chart.gap(border.label);
+            assert!(gap >= MIN_MARGIN, "{cut} of {nodes} on {size:?}: {gap}");
+        }
+    }
+}
