@@ -27,6 +27,10 @@ const MAX_BETWEEN_TIERS: usize = 64;
 /// Links to a tier of at most this many nodes show redundancy, and are no mesh yet.
 const MAX_REDUNDANT: usize = 3;
 
+/// Where on its link a label stands, and where that of a fault may, the best place first.
+const LABEL_AT: f32 = 0.55;
+const FAULT_LABEL_AT: [f32; 5] = [0.62, 0.5, 0.75, 0.35, 0.2];
+
 /// Draws links and their faults. Labels avoid `taken`.
 pub(super) fn draw(
     scene: &mut Scene,
@@ -149,19 +153,35 @@ fn draw_lines(scene: &mut Scene, present: &Present, layout: &Layout, hub: Option
 
 /// Draws link labels, such as latencies, where they overlap nothing.
 pub(super) fn labels(scene: &mut Scene, present: &Present, layout: &Layout, taken: &mut Vec<Rect>) {
-    let links = present.board.arrangement.links.iter().flatten();
-    for link in links
-        .filter(|link| !link.label.is_empty() && (!layout.cards.is_empty() || layout.has_pins()))
-    {
-        let Some(anchor) = line(layout, link.ends).map(|lane| lane.at(0.55)) else {
-            continue;
-        };
-        let place = bounds(anchor, &link.label, (SMALL, false), Align::Middle);
+    for (anchor, label) in declared_labels(present, layout) {
+        let place = bounds(anchor, label, (SMALL, false), Align::Middle);
         if is_free(place.inflate(1.0), layout, taken) {
             taken.push(place);
-            scene.text(anchor, &link.label, SMALL, Ink::Muted, Align::Middle);
+            scene.text(anchor, label, SMALL, Ink::Muted, Align::Middle);
         }
     }
+}
+
+/// The labels that a system gives its links, each with its anchor.
+fn declared_labels<'a>(present: &'a Present, layout: &Layout) -> Vec<(Point, &'a str)> {
+    let has_room = !layout.cards.is_empty() || layout.has_pins();
+    let links = present.board.arrangement.links.iter().flatten();
+    let labelled = links.filter(|link| has_room && !link.label.is_empty());
+    labelled
+        .filter_map(|link| Some((line(layout, link.ends)?.at(LABEL_AT), &*link.label)))
+        .collect()
+}
+
+/// All areas in which a link or its fault may have a label.
+pub(super) fn label_areas(present: &Present, layout: &Layout) -> Vec<Rect> {
+    let mut labels = declared_labels(present, layout);
+    for (from, to, fault) in link_faults(present) {
+        if let Some(lane) = Lane::between(layout, from, to) {
+            labels.extend(FAULT_LABEL_AT.map(|along| (lane.at(along), fault_look(fault).1)));
+        }
+    }
+    let area = |(anchor, label)| bounds(anchor, label, (SMALL, false), Align::Middle);
+    labels.into_iter().map(area).collect()
 }
 
 fn cut_both_ways(present: &Present, a: NodeId, b: NodeId) -> bool {
@@ -236,6 +256,17 @@ fn link_faults(present: &Present) -> Vec<(NodeId, NodeId, LinkFaultKind)> {
     found
 }
 
+/// The colour and the label of a link's fault.
+fn fault_look(fault: LinkFaultKind) -> (Ink, &'static str) {
+    match fault {
+        LinkFaultKind::Cut => (Ink::Bad, t!("down")),
+        LinkFaultKind::Lossy => (Ink::Warn, t!("lossy")),
+        LinkFaultKind::Garbled => (Ink::Warn, t!("corrupts")),
+        LinkFaultKind::Slow => (Ink::Warn, t!("slow")),
+        LinkFaultKind::Doubled => (Ink::Warn, t!("duplicates")),
+    }
+}
+
 /// Draws one direction of a faulty link as a labelled, dashed arrow.
 pub(super) fn draw_fault(
     scene: &mut Scene,
@@ -247,18 +278,12 @@ pub(super) fn draw_fault(
     let Some(lane) = Lane::between(layout, from, to) else {
         return;
     };
-    let (ink, label) = match fault {
-        LinkFaultKind::Cut => (Ink::Bad, t!("down")),
-        LinkFaultKind::Lossy => (Ink::Warn, t!("lossy")),
-        LinkFaultKind::Garbled => (Ink::Warn, t!("corrupts")),
-        LinkFaultKind::Slow => (Ink::Warn, t!("slow")),
-        LinkFaultKind::Doubled => (Ink::Warn, t!("duplicates")),
-    };
+    let (ink, label) = fault_look(fault);
     let path = scene.path(lane.up_to(1.0), None, Some((ink, 1.5)));
     path.dashed().faded(0.75);
     scene.path(lane.head(), None, Some((ink, 1.5))).faded(0.75);
     let place = |anchor| bounds(anchor, label, (SMALL, false), Align::Middle).inflate(3.0);
-    let anchors = [0.62, 0.5, 0.75, 0.35, 0.2].map(|fraction| lane.at(fraction));
+    let anchors = FAULT_LABEL_AT.map(|fraction| lane.at(fraction));
     let free = (anchors.into_iter()).find(|anchor| is_free(place(*anchor), layout, taken));
     let anchor = free.unwrap_or(anchors[0]);
     if free.is_some() && layout.nodes[to.index()].radius >= MIN_NAMED_RADIUS {

@@ -4,6 +4,7 @@
 use super::card::{height_steps, open_place};
 use super::conflict::TELLS_HEIGHT;
 use super::layout::Layout;
+use super::links;
 use crate::geometry::{Rect, rect};
 use crate::run::present::Present;
 use quorumscope_core::engine::model::protocol::NodeId;
@@ -91,7 +92,12 @@ pub fn on_links(
 /// The lowest place for a hint of this size that covers nothing, if the stage has one. A place in
 /// the way of messages is the last choice, and none if the stage `is_busy` with them.
 #[must_use]
-pub fn free_place((w, h): (f32, f32), layout: &Layout, is_busy: bool) -> Option<Rect> {
+pub fn free_place(
+    (w, h): (f32, f32),
+    present: &Present,
+    layout: &Layout,
+    is_busy: bool,
+) -> Option<Rect> {
     /// The steps upwards. They end below the headline.
     const STEPS: u8 = 8;
     let (right, bottom) = (layout.size.0 - w - 4.0, layout.size.1 - h - 2.0);
@@ -99,6 +105,7 @@ pub fn free_place((w, h): (f32, f32), layout: &Layout, is_busy: bool) -> Option<
     let places = rows.flat_map(|y| [4.0, right, right / 2.0].map(|x| rect(x, y, w, h)));
     // A dot has its label beside it.
     let margin = if layout.cards.is_empty() { 14.0 } else { 2.0 };
+    let labels = links::label_areas(present, layout);
     let mut free = places.filter(|place| {
         let nodes = layout.nodes.iter().map(|it| it.bounds().inflate(margin));
         let others = layout
@@ -107,7 +114,8 @@ pub fn free_place((w, h): (f32, f32), layout: &Layout, is_busy: bool) -> Option<
             .copied()
             .chain(layout.panel)
             .chain(layout.schematic)
-            .chain(layout.tally);
+            .chain(layout.tally)
+            .chain(labels.iter().map(|label| label.inflate(4.0)));
         !nodes.chain(others).any(|it| it.intersects(*place))
     });
     let aside = free.clone().find(|place| !is_on_a_path(*place, layout));
@@ -149,7 +157,7 @@ fn overlap(a: Rect, b: Rect) -> f32 {
 mod tests {
     use super::*;
     use crate::run::session::Session;
-    use crate::scene::stage::legibility::{NARROW_FRAME, STAGES, seek};
+    use crate::scene::stage::legibility::{NARROW_FRAME, STAGES, render, seek, texts};
     use quorumscope_core::engine::base::time::Time;
     use quorumscope_core::engine::scenario::Scenario;
     use quorumscope_core::systems;
@@ -159,9 +167,33 @@ mod tests {
         let scenario = Scenario::parse(r#"{ "protocol": "raft", "nodes": 3 }"#).unwrap();
         let present = seek(&mut Session::open(&scenario), Time(1_000));
         let layout = Layout::of((390.0, 380.0), &present);
-        let hint = free_place((120.0, 32.0), &layout, false).unwrap();
+        let hint = free_place((120.0, 32.0), &present, &layout, false).unwrap();
         assert!(layout.cards.iter().all(|it| !it.intersects(hint)));
         assert!(hint.bottom() < 370.0, "{hint:?}");
+    }
+
+    #[test]
+    fn the_hint_keeps_clear_of_the_label_of_a_link() {
+        let (mut touched, mut shown) = (Vec::new(), 0);
+        for spec in systems::known() {
+            let slow = r#"[{ "do": "slow", "from": 0, "extra_ms": 100 }]"#;
+            let document = format!(r#"{{ "protocol": "{}", "script": {slow} }}"#, spec.name);
+            let scenario = Scenario::parse(&document).unwrap();
+            let present = seek(&mut Session::open(&scenario), Time(1));
+            for size in STAGES.into_iter().chain([NARROW_FRAME]) {
+                let (layout, scene) = render(&present, size);
+                let Some(hint) = free_place((120.0, 32.0), &present, &layout, false) else {
+                    continue;
+                };
+                for (text, _, area) in texts(&scene) {
+                    shown += usize::from(text == "slow");
+                    if text == "slow" && area.gap(hint) < 2.0 {
+                        touched.push((spec.name, size));
+                    }
+                }
+            }
+        }
+        assert!(shown > 20 && touched.is_empty(), "{shown}: {touched:?}");
     }
 
     #[test]
@@ -169,7 +201,7 @@ mod tests {
         let scenario = Scenario::parse(r#"{ "protocol": "paxos" }"#).unwrap();
         let present = seek(&mut Session::open(&scenario), Time(1_000));
         let layout = Layout::of(NARROW_FRAME, &present);
-        let has_place = |is_busy| free_place((120.0, 32.0), &layout, is_busy).is_some();
+        let has_place = |is_busy| free_place((120.0, 32.0), &present, &layout, is_busy).is_some();
         assert_eq!([true, false].map(has_place), [false, true]);
     }
 

@@ -32,7 +32,8 @@ pub(crate) fn first_hint(context: &PageContext) -> Html {
     let (view, viewport) = (&context.view, &context.view.ui.viewport);
     let zoom = viewport.scale / viewport.text_scale;
     let is_busy = view.clock.playing || view.present.in_flight_by_kind.iter().any(|it| *it > 0);
-    let place = || free_place((SIZE.0 / zoom, SIZE.1 / zoom), &view.layout(), is_busy);
+    let size = (SIZE.0 / zoom, SIZE.1 / zoom);
+    let place = || free_place(size, &view.present, &view.layout(), is_busy);
     let style = view.hints_at_breaking().then(place).flatten().map(|place| {
         let [x, y] = [place.x, place.y].map(|it| hundredths(it * viewport.scale));
         format!("left:{x}px;top:{y}px")
