@@ -7,6 +7,7 @@ use quorumscope_core::engine::model::stage::duration;
 use quorumscope_core::engine::text::language::numeral;
 pub use quorumscope_core::engine::text::template::capital;
 use quorumscope_core::t;
+use std::ops::Range;
 
 /// A digest as a short name; the null request has none.
 #[must_use]
@@ -44,8 +45,31 @@ pub(crate) fn quantity(unit: Unit, value: f64) -> String {
     format!("{number} {}", unit.sign()).trim_end().into()
 }
 
+/// The places of the times in a text, each a number with its unit: "40 ms".
+#[must_use]
+pub fn times_in(text: &str) -> Vec<Range<usize>> {
+    let is_of_number = |letter: char| letter.is_ascii_digit() || matches!(letter, '.' | ',');
+    let time_around = |(space, _): (usize, &str)| {
+        let (before, after) = (&text[..space], &text[space + 1..]);
+        let unit = after
+            .split(|letter: char| !letter.is_alphanumeric())
+            .next()?;
+        let has_number = before.ends_with(|letter: char| letter.is_ascii_digit());
+        let is_time = has_number && matches!(unit, "ms" | "s" | "min" | "h");
+        is_time.then(|| before.trim_end_matches(is_of_number).len()..space + 1 + unit.len())
+    };
+    text.match_indices(' ').filter_map(time_around).collect()
+}
+
 #[cfg(test)]
 mod tests {
+    #[test]
+    fn a_time_is_a_number_with_its_whole_unit() {
+        let text = "3 servers wait 40 ms (1,5 s) for 2 hä, or 2.5 min.";
+        let times = Vec::from_iter(super::times_in(text).into_iter().map(|place| &text[place]));
+        assert_eq!(times, ["40 ms", "1,5 s", "2.5 min"]);
+    }
+
     #[test]
     fn a_small_negative_number_keeps_its_sign() {
         assert_eq!(

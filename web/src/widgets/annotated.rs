@@ -2,6 +2,7 @@
 
 use crate::features::{Inset, loader};
 use quorumscope_model::run::colours::requests_in;
+use quorumscope_model::text::times_in;
 use quorumscope_model::view::View;
 use quorumscope_model::visibility::Fact;
 use yew::prelude::*;
@@ -12,7 +13,7 @@ pub(crate) fn annotated(view: &View, text: &str) -> Html {
     let words = |part: &str| {
         let part = &*unbroken_percent(part);
         let glossed = view.is_still().then(|| loader::inset(Inset::Glossed(part)));
-        glossed.flatten().unwrap_or_else(|| part.into())
+        glossed.flatten().unwrap_or_else(|| unbroken_times(part))
     };
     let (mut parts, mut from) = (Vec::new(), 0);
     for (range, hue) in requests_in(text, &view.present, !view.ui.allows(Fact::OtherNodes)) {
@@ -21,6 +22,18 @@ pub(crate) fn annotated(view: &View, text: &str) -> Html {
         parts.push(html! { <b class="request" style={format!("--hue:var(--kind-{})", hue.0)}>{ &text[range] }</b> });
     }
     parts.push(words(&text[from..]));
+    parts.into_iter().collect()
+}
+
+/// A text in which no line breaks between a number and its unit of time. Its characters stay the same.
+pub(crate) fn unbroken_times(text: &str) -> Html {
+    let (mut parts, mut from) = (Vec::<Html>::new(), 0);
+    for range in times_in(text) {
+        parts.push(text[from..range.start].into());
+        from = range.end;
+        parts.push(html! { <span class="unbroken">{ &text[range] }</span> });
+    }
+    parts.push(text[from..].into());
     parts.into_iter().collect()
 }
 

@@ -1,6 +1,7 @@
 //! Text whose glossary terms show their definitions: on hover and focus as a tooltip, and on a click
 //! or tap in the search dialog. The player listens for `data-term`.
 
+use super::annotated::unbroken_times;
 use gloo_events::EventListener;
 use quorumscope_core::course::glossary::{Mentions, Term};
 use quorumscope_core::t;
@@ -42,11 +43,11 @@ struct GlossedProps {
 fn Glossed(GlossedProps { text }: &GlossedProps) -> Html {
     let (mut parts, mut from) = (Vec::new(), 0);
     for (range, term) in terms_in(text) {
-        parts.push(text[from..range.start].into());
+        parts.push(unbroken_times(&text[from..range.start]));
         parts.push(html! { <Mention {term} text={text[range.clone()].to_owned()} /> });
         from = range.end;
     }
-    parts.push(text[from..].into());
+    parts.push(unbroken_times(&text[from..]));
     parts.into_iter().collect()
 }
 

@@ -2,7 +2,7 @@
 
 use crate::browser::icons::icon;
 use crate::widgets::PageContext;
-use crate::widgets::annotated::annotated;
+use crate::widgets::annotated::{annotated, unbroken_times};
 use quorumscope_core::analysis::opening::Opening;
 use quorumscope_core::analysis::outcome::OutcomeKind;
 use quorumscope_core::analysis::overview::Occurs;
@@ -62,7 +62,7 @@ pub(crate) fn caption(context: &PageContext) -> Html {
             <span class="when">{ when.unwrap_or_default() }</span>
             <span class="lines">
                 <span class="says">{ title.map(|title| html! { <b>{ title }{ ": " }</b> }) }{ annotated(view, &text) }<span class="why" hidden={why.is_empty()}>{ " " }{ annotated(view, &why) }</span></span>
-                <span class="effect" hidden={effect.is_none()}>{ effect }</span>
+                <span class="effect" hidden={effect.is_none()}>{ effect.as_deref().map(unbroken_times) }</span>
             </span>
             <button type="button" class="button" hidden={!view.caption_is_edit} onclick={context.on(History::Undo)}>{ icon("undo") }{ t!("Undo") }</button>
             { beat.map(|_| why_button(context)) }
