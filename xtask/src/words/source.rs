@@ -28,7 +28,8 @@ const FOLDERS: [&str; 10] = [
     "course",
 ];
 /// Path prefixes whose strings are machine-readable or belong to file formats.
-const IGNORED_FILES: [&str; 12] = [
+const IGNORED_FILES: [&str; 13] = [
+    "core/course/src/search/primer/block.rs",
     "core/course/src/marking/intake/headings.rs",
     "core/course/src/marking/intake/html.rs",
     "core/course/src/marking/intake/paths.rs",
