@@ -3,6 +3,7 @@
 
 use crate::spec::metrics::record;
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::check::property::PropertyStatus;
 use quorumscope_engine::text;
 use quorumscope_engine::text::template::{Fields, say};
 use quorumscope_engine::world::{World, open};
@@ -14,7 +15,7 @@ pub(super) fn of(world: &dyn World) -> Option<(Time, String)> {
     let scenario = world.scenario();
     let mut script = scenario.script.iter();
     let is_faultless = script.all(|action| scenario.spec.owns(action.fault));
-    let is_correct = world.properties().iter().all(|status| status.holds());
+    let is_correct = world.properties().iter().all(PropertyStatus::holds);
     if !is_faultless || !is_correct {
         return None;
     }

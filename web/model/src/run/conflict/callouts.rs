@@ -1,6 +1,7 @@
 //! Which violation the stage marks. A figure has one sentence, so it marks no other than that tells.
 
 use crate::run::present::Present;
+use quorumscope_core::engine::check::property::PropertyStatus;
 
 /// The violation whose facts stand at their nodes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -16,7 +17,7 @@ pub(crate) enum Callouts {
 impl Callouts {
     /// The instant without the other violations; `None` if there is nothing to leave out.
     pub(super) fn narrowed(self, present: &Present) -> Option<Present> {
-        if self == Self::Any || present.properties.iter().all(|status| status.holds()) {
+        if self == Self::Any || present.properties.iter().all(PropertyStatus::holds) {
             return None;
         }
         let mut statuses = present.properties.to_vec();
