@@ -70,7 +70,7 @@ test('the slider frame shows the true bound and reason', async () => {
   await readsTheSame({ path, width: 640, height: 400 }, async (page, look) => {
     for (const [key, verdict] of [['ArrowRight', '.bad'], ['ArrowLeft', ':not(.bad)']]) {
       await page.getByRole('slider', { name: /Traitors/ }).press(key);
-      await page.locator(`.caption.reason${verdict}`).waitFor();
+      await page.locator(`.caption${verdict}`).getByText('Why?').waitFor();
       await look();
     }
   });

@@ -138,7 +138,7 @@ test('the first ten minutes: a crash is tolerated, and two traitors need seven r
   const violation = control('Agreement violated');
   await violation.click();
   await experiment('Add enough replicas');
-  await sees('5 of 7');
+  await sees('4 votes: no quorum');
   await sees('5 of 5 answered');
   assert.equal(await violation.count(), 0);
   for (const name of ['pBFT', 'Course', 'Search']) await control(name).waitFor();
