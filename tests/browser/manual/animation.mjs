@@ -11,6 +11,8 @@ const [WIDTH, HEIGHT] = [760, 450];
 /** The page's frames between two pictures, and how many milliseconds a picture is shown. */
 const [STEPS, DELAY] = [19, 240];
 const COLOURS = 63;
+/** A scene that takes more pictures than this has missed its end. */
+const MAX_PICTURES = 300;
 
 /** @type {Record<string, import('./run.mjs').Picture>} */
 export const PICTURES = {
@@ -29,7 +31,10 @@ async function film(page) {
   const playUntil = async (/** @type {string} */ end, isFilmed = true) => {
     // The code of the story or of the attack is loaded first.
     await page.waitForTimeout(2500);
+    let pictures = 0;
     do {
+      pictures += 1;
+      if (pictures > MAX_PICTURES) throw new Error(`playback never reaches ${end}`);
       await page.evaluate(async (steps) => {
         while (steps-- && document.querySelector('.transport [aria-label="Pause"]')) await globalThis.step();
       }, STEPS);
@@ -48,7 +53,7 @@ async function film(page) {
   await page.locator('.reset').dispatchEvent('click');
   // Of the tolerated traitor only the result is shown, which keeps the file small.
   await slider.press('ArrowRight');
-  await playUntil('.caption.reason', false);
+  await playUntil('.caption:has-text("Why?")', false);
   await slider.press('ArrowRight');
   await playUntil('.caption.reason');
   await page.evaluate(() => globalThis.release());

@@ -35,7 +35,7 @@ claims: all_answered
 export const PICTURES = {
   page: { path: '?t=0.124' },
   preview: { path: '?t=0.124', width: 1200, height: 630, preview: 'xtask/release/preview.png' },
-  primer: { path: 'primer/#scale-out', width: 1200, height: 760, started: false, see: awaitFigure },
+  primer: { path: 'primer/#scale-out', width: 1200, height: 790, started: false, see: awaitFigure },
   'primer-preview': { path: 'primer/#scale-out', width: 1200, height: 630, started: false, see: awaitFigure, preview: 'primer/preview.png' },
   'critical-path': { path: '?preset=round-the-world&view=path&autoplay=0', see: (page) => page.locator('.path-regions[aria-busy=false]').waitFor() },
   figure: { path: '?figure&preset=scaling', width: 640, height: 400, see: idle },

@@ -2,7 +2,7 @@
 
 import { idle } from '../idle.mjs';
 
-const SIZE = { width: 440, height: 300 };
+const SIZE = { width: 500, height: 320 };
 const RUNS = [
   ['Load balancing', 'preset=scaling&n=2&t=2.9'],
   ['Caching', 'preset=caching&n=3&t=1.27'],
@@ -27,4 +27,4 @@ async function see(page) {
 }
 
 /** @type {Record<string, import('./run.mjs').Picture & Record<string, unknown>>} */
-export const PICTURES = { topics: { path: '?autoplay=0', width: SIZE.width, height: 480, see, crop: 'main', quality: 92 } };
+export const PICTURES = { topics: { path: '?autoplay=0', width: SIZE.width, height: 480, see, crop: 'main', quality: 90 } };
