@@ -32,15 +32,10 @@ pub struct Statement {
     /// The mechanism or the lesson. It names no picture, since a link may choose another.
     pub sentence: &'static str,
     /// A query of the ended run that proves the sentence. In it, `at_ms` is the instant.
+    /// Only tests evaluate it, so a wasm build leaves the text out.
     pub claim: &'static str,
-}
-
-impl Statement {
-    /// Whether it claims a violation. The stage marks none that the sentence does not tell.
-    #[must_use]
-    pub fn tells_violation(&self) -> bool {
-        self.claim.contains("violated")
-    }
+    /// Whether the sentence tells of a violation. The stage marks none that it does not tell.
+    pub tells_violation: bool,
 }
 
 /// The point of one preset.
@@ -85,6 +80,7 @@ impl PresetPoint {
             at: Time(Span::from_ms(ms).0),
             sentence,
             claim: "",
+            tells_violation: false,
         };
         Self {
             statement: Some(statement),
@@ -96,7 +92,17 @@ impl PresetPoint {
     #[must_use]
     pub const fn proved_by(mut self, claim: &'static str) -> Self {
         if let Some(statement) = &mut self.statement {
-            statement.claim = claim;
+            let is_wasm = cfg!(target_family = "wasm");
+            statement.claim = if is_wasm { "" } else { claim };
+        }
+        self
+    }
+
+    /// Says that its statement tells of a violation, which the stage then marks.
+    #[must_use]
+    pub const fn violating(mut self) -> Self {
+        if let Some(statement) = &mut self.statement {
+            statement.tells_violation = true;
         }
         self
     }

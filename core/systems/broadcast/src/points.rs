@@ -13,7 +13,8 @@ pub(crate) const ALL: &[PresetPoint] = &[
             "fault(name = crash, time_ms < at_ms) and reached(name = delivered, node = 1, time_ms \
              <= at_ms) and not reached(name = delivered, node = 2) and messages(relay) == 0 and \
              violated(agreement)",
-        ),
+        )
+        .violating(),
     PresetPoint::of("broadcast-eager", "algorithm")
         .at(
             15,
@@ -51,7 +52,8 @@ pub(crate) const ALL: &[PresetPoint] = &[
              report(\"nodes.2.state.delivered.0\") == \"1.1\" and \
              report(\"nodes.2.state.delivered.1\") == \"0.1\" and reached(name = delivered, node \
              = 2, time_ms < at_ms) and holds(fifo-order) and violated(causal-order)",
-        ),
+        )
+        .violating(),
     PresetPoint::of("broadcast-question", "algorithm"),
     PresetPoint::of("broadcast-causal", "algorithm")
         .at(
@@ -78,6 +80,7 @@ pub(crate) const ALL: &[PresetPoint] = &[
              report(\"nodes.2.state.delivered.1\") == \"1.1\" and holds(causal-order) and \
              violated(total-order) and end_ms <= at_ms",
         )
+        .violating()
         .about(&[1, 2]),
     PresetPoint::of("broadcast-sequencer", "algorithm")
         .at(
@@ -105,6 +108,7 @@ pub(crate) const ALL: &[PresetPoint] = &[
              count(rule(name = sequence)) == 1 and not reached(name = delivered, sequence = \
              2000001) and violated(validity)",
         )
+        .violating()
         .on(Picture::Diagram),
     PresetPoint::of("broadcast-lamport", "algorithm")
         .at(

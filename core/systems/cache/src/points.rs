@@ -16,7 +16,8 @@ pub(crate) const ALL: &[PresetPoint] = &[
              <= at_ms)).result == \"0001000000000000\" and last(response(node = 5, key = 0, \
              time_ms <= at_ms)).result == \"0001000000000000\" and min(response.latency_ms) == 40 \
              and holds(bounded-stale)",
-        ),
+        )
+        .violating(),
     PresetPoint::of("around-the-world", "ttl_ms:100..10000")
         .at(
             9820,
@@ -74,6 +75,7 @@ pub(crate) const ALL: &[PresetPoint] = &[
              rule(name = miss, node = 1, time_ms > at_ms, time_ms < 10000) and rule(name = miss, \
              node = 1, time_ms > 10000) and violated(fresh) and holds(bounded-stale)",
         )
+        .violating()
         .sending("object"),
     PresetPoint::of("told-of-changes", "coherence")
         .at(
@@ -101,7 +103,8 @@ pub(crate) const ALL: &[PresetPoint] = &[
              report(\"edges.1.state.entries.0.version\") == 1 and \
              report(\"edges.2.state.entries.0.version\") == 1 and last(delivered(kind = \
              fetched)).time_ms < at_ms and violated(converges)",
-        ),
+        )
+        .violating(),
     PresetPoint::of("a-lease-runs-out", "lease_ms:500..6000")
         .at(
             2800,
@@ -140,7 +143,8 @@ pub(crate) const ALL: &[PresetPoint] = &[
              at_ms) and rule(name = miss, node = 3, time_ms > 2000, time_ms <= at_ms) and \
              first(violated(bounded-stale)).time_ms <= at_ms and \
              first(violated(bounded-stale)).node == 1",
-        ),
+        )
+        .violating(),
     PresetPoint::of("thundering-herd", "coalesce")
         .at(
             125,
@@ -152,6 +156,7 @@ pub(crate) const ALL: &[PresetPoint] = &[
              time_ms <= at_ms)) == count(rule(name = miss, time_ms <= at_ms)) and not rule(name = \
              hit, time_ms <= at_ms) and scenario(\"workload.keys\") == 1 and violated(one-fetch)",
         )
+        .violating()
         .sending("fetch"),
     PresetPoint::of("one-line", "coalesce")
         .at(
@@ -178,7 +183,8 @@ pub(crate) const ALL: &[PresetPoint] = &[
              fetch)).time_ms < at_ms and last(delivered(kind = fetched)).time_ms > at_ms and \
              max(response(read = true, time_ms > 1500).latency_ms) == 40 and \
              count(violated(fresh)) == 2",
-    ),
+    )
+    .violating(),
     PresetPoint::of("tokyo-goes-dark", "none")
         .at(
             21_050,

@@ -94,7 +94,8 @@ pub(crate) const ALL: &[PresetPoint] = &[
         .proved_by(
             "scenario(\"script.0.offset_ms\") == 300 and clock_set(node = 1, time_ms = at_ms, \
              error_ms = 0) and violated(monotonic)",
-        ),
+        )
+        .violating(),
     PresetPoint::of("slowed-down", "slew")
         .at(
             60_000,

@@ -78,7 +78,8 @@ pub(crate) const ALL: &[PresetPoint] = &[
         .proved_by(
             "fault(name = crash, node = 0, time_ms < at_ms) and down == 1 and in_doubt == 3 and \
              violated(termination)",
-        ),
+        )
+        .violating(),
     PresetPoint::of("commit-3pc", "phases")
         .at(
             45,
@@ -122,5 +123,6 @@ pub(crate) const ALL: &[PresetPoint] = &[
             "fault(name = partition) and down == 0 and reached(name = precommitted, node = 1) and \
              reached(name = committed, node = 1, time_ms <= at_ms) and count(reached(name = \
              aborted, time_ms <= at_ms)) == 2 and violated(agreement)",
-        ),
+        )
+        .violating(),
 ];

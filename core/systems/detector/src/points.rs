@@ -49,7 +49,8 @@ pub(crate) const ALL: &[PresetPoint] = &[
             "crashes_of(0, 3) == 0 and count(suspected(peer = 3, time_ms > 2000, time_ms < \
              at_ms)) == 3 and not delivered(from = 3, time_ms > 2000, time_ms < at_ms) and \
              sent(from = 3, time_ms > 2000, time_ms < at_ms) and not lost and violated",
-        ),
+        )
+        .violating(),
     PresetPoint::of("patience-that-grows", "adapt_ms")
         .at(
             15_000,
@@ -137,6 +138,7 @@ pub(crate) const ALL: &[PresetPoint] = &[
              suspected(node = 3, peer = 1, time_ms < at_ms) and not lost(from = 2) and not \
              lost(from = 3) and violated",
         )
+        .violating()
         .about(&[0, 1, 2, 3]),
     PresetPoint::of("each-buries-the-other", "timeout_ms"),
 ];

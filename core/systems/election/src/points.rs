@@ -84,6 +84,7 @@ pub(crate) const ALL: &[PresetPoint] = &[
              first(delivered(kind = coordinator, from = 7, to = 6)).time_ms > at_ms and \
              violated(one-leader)",
         )
+        .violating()
         .about(&[6, 7]),
     PresetPoint::of("election-partition", "algorithm")
         .at(
@@ -95,5 +96,6 @@ pub(crate) const ALL: &[PresetPoint] = &[
             "fault(name = partition) and down == 0 and reached(name = elected, node = 2, time_ms \
              <= at_ms) and reached(name = elected, node = 5, time_ms <= at_ms) and leaders == 2 \
              and violated",
-        ),
+        )
+        .violating(),
 ];

@@ -65,7 +65,8 @@ pub(crate) const ALL: &[PresetPoint] = &[
         .proved_by(
             "scenario(\"settings.tie\") == \"own\" and distinct(delivered(from = 0).kind) == 2 \
              and attack == 1 and retreat == 1 and not holds and violated",
-        ),
+        )
+        .violating(),
     PresetPoint::of("seven-generals", "m")
         .at(
             300,
@@ -87,7 +88,8 @@ pub(crate) const ALL: &[PresetPoint] = &[
             "byzantine == 2 and max(delivered.round) == 2 and delivered(from = 3, to = 1, kind = \
              retreat, round = 2) and rule(name = expose, node = 1) and not rule(name = expose, \
              node = 2) and not holds and violated",
-        ),
+        )
+        .violating(),
     PresetPoint::of("no-surprise", "m")
         .at(
             222,
@@ -123,7 +125,8 @@ pub(crate) const ALL: &[PresetPoint] = &[
             "scenario(\"settings.rounds\") == 1 and scenario(\"script.0.node\") == 0 and \
              rule(name = obey-king, node = 2) and report(\"generals.2.state.decision\") == \
              \"RETREAT\" and attack == 2 and violated",
-        ),
+        )
+        .violating(),
     PresetPoint::of("each-commands-in-turn", "n")
         .at(
             800,
@@ -145,5 +148,6 @@ pub(crate) const ALL: &[PresetPoint] = &[
             "servers == 4 and byzantine == 2 and servers < 3 * byzantine + 1 and \
              count(delivered(to = 1)) == 1 and delivered(from = 0, to = 1, kind = attack) and \
              retreat == 1 and violated",
-        ),
+        )
+        .violating(),
 ];

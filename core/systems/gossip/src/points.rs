@@ -133,5 +133,6 @@ pub(crate) const ALL: &[PresetPoint] = &[
             "report(\"nodes.0.state.seen\") == 3 and report(\"nodes.2.state.seen\") == 3 and \
              violated(strong-convergence) and last(reached(name = merged)).time_ms <= at_ms",
         )
+        .violating()
         .about(&[0, 2]),
 ];

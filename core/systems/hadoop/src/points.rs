@@ -198,7 +198,8 @@ pub(crate) const ALL: &[PresetPoint] = &[
             "rule(name = take-over, node = 1, time_ms < at_ms) and down == 0 and \
              violated(one-master) and reached(name = placed, node = 0, sequence = 7, time_ms <= \
              at_ms) and reached(name = placed, node = 1, sequence = 7, time_ms <= at_ms)",
-        ),
+        )
+        .violating(),
     PresetPoint::of("two-masters-and-journals", "standby")
         .at(
             11_335,
@@ -232,6 +233,7 @@ pub(crate) const ALL: &[PresetPoint] = &[
             "count(fault(name = restart, time_ms < at_ms)) == 3 and copies == 3 * (8 - 2) and \
              violated(durable) and short_blocks == 2",
         )
+        .violating()
         .on(Picture::Chart("blocks")),
     PresetPoint::of("rack-goes-dark", "placement")
         .at(
@@ -255,6 +257,7 @@ pub(crate) const ALL: &[PresetPoint] = &[
             "scenario(\"settings.placement\") == \"random\" and crashes_of(1, 5) == 5 and \
              violated(readable) and short_blocks == 6 and last(rule(name = mend)).time_ms < at_ms",
         )
+        .violating()
         .on(Picture::Chart("blocks")),
     PresetPoint::of("rack-returns", "placement")
         .at(
@@ -278,6 +281,7 @@ pub(crate) const ALL: &[PresetPoint] = &[
             "scenario(\"settings.placement\") == \"random\" and count(fault(name = restart, \
              time_ms < at_ms)) == 10 and violated(durable) and short_blocks == 19",
         )
+        .violating()
         .on(Picture::Chart("blocks")),
     PresetPoint::of("ten-at-once-in-turn", "placement")
         .at(

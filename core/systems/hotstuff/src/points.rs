@@ -151,7 +151,8 @@ pub(crate) const ALL: &[PresetPoint] = &[
              2 and not reached(name = locked, node = 3, round = 1) and sent(kind = prepare-vote, \
              round = 2, from = 3) and executed(node = 0, round = 1) and violated(agreement).node \
              == 3 and violated(agreement).time_ms <= at_ms",
-        ),
+        )
+        .violating(),
     PresetPoint::of("hotstuff-fork", "quorum")
         .at(
             80,
@@ -162,5 +163,6 @@ pub(crate) const ALL: &[PresetPoint] = &[
             "byzantine == 2 and count(reached(name = certified, round = 3, time_ms <= at_ms)) == \
              2 and executed(node = 2, sequence = 1, time_ms <= at_ms) and \
              violated(agreement).node == 3 and violated(agreement).time_ms <= at_ms",
-        ),
+        )
+        .violating(),
 ];

@@ -91,7 +91,8 @@ pub(crate) const ALL: &[PresetPoint] = &[
             "distinct(rule(name = vote-taken, time_ms <= at_ms).node) == servers and \
              messages(grant) == 0 and messages(inquire) == 0 and entries == 0 and waiting == \
              servers and violated(progress)",
-        ),
+        )
+        .violating(),
     PresetPoint::of("mutex-paused-client", "lease_ms")
         .at(
             530,

@@ -47,7 +47,8 @@ pub(crate) const ALL: &[PresetPoint] = &[
              reached(name = found, node = 2, time_ms < 750) and reached(name = reorganized, node \
              = 0, time_ms <= at_ms) and reached(name = reorganized, node = 1, time_ms <= at_ms) \
              and violated(finality)",
-        ),
+        )
+        .violating(),
     PresetPoint::of("nakamoto-short-branch", "broken")
         .at(
             510,
@@ -69,7 +70,8 @@ pub(crate) const ALL: &[PresetPoint] = &[
         .proved_by(
             "rule(name = double-spend, node = 3, time_ms <= at_ms) and count(reached(name = \
              reorganized, time_ms <= at_ms)) == 3 and double_spends == 1 and violated(finality)",
-        ),
+        )
+        .violating(),
     PresetPoint::of("nakamoto-selfish", "attacker_percent")
         .at(
             14_125,
@@ -81,7 +83,8 @@ pub(crate) const ALL: &[PresetPoint] = &[
              publish-branch, node = 3, time_ms <= at_ms) and reached(name = reorganized, time_ms \
              <= at_ms) and scenario(\"settings.power.3\") / sum(scenario(\"settings.power.*\")) \
              == 0.4 and attacker_share > 0.45 and violated",
-        ),
+        )
+        .violating(),
     PresetPoint::of("nakamoto-beside-pbft", "partition.duration_ms")
         .at(
             450,
@@ -92,5 +95,6 @@ pub(crate) const ALL: &[PresetPoint] = &[
             "first(healed).time_ms > at_ms and count(reached(name = found, sequence = 4, time_ms \
              <= at_ms)) == 2 and reached(name = reorganized, time_ms > at_ms) and deepest_reorg \
              == 3 and violated(finality)",
-        ),
+        )
+        .violating(),
 ];

@@ -14,6 +14,7 @@ pub(crate) const ALL: &[PresetPoint] = &[
             "healed(time_ms < at_ms) and lost(kind = merge, reason = partition) and \
              messages(merge) == 2 * messages(add) and violated(convergence)",
         )
+        .violating()
         .about(&[0, 1, 2]),
     PresetPoint::of("own-anti-entropy", "isolate.duration_ms")
         .at(
@@ -52,6 +53,7 @@ pub(crate) const ALL: &[PresetPoint] = &[
              report(\"clients.0.state.history.2.reply.value\") == 4 and \
              report(\"clients.2.state.history.2.reply.value\") == 1 and violated(linearizable)",
         )
+        .violating()
         .sending("read_ok"),
     PresetPoint::of("own-split-vote", "f")
         .at(
@@ -66,6 +68,7 @@ pub(crate) const ALL: &[PresetPoint] = &[
              report(\"servers.2.state.shown.greatest\") == 4 and violated(agreement).time_ms <= \
              at_ms",
         )
+        .violating()
         .about(&[0, 1, 2, 3]),
     PresetPoint::of("own-signed-vote", "latency")
         .at(

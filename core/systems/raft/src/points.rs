@@ -108,6 +108,7 @@ pub(crate) const ALL: &[PresetPoint] = &[
              = 2) and response(read = false, time_ms > 2500, time_ms < 4500) and sent(kind = \
              reply, from = 0, time_ms > 4500, time_ms <= at_ms) and violated(linearizable)",
         )
+        .violating()
         .about(&[0, 1, 6])
         .sending("reply"),
     PresetPoint::of("do-i-still-lead", "reads")
@@ -321,6 +322,7 @@ pub(crate) const ALL: &[PresetPoint] = &[
             "fault(name = restart, time_ms = 125) and count(voted(node = 2, round = 1)) == 2 and \
              count(elected(round = 1, time_ms <= at_ms)) == 2 and violated",
         )
+        .violating()
         .on(Picture::Diagram),
     PresetPoint::of("a-vote-forgotten-among-four", "n:3..4")
         .at(
@@ -345,6 +347,7 @@ pub(crate) const ALL: &[PresetPoint] = &[
              voted(node = 2, peer = 1, time_ms <= at_ms) and elected(node = 1) and \
              violated(leader-completeness) and crashes_of(0, 0) == 1",
         )
+        .violating()
         .sending("vote"),
     PresetPoint::of("one-who-appoints-itself", "none")
         .at(
@@ -357,7 +360,8 @@ pub(crate) const ALL: &[PresetPoint] = &[
              time_ms <= at_ms) and count(erased(time_ms <= at_ms)) == 3 and \
              violated(committed-stays) and count(erased(node >= 1, node <= 3, time_ms <= at_ms)) \
              == 3",
-        ),
+        )
+        .violating(),
     PresetPoint::of("a-leader-with-two-stories", "none")
         .at(
             1300,
@@ -369,6 +373,7 @@ pub(crate) const ALL: &[PresetPoint] = &[
              not delivered(from > 0, from < 5, to > 0, to < 5) and violated(state-machine-safety) \
              and count(executed(sequence = 2, node > 0, time_ms <= at_ms)) == 4",
         )
+        .violating()
         .on(Picture::Chart("logs")),
     PresetPoint::of("same-liar-raft-and-pbft", "none")
         .at(
@@ -382,6 +387,7 @@ pub(crate) const ALL: &[PresetPoint] = &[
              violated(state-machine-safety) and count(executed(sequence = 1, node > 0, time_ms <= \
              at_ms)) == 3",
         )
+        .violating()
         .on(Picture::Chart("logs")),
     PresetPoint::of("a-term-far-ahead", "none")
         .at(
@@ -404,5 +410,6 @@ pub(crate) const ALL: &[PresetPoint] = &[
         .proved_by(
             "delivered(kind = reply, from = 0, lie = true, time_ms <= at_ms) and response(replies \
              = 1, time_ms <= at_ms) and violated(answer) and holds(log-matching)",
-        ),
+        )
+        .violating(),
 ];

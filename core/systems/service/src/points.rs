@@ -52,7 +52,8 @@ pub(crate) const ALL: &[PresetPoint] = &[
         .proved_by(
             "crashes_of(0, 0) == 1 and availability == 1 and not response(time_ms > 1750) and \
              failure(time_ms <= at_ms) and violated(no-single-point)",
-        ),
+        )
+        .violating(),
     PresetPoint::of("two-doors", "balancers:1..2")
         .at(
             2362,
@@ -176,6 +177,7 @@ pub(crate) const ALL: &[PresetPoint] = &[
              4000) and count(rule(name = worked, time_ms > 4000, time_ms <= at_ms)) > 0.99 * 0.4 \
              * (at_ms - 4000) and violated(recovery)",
         )
+        .violating()
         .on(Picture::Chart("rates")),
     PresetPoint::of("one-attempt", "attempts:1..4")
         .at(
@@ -433,7 +435,8 @@ pub(crate) const ALL: &[PresetPoint] = &[
             "scenario(\"cast.servers\") == 1 and healed(time_ms <= at_ms) and \
              near(count(sent(kind = request, time_ms > 4000, time_ms <= 5000)) / 20, 3, 0.1) and \
              not response(time_ms > 2000) and violated(recovery)",
-        ),
+        )
+        .violating(),
     PresetPoint::of("one-server-shedding", "queue:1..20")
         .at(
             1675,
@@ -549,7 +552,8 @@ pub(crate) const ALL: &[PresetPoint] = &[
             "lost(kind = answer) and retries == 1 and scenario(\"settings.duplicate_table\") == \
              \"none\" and count(rule(name = worked, time_ms <= at_ms)) == 2 and \
              report(\"servers.0.state.balance\") == 2 * 10 and violated",
-        ),
+        )
+        .violating(),
     PresetPoint::of("rpc-idempotent", "procedure")
         .at(
             215,
@@ -582,7 +586,8 @@ pub(crate) const ALL: &[PresetPoint] = &[
              \"memory\" and crashes == 1 and not rule(name = resend-reply) and count(rule(name = \
              worked, time_ms <= at_ms)) == 2 and report(\"servers.0.state.balance\") == 2 * 10 \
              and violated",
-        ),
+        )
+        .violating(),
     PresetPoint::of("rpc-table-on-disk", "duplicate_table")
         .at(
             195,

@@ -88,6 +88,7 @@ pub(crate) const ALL: &[PresetPoint] = &[
             "lost(kind = marker, from = 0, to = 2, time_ms < at_ms) and count(sent(kind = marker, \
              from = 0)) == 1 and not reached(name = complete, node = 2) and violated(termination)",
         )
+        .violating()
         .about(&[0, 2]),
     PresetPoint::of("snapshot-naive-loses", "algorithm")
         .at(
@@ -114,5 +115,6 @@ pub(crate) const ALL: &[PresetPoint] = &[
              first(reached(name = recorded, node = 2)).time_ms and violated(consistent-cut) and \
              recorded_total == 310 and total == 300 and end_ms <= at_ms",
         )
+        .violating()
         .on(Picture::Diagram),
 ];

@@ -28,6 +28,7 @@ pub(crate) const ALL: &[PresetPoint] = &[
              result = \"0000000000000000\") and response(read = false, time_ms < 150) and \
              violated(fresh)",
         )
+        .violating()
         .about(&[0, 1, 6]),
     PresetPoint::of("every-copy-must-have-it", "w")
         .at(
@@ -63,6 +64,7 @@ pub(crate) const ALL: &[PresetPoint] = &[
              == \"nothing\" and response(read = false, time_ms < 800) and response(read = true, \
              time_ms > 1200, time_ms <= at_ms, result = \"0000000000000000\") and violated(fresh)",
         )
+        .violating()
         .about(&[0, 1, 2, 3]),
     PresetPoint::of("now-you-see-it", "write_back")
         .at(
@@ -76,6 +78,7 @@ pub(crate) const ALL: &[PresetPoint] = &[
              \"0000000300000002\") and response(node = 5, time_ms = at_ms, result = \
              \"0000000300000001\") and violated(atomic)",
         )
+        .violating()
         .about(&[0, 1, 2, 4, 5]),
     PresetPoint::of("written-back", "write_back")
         .at(
@@ -100,7 +103,8 @@ pub(crate) const ALL: &[PresetPoint] = &[
             "scenario(\"settings.stamp\") == \"own\" and last(rule(name = write)).node == 4 and \
              count(rule(name = older, time_ms > 1100, time_ms < at_ms)) == 3 and response(node = \
              4, read = false) and violated(kept)",
-        ),
+        )
+        .violating(),
     PresetPoint::of("skewed-timestamps", "stamp")
         .at(
             400,
@@ -111,7 +115,8 @@ pub(crate) const ALL: &[PresetPoint] = &[
             "scenario(\"settings.stamp\") == \"clock\" and scenario(\"script.0.node\") == 3 and \
              scenario(\"script.0.offset_ms\") > 0 and last(rule(name = write)).node == 4 and \
              count(rule(name = older, time_ms > 300, time_ms < at_ms)) == 3 and violated(kept)",
-        ),
+        )
+        .violating(),
     PresetPoint::of("siblings", "stamp")
         .at(
             400,
@@ -169,7 +174,8 @@ pub(crate) const ALL: &[PresetPoint] = &[
             "max(response.replies) == 1 and all_answered and lost(kind = write, reason = \
              partition, from = 5) and lost(kind = write, reason = partition, from = 6) and \
              near(first(violated(fresh)).time_ms, at_ms, 1) and first(violated(fresh)).node == 6",
-        ),
+        )
+        .violating(),
     PresetPoint::of("cut-three-of-four", "r")
         .at(
             1581,
@@ -218,6 +224,7 @@ pub(crate) const ALL: &[PresetPoint] = &[
              and not rule(name = store, node = 1, time_ms > 950, time_ms < 1600) and \
              violated(kept)",
         )
+        .violating()
         .on(Picture::Chart("copies")),
     PresetPoint::of("outlives-the-primary", "ack")
         .at(
@@ -242,5 +249,6 @@ pub(crate) const ALL: &[PresetPoint] = &[
             "rule(name = take-over, node = 1, time_ms < at_ms) and down == 0 and response(node = \
              3, read = false, time_ms > 1150, time_ms < at_ms) and \
              near(first(violated(fresh)).time_ms, at_ms, 1) and first(violated(fresh)).node == 4",
-        ),
+        )
+        .violating(),
 ];

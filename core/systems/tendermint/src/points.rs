@@ -130,7 +130,8 @@ pub(crate) const ALL: &[PresetPoint] = &[
              count(rule(name = lock, node = 1, sequence = 1)) == 2 and rule(name = decide, node = \
              2, round = 0, time_ms <= at_ms) and violated(agreement).node == 3 and \
              violated(agreement).time_ms <= at_ms",
-        ),
+        )
+        .violating(),
     PresetPoint::of("tendermint-amnesia", "quorum")
         .at(
             740,
@@ -142,5 +143,6 @@ pub(crate) const ALL: &[PresetPoint] = &[
              = 1)) == 2 and count(rule(name = lock, node >= 2, round = 1, time_ms <= at_ms)) == 2 \
              and rule(name = decide, node = 0, round = 0) and violated(agreement).node == 1 and \
              violated(agreement).time_ms <= at_ms",
-        ),
+        )
+        .violating(),
 ];

@@ -242,6 +242,7 @@ pub(super) const ALL: &[PresetPoint] = &[
              violated(agreement).time_ms <= at_ms and executed(node = 1, sequence = 1, time_ms <= \
              at_ms) and executed(node = 2, sequence = 1, time_ms <= at_ms)",
         )
+        .violating()
         .on(Picture::Votes),
     PresetPoint::of("votes-for-both", "quorum:2..3")
         .at(
@@ -254,6 +255,7 @@ pub(super) const ALL: &[PresetPoint] = &[
              prepared)).votes == 2 and violated(agreement).time_ms <= at_ms and \
              report(\"replicas.1.executed.0.value\") != report(\"replicas.2.executed.0.value\")",
         )
+        .violating()
         .on(Picture::Votes)
         .beside("stays-silent"),
     PresetPoint::of("stays-silent", "quorum:2..3")
@@ -294,6 +296,7 @@ pub(super) const ALL: &[PresetPoint] = &[
              <= at_ms and executed(node = 4, sequence = 1, time_ms <= at_ms) and executed(node = \
              5, sequence = 1, time_ms <= at_ms)",
         )
+        .violating()
         .on(Picture::Votes),
     PresetPoint::of("five-wrong", "quorum:3..4")
         .at(
@@ -307,6 +310,7 @@ pub(super) const ALL: &[PresetPoint] = &[
              violated(agreement).time_ms <= at_ms and executed(node = 2, sequence = 1, time_ms <= \
              at_ms) and executed(node = 4, sequence = 1, time_ms <= at_ms)",
         )
+        .violating()
         .on(Picture::Votes),
     PresetPoint::of("six-wrong", "quorum:3..4")
         .at(
@@ -319,7 +323,8 @@ pub(super) const ALL: &[PresetPoint] = &[
              = committed)).votes == 3 and count(executed(sequence = 1, time_ms <= at_ms)) == 6 \
              and violated(agreement).time_ms <= at_ms and report(\"replicas.0.executed.0.value\") \
              == \"c6#1\" and report(\"replicas.3.executed.0.value\") == \"c7#1\"",
-        ),
+        )
+        .violating(),
     PresetPoint::of("all-forget", "none")
         .at(
             2380,
@@ -331,7 +336,8 @@ pub(super) const ALL: &[PresetPoint] = &[
              = 1, time_ms < 1200)) == servers and count(executed(sequence = 1, time_ms > 1200, \
              time_ms <= at_ms)) == servers and response(number = 3, time_ms > 1200, time_ms <= \
              at_ms) and violated(agreement).time_ms <= at_ms",
-        ),
+        )
+        .violating(),
     PresetPoint::of("without-commit", "n"),
     PresetPoint::of("without-pre-prepare", "clients:1..4")
         .at(

@@ -155,7 +155,7 @@ async fn found(scenario: &Scenario, moment: Option<Time>, added: Option<usize>) 
             play.go_to(point.at).await;
             let says = play.on_stage(&point.sentence);
             let stated = written::preset_point(scenario).and_then(|own| own.statement);
-            let mut finding = match stated.is_none_or(|own| own.tells_violation()) {
+            let mut finding = match stated.is_none_or(|own| own.tells_violation) {
                 true => Finding::given(says),
                 false => Finding::plain(says),
             };

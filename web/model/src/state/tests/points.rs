@@ -47,6 +47,11 @@ fn fault_of_claim(statement: Statement, preset: &Preset, world: &dyn World) -> O
         Ok(false) => return Some("its claim is false".into()),
         Err(error) => return Some(format!("its claim is invalid: {error:?}")),
     }
+    let is_violated = world.properties().iter().any(|status| !status.holds());
+    let claims_violation = is_violated && statement.claim.contains("violated");
+    if statement.tells_violation != claims_violation {
+        return Some("it must be `violating` exactly if it claims a violation".into());
+    }
     let proved = [numbers(statement.claim), numbers(preset.document)].concat();
     // A sentence may have seconds for milliseconds, and percent for a fraction or for thousandths.
     let is_proved = |number: f64| {
