@@ -9,7 +9,7 @@ use crate::model::protocol::{Claim, NodeId};
 use crate::scenario::Scenario;
 use crate::t;
 use crate::text::template::{Arg, Rendered};
-use crate::trace::{Event, EventKind, MessageId};
+use crate::trace::{Event, EventKind, MessageId, Transit};
 use crate::world::World;
 
 /// The account of one run.
@@ -96,6 +96,24 @@ impl Step {
             messages,
             ..Self::new(event.at, sentence)
         }
+    }
+
+    /// The step about the messages that pass a test too, and about their senders and receivers.
+    #[must_use]
+    pub fn with_messages(mut self, world: &dyn World, test: &dyn Fn(&Transit) -> bool) -> Self {
+        for event in &world.event_log().events {
+            if let EventKind::Delivered(transit) | EventKind::Dropped(transit, _) = &event.what
+                && test(transit)
+            {
+                self.messages.push(transit.message);
+                for node in [transit.from, transit.to] {
+                    if !self.nodes.contains(&node) {
+                        self.nodes.push(node);
+                    }
+                }
+            }
+        }
+        self
     }
 
     /// The point at the end of a run, from a clause without its full stop.

@@ -67,21 +67,10 @@ fn fields(world: &dyn World) -> Option<Fields<'_>> {
 /// A step about the first view's messages of some kinds, and about those who exchange them.
 fn phase(moment: Moment<'_>, kinds: &[&str], template: &str) -> Option<Step> {
     let fields = fields(moment.world)?.node("node", moment.event.node);
-    let mut step = Step::new(moment.at, say(template, &fields).text);
-    for event in &moment.world.event_log().events {
-        if let EventKind::Delivered(transit) = &event.what
-            && transit.label.view == FIRST_VIEW
-            && kinds.contains(&KINDS[usize::from(transit.kind)].name)
-        {
-            step.messages.push(transit.message);
-            for node in [transit.from, transit.to] {
-                if !step.nodes.contains(&node) {
-                    step.nodes.push(node);
-                }
-            }
-        }
-    }
-    Some(step)
+    let step = Step::new(moment.at, say(template, &fields).text);
+    Some(step.with_messages(moment.world, &|transit| {
+        transit.label.view == FIRST_VIEW && kinds.contains(&KINDS[usize::from(transit.kind)].name)
+    }))
 }
 
 /// The first request is answered without a timeout, and its view has seven messages per follower.

@@ -97,21 +97,11 @@ fn in_ballot(moment: Moment<'_>, index: usize, kinds: &[&str], template: &str) -
         .number("round", ballot.number)
         .text("value", wanted(index)?)
         .text("first", wanted(0)?);
-    let mut step = Step::new(moment.at, say(template, &fields).text);
-    for event in &world.event_log().events {
-        if let EventKind::Delivered(transit) = &event.what
-            && Proposal::of(transit.label).ballot == ballot
+    let step = Step::new(moment.at, say(template, &fields).text);
+    Some(step.with_messages(world, &|transit| {
+        Proposal::of(transit.label).ballot == ballot
             && kinds.contains(&KINDS[usize::from(transit.kind)].name)
-        {
-            step.messages.push(transit.message);
-            for node in [transit.from, transit.to] {
-                if !step.nodes.contains(&node) {
-                    step.nodes.push(node);
-                }
-            }
-        }
-    }
-    Some(step)
+    }))
 }
 
 /// The second of two ballots wanted another value, and has adopted the first one's.

@@ -3,9 +3,10 @@
 use crate::kinds::{PRECOMMIT, PREVOTE, PROPOSAL};
 use crate::rules;
 use crate::stage::batch_name;
+use crate::validator::proposer;
 use quorumscope_engine::declarations::account::{Moment, Step, Trigger, Written, WrittenStep};
 use quorumscope_engine::fault::names;
-use quorumscope_engine::model::protocol::{Label, NodeId};
+use quorumscope_engine::model::protocol::Label;
 use quorumscope_engine::text;
 use quorumscope_engine::text::template::{Fields, say};
 use quorumscope_engine::trace::{Event, EventKind};
@@ -63,7 +64,8 @@ fn about_crashed(world: &dyn World, template: &str) -> Option<String> {
     let scenario = world.scenario();
     let node = scenario.script.first()?.args.node("node")?;
     let fields = Fields::new(&scenario.cast).node("node", node);
-    (node == NodeId(2)).then(|| say(template, &fields).text)
+    let is_next = node == proposer(3, 0, scenario.servers().into());
+    is_next.then(|| say(template, &fields).text)
 }
 
 /// The height and the round of a label.
@@ -79,7 +81,7 @@ const fn proposal(event: &Event) -> Option<Label> {
     }
 }
 
-/// A step about the round in which a rule applies: its proposal, its votes and their senders.
+/// A step about the round in which a rule applies: its proposal and its votes.
 fn in_round(
     Moment {
         world, event, at, ..
@@ -96,23 +98,11 @@ fn in_round(
     let fields = Fields::new(&world.scenario().cast)
         .node("node", event.node)
         .maybe("request", request);
-    let mut step = Step::new(at, say(template, &fields).text);
-    for event in &log.events {
-        if let EventKind::Sent {
-            message,
-            kind: PROPOSAL | PREVOTE | PRECOMMIT,
-            label,
-            ..
-        } = event.what
-            && position(label) == position(round)
-        {
-            step.messages.push(message);
-            if !step.nodes.contains(&event.node) {
-                step.nodes.push(event.node);
-            }
-        }
-    }
-    Some(step)
+    let step = Step::new(at, say(template, &fields).text);
+    Some(step.with_messages(world, &|transit| {
+        matches!(transit.kind, PROPOSAL | PREVOTE | PRECOMMIT)
+            && position(transit.label) == position(round)
+    }))
 }
 
 /// Two heights take one round each, and in the third only the proposal of round 1 arrives.
