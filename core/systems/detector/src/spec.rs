@@ -6,7 +6,7 @@ mod properties;
 mod settings;
 
 use super::{Monitor, kinds, rules};
-pub(crate) use properties::allow_for_minimum_delay;
+pub(crate) use properties::{ACCURACY, allow_for_minimum_delay};
 use quorumscope_engine::fault::behaviours::{DELAY, SILENT, WITHHOLD};
 use quorumscope_engine::model::membership::Role;
 use quorumscope_engine::model::spec::{Sentences, Spec, Uses, Words};

@@ -154,7 +154,7 @@ fn accuracy(world: &dyn World) -> Option<Step> {
     let mut events = world.event_log().events.iter();
     let has_slewed = events.any(|event| Trigger::Rule("slew").is(event, world));
     let sentence = t!(
-        "Cristian's algorithm errs by at most half a round trip, here {error}. But between synchronizations, drift leaves a clock up to {time} behind.",
+        "Cristian's algorithm errs by at most half a round trip; here it errs by up to {error}. Between synchronizations, drift leaves a clock up to {time} behind.",
         error = duration(Span(error)),
         time = duration(Span(drifted))
     );

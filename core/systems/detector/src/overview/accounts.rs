@@ -2,9 +2,10 @@
 
 mod crash_and_delay;
 
-use crate::spec::{Mode, settings, suspicions};
+use crate::spec::{ACCURACY, Mode, settings, suspicions};
 use quorumscope_engine::analysis::space_time::Arrow;
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::check::assumptions::FaultAssumptions;
 use quorumscope_engine::declarations::account::{Moment, Step, Trigger, Written, WrittenStep};
 use quorumscope_engine::fault::FaultInjection;
 use quorumscope_engine::fault::names;
@@ -43,11 +44,13 @@ const SILENCE: &[WrittenStep] = &[
     WrittenStep::showing(
         Trigger::Action(names::CRASH),
         |Moment { world, at, .. }| {
-            let template = match only_fault(world, &[names::CRASH])?.until {
-                Some(_) => text!("{Node} crashes. It cannot say so: its heartbeats just stop."),
-                None => text!(
-                    "{Node} crashes and stays down: a fail-stop failure. It cannot say so: its heartbeats just stop."
+            let stays_down = only_fault(world, &[names::CRASH])?.until.is_none();
+            let accuracy = FaultAssumptions::of(world).guarantee(&ACCURACY);
+            let template = match stays_down && accuracy.is_guaranteed() {
+                true => text!(
+                    "{Node} crashes and stays down. No heartbeat can be late here, so silence proves the crash: a fail-stop failure."
                 ),
+                false => text!("{Node} crashes. It cannot say so: its heartbeats just stop."),
             };
             of_peer(world, at, template)
         },

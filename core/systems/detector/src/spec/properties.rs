@@ -44,7 +44,7 @@ const COMPLETENESS: Property = Property::builder(text!("completeness"))
     .claims(&[ClaimFilter::Suspects])
     .checker(|scenario| Box::new(Completeness(Tracker::new(scenario))));
 
-const ACCURACY: Property = Property::builder(text!("accuracy"))
+pub(crate) const ACCURACY: Property = Property::builder(text!("accuracy"))
     .description("No node comes under suspicion while it is alive.")
     .source(SOURCE)
     .severity(5)

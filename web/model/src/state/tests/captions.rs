@@ -115,9 +115,11 @@ fn assert_is_a_sentence(text: &str, at: Time) {
     let words = text
         .split_once(" {")
         .filter(|_| !text.contains('|'))
-        .map_or(text, |it| it.0);
+        .map_or(text, |parts| parts.0);
     assert!(
-        text.ends_with('.') && !text.starts_with(' ') && !gaps.iter().any(|it| words.contains(it)),
+        text.ends_with('.')
+            && !text.starts_with(' ')
+            && !gaps.iter().any(|gap| words.contains(gap)),
         "at {at}: {text}"
     );
 }

@@ -4,7 +4,7 @@ use super::Figure;
 use quorumscope_core::analysis::requests::Requests;
 use quorumscope_core::engine::base::time::{Span, Time};
 use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::scenario::{Scenario, action_from_value};
 use quorumscope_core::engine::trace::event_log::RequestRecord;
 use quorumscope_core::engine::world::{self, World, issued_requests};
 use quorumscope_core::export::link::read_over;
@@ -113,6 +113,19 @@ fn cores_let_a_single_server_carry_more_up_to_a_limit() {
     };
     assert!(fails(1, 10) && !fails(2, 10) && !fails(4, 20) && fails(4, 30));
     assert!(failed(&Figure::of("scale-up")) > 0);
+}
+
+#[test]
+fn the_crash_of_a_single_server_stops_everything_whatever_its_cores() {
+    for figure in Figure::at_ends("scale-up") {
+        let server = nodes(&figure, "servers")[0];
+        let crash = serde_json::json!({ "at_ms": 0, "do": "crash", "node": server.0 });
+        let mut crashed = figure.scenario().clone();
+        let crash = action_from_value(&crash, &crashed, "").unwrap();
+        crashed.script.push(crash);
+        let requests = Requests::of(&*run_until(&crashed, Time::NEVER));
+        assert!(requests.failed > 0 && requests.answered == 0);
+    }
 }
 
 #[test]
