@@ -232,10 +232,13 @@ pub(super) fn resume_rest(state: &mut State, RestPoint { action }: RestPoint) {
     }
 }
 
-/// The deciding event, once it is found. The point of a written account takes its place.
+/// The deciding event, once it is found. The point of a written account takes its place, unless the
+/// visitor has changed the run after that point.
 fn deciding_event(state: &State) -> Option<DecidingEvent> {
     let found = state.track.features.outcomes.deciding_event()?;
-    let at = accounts::told(state).map_or(found.at, |account| account.point.at);
+    let point = accounts::told(state).map(|account| account.point.at);
+    let point = point.filter(|at| Some(*at) >= state.edits.injected_at);
+    let at = point.unwrap_or(found.at);
     Some(DecidingEvent { at, ..found })
 }
 

@@ -23,6 +23,8 @@ pub(crate) struct Addition<'a> {
     pub(crate) action: FaultInjection,
     /// Whether the run may get more requests and more time.
     pub(crate) may_add_work: bool,
+    /// It waits at least until then.
+    pub(crate) earliest: Time,
 }
 
 impl Addition<'_> {
@@ -38,7 +40,7 @@ impl Addition<'_> {
             hits_leader(&self.action) && hits_leader(&old.unbound()) && old.at >= now
         });
         let pending = pending.map(|old| old.at + Span(1)).max();
-        let from = pending.unwrap_or(now);
+        let from = pending.unwrap_or(now).max(self.earliest);
         // Most runs are ready at once, and need no replay.
         let at_once = || session.reader().with_world(|world| self.if_ready(world));
         let changed = ((from == session.now()).then(at_once).flatten())

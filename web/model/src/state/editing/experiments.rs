@@ -9,11 +9,13 @@ use crate::edit::by_hand::drop_future;
 use crate::edit::experiments::changes;
 use crate::edit::experiments::moment::{Addition, trial};
 use crate::state::State;
+use crate::state::features::stories;
 use crate::state::follow::{Cue, follow};
 use crate::state::speed;
 use crate::text::ms;
 use crate::ui::Notice;
 use quorumscope_core::analysis::experiment::{Experiment, Plan};
+use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::fault::{FaultInjection, names};
 use quorumscope_core::engine::scenario::{Scenario, action_from_value};
 use quorumscope_core::systems::Presentation;
@@ -82,6 +84,17 @@ fn without_later_faults(state: &State, action: &FaultInjection) -> Option<Scenar
     (may_drop && drop_future(&mut scenario, state.track.session.destination())).then_some(scenario)
 }
 
+/// If an experiment ends a fault that has yet to begin: when that fault's story is over. An earlier
+/// repair would come before anyone has noticed the fault.
+fn end_of_awaited_fault(state: &State, experiment: &Experiment) -> Option<Time> {
+    let scenario = &state.track.scenario;
+    let mut recoveries = Presentation::of(scenario).recoveries().iter();
+    let is_recovery = recoveries.any(|recovery| recovery.title == experiment.title);
+    let is_awaited = scenario.script.last()?.at > state.track.session.destination();
+    let story = stories::told(state).last()?;
+    (is_recovery && is_awaited).then(|| story.end())
+}
+
 fn inject(state: &mut State, experiment: &Experiment, entry: &Value) {
     let start = experiment.start(&state.track.scenario);
     let Ok(action) = action_from_value(entry, &start, "") else {
@@ -98,6 +111,7 @@ fn inject(state: &mut State, experiment: &Experiment, entry: &Value) {
         experiment,
         action,
         may_add_work: by_hand::may_add_work(state),
+        earliest: end_of_awaited_fault(state, experiment).unwrap_or(Time::ZERO),
     };
     let Some(scenario) = addition.to(shortened.as_ref().unwrap_or(&state.track.session)) else {
         return report_miss(state);

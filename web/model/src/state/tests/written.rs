@@ -4,11 +4,14 @@ use super::experiments::{finished, opening, paused};
 use super::*;
 use crate::action::{Edit, Navigation, UiAction};
 use crate::edit::experiments::fitting;
+use crate::edit::setup::Field;
 use crate::edit::sliders::Move;
 use crate::narration::account;
+use crate::state::features::stories;
 use quorumscope_core::engine::base::time::Span;
+use quorumscope_core::engine::fault::names;
 use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::systems::{LISTED, accounts, presets};
+use quorumscope_core::systems::{LISTED, Presentation, accounts, presets};
 
 fn press(page: &mut Page, title: &str) {
     let mut offered = fitting(&page.state.view.scenario).into_iter();
@@ -106,4 +109,50 @@ fn the_steps_of_every_account_are_in_order_and_fade_no_node_that_they_name() {
         }
     }
     assert_eq!(faded, [""; 0]);
+}
+
+#[test]
+fn a_crash_is_called_fail_stop_only_where_silence_proves_it() {
+    for (change, is_proof) in [("", true), ("&timeout_ms=90", false)] {
+        let page = Page::open(&format!("?preset=heartbeats-stop{change}"));
+        let told = account::concluding(&*finished(&page.state.view.scenario));
+        let mut steps = told.iter().flat_map(|account| &account.lead);
+        let is_named = steps.any(|step| step.sentence.contains("fail-stop"));
+        assert_eq!(is_named, is_proof, "{change}");
+    }
+}
+
+#[test]
+fn a_repair_waits_for_the_story_of_the_openings_fault() {
+    let mut repaired = 0;
+    for system in LISTED {
+        let run = opening(system.name);
+        let mut page = paused(&run);
+        let recoveries = Presentation::of(&run).recoveries().iter();
+        for recovery in recoveries.filter(|recovery| recovery.plan(&run).is_some()) {
+            let story_ends = stories::last_beat(&page.state);
+            page.act(Change::Experiment(recovery));
+            let script = &page.state.view.scenario.script;
+            let is_awaited = run.script.last().unwrap().at > Time::ZERO;
+            let is_in_time = script.last().unwrap().at > story_ends;
+            assert!(is_in_time || !is_awaited, "{}", system.name);
+            repaired += usize::from(is_awaited);
+        }
+    }
+    assert!(repaired > 0);
+}
+
+#[test]
+fn the_first_traitor_is_the_only_faulty_node_of_an_opening() {
+    for system in LISTED {
+        let run = opening(system.name);
+        if !Field::first(run.spec).contains(&Field::Byzantine) {
+            continue;
+        }
+        let mut page = paused(&run);
+        page.finish(Action::Edit(Edit::moving("traitors", Move::Traitors(1))));
+        let mut script = page.state.view.scenario.script.iter();
+        let has_crash = script.any(|action| action.fault.name == names::CRASH);
+        assert!(!has_crash, "{}", system.name);
+    }
 }

@@ -16,7 +16,6 @@ use crate::ui::Theme;
 use quorumscope_core::analysis::demo;
 use quorumscope_core::analysis::metric::DROPPED;
 use quorumscope_core::analysis::outcome::slices::finish;
-use quorumscope_core::engine::fault::names;
 use quorumscope_core::engine::model::knob::{self, ParameterType, Value};
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::export::link::{query_of, read_over};
@@ -217,15 +216,8 @@ fn another_position(run: &Scenario, field: Field) -> (&'static str, Move) {
 fn every_main_setting_of_every_system_has_a_figure() {
     let mut wrong = Vec::new();
     for spec in systems::known() {
-        let opening = cured(&opening_run(spec));
-        for field in Field::main(&opening) {
-            let mut run = opening.clone();
-            // Beside a crash, the story states the delay, and a traitor's own cost would rival that.
-            if field == Field::Byzantine {
-                let is_outage = |name| [names::CRASH, names::RESTART].contains(&name);
-                run.script.retain(|action| !is_outage(action.fault.name));
-            }
-            let run = Rc::new(run);
+        let run = Rc::new(cured(&opening_run(spec)));
+        for field in Field::main(&run) {
             let mut frame = Frame::open("");
             frame.act(Change::Watch(Rc::clone(&run)).into());
             frame.baseline = Baseline::new(&frame.state.view);
