@@ -5,7 +5,7 @@
 //! else about who is Byzantine. A system declares its statements and offences as its
 //! [`Accountability`].
 //!
-//! Bracketed numbers in comments refer to the rules in `docs/guides/audit.md`.
+//! Bracketed numbers in comments refer to the rules in `docs/reference/audit.md`.
 
 #![allow(rustdoc::broken_intra_doc_links, reason = "`[12]` cites a rule")]
 

@@ -1,4 +1,4 @@
-//! The statements of the generals and their one offence, as `docs/guides/audit.md` lists them.
+//! The statements of the generals and their one offence, as `docs/reference/audit.md` lists them.
 
 use crate::order::{Msg, Order};
 use crate::path::Path;

@@ -1,4 +1,4 @@
-//! The statements of HotStuff and the offences among them, as `docs/guides/audit.md` lists them.
+//! The statements of HotStuff and the offences among them, as `docs/reference/audit.md` lists them.
 //!
 //! A statement's value is the hash of a block, which covers the block's parent, and its body is that
 //! block. It has no sequence number: a replica may vote only once in a view, at whatever height.

@@ -1,4 +1,4 @@
-//! The statements of pBFT and the offences among them, as `docs/guides/audit.md` lists them.
+//! The statements of pBFT and the offences among them, as `docs/reference/audit.md` lists them.
 
 mod reading;
 mod wording;

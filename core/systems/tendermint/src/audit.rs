@@ -1,4 +1,4 @@
-//! The statements of Tendermint and the offences among them, as `docs/guides/audit.md` lists them.
+//! The statements of Tendermint and the offences among them, as `docs/reference/audit.md` lists them.
 
 use crate::kinds::{self, KINDS};
 use crate::message::{Msg, NIL, Proposal, VoteKind, digest_name, label};

@@ -1,4 +1,4 @@
-//! A second auditor, written from the table of offences in `docs/guides/audit.md`. It reads statements as
+//! A second auditor, written from the table of offences in `docs/reference/audit.md`. It reads statements as
 //! JSON, knows the size of a quorum, and shares no code with the first.
 
 mod blocks;

@@ -9,6 +9,8 @@ use quorumscope_tests::files::read;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
+const OUTCOMES: &str = "docs/reference/outcomes.md";
+
 /// The text of each page as it is generated, by its path.
 fn pages() -> BTreeMap<String, String> {
     let tables = systems::ALL.iter();
@@ -18,6 +20,7 @@ fn pages() -> BTreeMap<String, String> {
         ("docs/reference/scenario.md", scenario::page()),
         ("docs/reference/cli.md", cli::page()),
         ("docs/guides/reports.md", read("docs/guides/reports.md")),
+        (OUTCOMES, read(OUTCOMES)),
         (reports::FILE, reports::page()),
         ("docs/systems/README.md", system_pages::index()),
     ];
