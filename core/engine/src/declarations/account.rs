@@ -373,7 +373,8 @@ impl Written {
         }
     }
 
-    /// Sets its premise.
+    /// Sets its premise. The page also asks it before the run has ended, to save a replay, so it should
+    /// read only the scenario.
     #[must_use]
     pub const fn given(self, premise: fn(&dyn World) -> bool) -> Self {
         Self { premise, ..self }

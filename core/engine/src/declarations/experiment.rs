@@ -83,7 +83,9 @@ impl Experiment {
         }
     }
 
-    /// An experiment that injects a script action.
+    /// An experiment that injects a script action. That keeps the run on the screen, so write every
+    /// fault as one. Its `until_ms` counts from the instant of the injection. Return `None` where it
+    /// cannot have its effect, and it is not offered.
     #[must_use]
     pub const fn inject(title: &'static str, action: fn(&Scenario) -> Option<Value>) -> Self {
         Self::new(title, Change::Action(action))

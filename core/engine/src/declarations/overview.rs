@@ -32,7 +32,8 @@ pub struct Overview {
     /// The captions during playback. Those of the phases are in the order of the protocol, with one
     /// for each phase that lists a kind.
     pub briefs: &'static [Brief],
-    /// The steps in which votes are counted, in order.
+    /// The steps in which votes are counted, in order. A vote without a single threshold, as in joint
+    /// consensus, is not listed, and so has no tally.
     #[doc(hidden)]
     pub votings: &'static [Voting],
     /// The condition on the settings that its algorithm needs.

@@ -147,6 +147,9 @@ impl fmt::Display for Op {
 }
 
 /// The protocol-independent header of a message: view, sequence number and digest.
+///
+/// To put anything else into these fields, write a named encoder with its decoder beside it. The
+/// encoding is part of the trace, so it cannot change.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Label {
     /// View, round or term.

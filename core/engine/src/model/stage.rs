@@ -30,7 +30,8 @@ use serde_json::Value;
 pub trait Visuals {
     /// The layout of the cards; constant throughout a run.
     fn arrangement(&self) -> Arrangement;
-    /// The title and the key metrics.
+    /// The title and the key metrics. The stage shows the first two. A figure must equal the metric
+    /// of the same name, so one that covers only the recent past has another.
     fn headline(&self) -> Headline;
     /// The card of one node.
     fn card(&self, node: NodeId) -> Card;
@@ -60,6 +61,7 @@ pub trait Visuals {
 /// How a system appears in the main visualization: `Staging { card, ..Staging::DEFAULT }`.
 ///
 /// The page calls these functions in every frame, so none may read the whole history of a long run.
+/// None may read the future. Once the run has ended, the headline describes all of it.
 #[derive(Clone, Copy, Debug)]
 pub struct Staging<P: Protocol> {
     /// The layout of the cards. It must depend only on the scenario.

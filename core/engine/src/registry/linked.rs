@@ -3,6 +3,7 @@
 //! `Scenario::parse` and `Scenario::default` take no registry argument, and must keep their
 //! signatures. So the engine declares a function, and exactly one crate of a program defines it with
 //! [`define_registry!`](crate::define_registry). With none, the program does not link.
+//! A registering constructor would not do: in wasm, the linker would silently drop it.
 
 use super::System;
 use crate::audit::Accountability;

@@ -486,7 +486,8 @@ fn ceil_to_ms(time: Time) -> Time {
     Time::ZERO + Span::from_ms(time.0.div_ceil(1000).min(MAX_MS as u64))
 }
 
-/// Whether a request has waited for a quarter of the run.
+/// Whether a request has waited for a quarter of the run. That is no verdict: it only chooses the
+/// trials that are worth a longer run.
 fn has_stalled_request(world: &dyn World) -> bool {
     let is_open = |it: &&RequestRecord| it.answered.is_none() && it.failed.is_none();
     let long_ago = Time(world.now().0 / 4 * 3);

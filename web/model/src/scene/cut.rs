@@ -64,7 +64,7 @@ pub fn describe(sides: &[Vec<u16>; 2], membership: &Membership) -> String {
     format!("A: {} | B: {}", name(&sides[0]), name(&sides[1]))
 }
 
-/// The letter that names a side.
+/// The letter that names a side. Sides have no colours, because those mean terms and values.
 #[must_use]
 pub fn letter(side: u8) -> String {
     char::from(b'A' + side % 26).into()

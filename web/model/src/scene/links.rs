@@ -1,4 +1,4 @@
-//! Draws links and their faults.
+//! Draws links and their faults. A fault is an arrow, because it may affect one direction only.
 
 use super::lane::Lane;
 use super::layout::Layout;

@@ -48,7 +48,8 @@ pub enum FaultEffect {
 
 impl FaultAssumptions {
     /// Whether the faults so far may have had `effect`. Falls back to `disturbed` if no fault
-    /// history is recorded.
+    /// history is recorded. A fault counts once it has acted. What a traitor withholds is no loss, so
+    /// a guarantee must also test `traitors`.
     #[must_use]
     pub fn may_have(&self, effect: FaultEffect) -> bool {
         let known = EFFECTS.get(&self.workload);

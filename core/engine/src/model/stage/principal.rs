@@ -6,7 +6,9 @@ use super::{Card, Fill, Hue, Row, Text};
 #[derive(Clone, Debug, Default, PartialEq)]
 #[non_exhaustive]
 pub struct Principal {
-    /// The value in a few characters, as on the card: `m1`, `retreat`, `+15 ms`.
+    /// The value in a few characters, as on the card: `m1`, `retreat`, `+15 ms`. Its short form has
+    /// at most seven. Mark it as observed always or never: an exercise hides it, and a single gap
+    /// would give the answer away.
     pub text: Text,
     /// The colour of the value, which also gives the shape; none while the node is idle.
     pub hue: Option<Hue>,

@@ -1,4 +1,7 @@
 //! The protocol-independent status of a card's nodes: crashes, partitions and Byzantine faults.
+//!
+//! A correct node never has the outline or fill of a fault, even if it suffers from a violation or
+//! is suspected: the reader would take it for the cause.
 
 use super::super::stage_view::StageView;
 use super::super::{conflict, cut};
