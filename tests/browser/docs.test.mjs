@@ -59,7 +59,7 @@ async function addresses(body) {
 
 function onTheCommandLine(body) {
   for (const line of body.trim().split('\n')) {
-    const [command] = line.replace(' < scenario.json', '').replace('notes/', `"${NOTES}"`).split(' > ');
+    const [command] = line.replace(' < scenario.json', '').replace('notes/', `"${NOTES}"`).split(/ > | --output /);
     const words = [...command.matchAll(/"([^"]*)"|(\S+)/g)].map(([, quoted, bare]) => quoted ?? bare);
     assert.equal(words.shift(), 'quorumscope');
     const { status, stdout, stderr } = quorumscope(words, '{}');
