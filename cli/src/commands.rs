@@ -13,6 +13,7 @@ mod describe;
 mod export;
 mod failures;
 mod figures;
+mod file;
 mod fuzz;
 mod input;
 mod interrupt;
@@ -21,6 +22,7 @@ mod limits;
 mod link;
 mod manual;
 mod new;
+mod output;
 mod presets;
 mod progress;
 mod run;
@@ -31,12 +33,12 @@ mod soak;
 mod style;
 mod sweep;
 mod system;
+mod wildcards;
 mod workers;
 
 use clap::error::ErrorKind;
-use clap::{CommandFactory, Parser, Subcommand};
-use std::ffi::OsString;
-use std::io::{self, BufWriter, Write};
+use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
+use output::print;
 use std::process::ExitCode;
 
 /// A command's exit status, or the error message for invalid input.
@@ -53,7 +55,7 @@ const STATUS: &str = "Exit status:
 const HELP: &str = "{about}
 
 To start, write a scenario and run it:
-  quorumscope new raft > raft.yaml
+  quorumscope new raft --output raft.yaml
   quorumscope run raft.yaml
 
 {usage-heading} {usage}
@@ -62,7 +64,7 @@ To start, write a scenario and run it:
 
 /// Simulates distributed systems and checks their properties.
 #[derive(Parser)]
-#[command(name = "quorumscope", version, after_help = STATUS)]
+#[command(name = "quorumscope", bin_name = "quorumscope", version, after_help = STATUS)]
 #[command(help_template = HELP)]
 #[command(arg_required_else_help = true, subcommand_required = true)]
 pub(crate) struct Cli {
@@ -93,7 +95,7 @@ pub(crate) enum Command {
     Compare(compare::Args),
     /// Make one node fail in every way, and print a table of what became of each run
     Failures(failures::Args),
-    /// Export a run, or a time range of it, to standard output
+    /// Export a run, or a time range of it
     Export(export::Args),
     /// Write or refresh the pictures of the figures in Markdown notes
     Figures(figures::Args),
@@ -142,7 +144,7 @@ impl Command {
 /// The definition of every command and argument, from which `docs/reference/cli.md` is generated.
 #[must_use]
 pub fn definition() -> clap::Command {
-    Cli::command()
+    output::with_flag(Cli::command())
 }
 
 /// Parses the process's arguments and runs the command that they name.
@@ -151,8 +153,12 @@ pub fn definition() -> clap::Command {
 #[must_use]
 pub fn run(allocated: fn() -> usize) -> ExitCode {
     quorumscope_core::on_memory_shortage(limits::exit_without_memory);
-    let outcome = match Cli::try_parse_from(arguments()) {
-        Ok(cli) => cli.command.perform(allocated),
+    let outcome = match definition().try_get_matches() {
+        Ok(matches) => output::redirect(&matches, || {
+            let cli = Cli::from_arg_matches(&matches);
+            let cli = cli.map_err(|error| in_one_line(&error.to_string()))?;
+            cli.command.perform(allocated)
+        }),
         Err(error) => match error.kind() {
             ErrorKind::DisplayHelp
             | ErrorKind::DisplayVersion
@@ -166,26 +172,6 @@ pub fn run(allocated: fn() -> usize) -> ExitCode {
     })
 }
 
-/// The process's arguments. The shells of Windows leave wildcards to the program, so they are
-/// expanded there; an argument that is quoted or matches no file stays as it is.
-fn arguments() -> Vec<OsString> {
-    #[cfg(windows)]
-    if std::env::args_os()
-        .skip(1)
-        .any(|it| is_file_pattern(&it.to_string_lossy()))
-    {
-        return wild::args_os().collect();
-    }
-    std::env::args_os().collect()
-}
-
-/// Whether an argument has a wildcard, and is neither a query nor a link. PowerShell removes their
-/// quotes.
-#[cfg(any(windows, test))]
-fn is_file_pattern(argument: &str) -> bool {
-    argument.contains(['*', '?']) && !argument.starts_with('?') && !argument.contains("://")
-}
-
 /// The argument parser's error on one line, without the usage text.
 fn in_one_line(said: &str) -> String {
     let lines = said.lines().map(str::trim);
@@ -194,36 +180,4 @@ fn in_one_line(said: &str) -> String {
     });
     let words: Vec<&str> = told.filter(|line| !line.is_empty()).collect();
     words.join(" ").trim_start_matches("error: ").to_owned()
-}
-
-/// Writes to standard output, ignoring a broken pipe.
-fn print(write: impl FnOnce(&mut dyn Write) -> io::Result<()>) -> Result<(), String> {
-    let mut out = BufWriter::new(io::stdout().lock());
-    match write(&mut out).and_then(|()| out.flush()) {
-        Err(error) if error.kind() != io::ErrorKind::BrokenPipe => {
-            Err(format!("standard output: {error}"))
-        }
-        _ => Ok(()),
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_query_or_a_link_is_not_a_file_pattern() {
-        for pattern in ["week*.md", "week?.md", r"codes\*"] {
-            assert!(is_file_pattern(pattern), "{pattern}");
-        }
-        for other in [
-            "?",
-            "?protocol=raft",
-            "?seed=*",
-            "https://a.example/?n=7",
-            "[1,2]",
-        ] {
-            assert!(!is_file_pattern(other), "{other}");
-        }
-    }
 }

@@ -6,7 +6,7 @@ mod replays;
 mod table;
 
 use super::workers::Threads;
-use super::{Outcome, interrupt, lesson, limits, print, style};
+use super::{Outcome, interrupt, lesson, limits, print, style, wildcards};
 use quorumscope_core::course::code::Finding;
 use quorumscope_core::course::curriculum::Bundle;
 use quorumscope_core::course::gradebook::{Flag, Gradebook, Lms, Mark, Marking};
@@ -53,7 +53,7 @@ pub(crate) struct Args {
 impl Args {
     pub(super) fn perform(self) -> Outcome {
         let (marking, bundles) = self.marking()?;
-        let mut found = inputs::read(&self.files);
+        let mut found = inputs::read(&wildcards::all(&self.files));
         if found.submissions.is_empty() {
             return Ok(ExitCode::from(2));
         }
@@ -99,7 +99,7 @@ impl Args {
             return Err("--only is empty: name a chapter or a lab, or leave it out".into());
         }
         let (mut bundles, mut lessons) = (Vec::new(), Vec::new());
-        for file in &self.lesson {
+        for file in &wildcards::all(&self.lesson) {
             let bundle = lesson::files::bundle(file)?;
             lessons.push(lesson::files::parse(file, &bundle)?);
             bundles.push(bundle);

@@ -29,7 +29,8 @@ pub(crate) struct Args {
 
 impl Args {
     pub(super) fn perform(self) -> Outcome {
-        let bold = AutoStream::choice(&io::stdout()) != ColorChoice::Never;
+        let has_styles = AutoStream::choice(&io::stdout()) != ColorChoice::Never;
+        let bold = has_styles && !super::output::is_redirected();
         let text = match (self.system, &self.topic) {
             (None, _) => list(self.json),
             (Some(spec), _) if self.json => format!("{:#}\n", json::of(spec)),

@@ -6,7 +6,7 @@ mod pictures;
 
 use super::limits::Limits;
 use super::runner::Runner;
-use super::{Outcome, print, style};
+use super::{Outcome, print, style, wildcards};
 use files::Note;
 use markdown::Found;
 use pictures::Pictures;
@@ -51,7 +51,8 @@ impl Report {
             return Ok(());
         }
         if !self.only_checks {
-            files::replace(file, contents)?;
+            let replaced = super::file::replace(file, contents.as_bytes());
+            replaced.map_err(|error| format!("{}: {error}", file.display()))?;
         }
         self.changed.push(file.into());
         Ok(())
@@ -65,7 +66,7 @@ impl Args {
             ..Report::default()
         };
         let mut notes = Vec::new();
-        for note in files::notes(&self.notes) {
+        for note in files::notes(&wildcards::all(&self.notes)) {
             match note {
                 Ok(note) => notes.push((markdown::figures(&note.text), note)),
                 Err(error) => report.fail(&error),

@@ -1,6 +1,7 @@
 //! `quorumscope fuzz`: fuzzes the parsers with malformed input, and runs resource-heavy scenarios.
 
-use super::{Outcome, print};
+use super::output::open_input;
+use super::{Outcome, print, wildcards};
 use crate::fuzz::heavy::{self, heavy};
 use crate::fuzz::{Seeds, fuzz, input, read_now};
 use quorumscope_core::analysis::budget::Budget;
@@ -17,7 +18,7 @@ pub(crate) struct Args {
     #[arg(long, value_name = "SEED", default_value_t = 0)]
     from: u64,
     /// A file of links to mutate, one per line
-    #[arg(long, value_name = "FILE")]
+    #[arg(long, value_name = "FILE", value_parser = wildcards::one)]
     corpus: Option<String>,
     /// Print the inputs instead of testing them
     #[arg(long)]
@@ -36,7 +37,8 @@ impl Args {
             return play(self.from, self.inputs, self.show, Budget::new(allocated));
         }
         let corpus = self.corpus.as_ref().map_or(Ok(String::new()), |file| {
-            std::fs::read_to_string(file).map_err(|error| format!("{file}: {error}"))
+            let text = open_input(file).and_then(std::io::read_to_string);
+            text.map_err(|error| format!("{file}: {error}"))
         })?;
         let seeds = Seeds::new(&corpus);
         match self.show {

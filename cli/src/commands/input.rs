@@ -5,7 +5,8 @@ pub(super) mod program;
 
 pub(super) use main_file::MainFile;
 
-use super::style;
+use super::output::open_input;
+use super::{style, wildcards};
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use quorumscope_core::analysis::preset::Preset;
 use quorumscope_core::engine::base::json::MAX_TEXT;
@@ -15,7 +16,6 @@ use quorumscope_core::export::recorded::MAX_BYTES;
 use quorumscope_core::export::source::{self, SourceError};
 use quorumscope_core::systems::presets;
 use quorumscope_model::address::{self, link_view::LinkView};
-use std::fs::File;
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 
@@ -35,6 +35,7 @@ pub(crate) struct Input {
 #[group(required = true, multiple = false)]
 struct Source {
     /// A file, a link, or - for standard input
+    #[arg(value_parser = wildcards::one)]
     scenario: Option<String>,
     /// A preset by its name; `quorumscope presets` lists them
     #[arg(long, value_name = "NAME", value_parser = named(), hide_possible_values = true)]
@@ -133,7 +134,7 @@ impl Input {
             }
             (None, None) => (Scenario::default(), None),
         };
-        let (code, main) = program::read(&self.code)?.unzip();
+        let (code, main) = program::read(&wildcards::all(&self.code))?.unzip();
         if let Some(code) = code {
             scenario = scenario
                 .with_code(&code)
@@ -165,7 +166,7 @@ fn scenario(input: &str) -> Result<(Scenario, Option<String>), String> {
         "-" => ("<stdin>", text_of("standard input", io::stdin())?),
         link if !Path::new(link).exists() && link_in(link)?.is_some() => (link, link.to_owned()),
         file => {
-            let opened = File::open(file).map_err(|error| match presets::find(file) {
+            let opened = open_input(file).map_err(|error| match presets::find(file) {
                 Some(_) => format!("{file}: {error}; for the preset, write --preset {file}"),
                 None => format!("{file}: {error}"),
             })?;

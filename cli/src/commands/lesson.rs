@@ -7,7 +7,7 @@ mod test;
 mod variants;
 
 use super::link::Page;
-use super::{Outcome, print, style};
+use super::{Outcome, print, style, wildcards};
 use quorumscope_core::course::curriculum::{Bundle, Curriculum};
 use quorumscope_core::course::lesson::{self, TEMPLATE};
 use quorumscope_core::course::library;
@@ -31,6 +31,7 @@ pub(crate) enum Command {
     /// Print a link that contains a lesson or course, with its images
     Link {
         /// A lesson or course file
+        #[arg(value_parser = wildcards::one)]
         file: String,
         #[command(flatten)]
         page: Page,

@@ -1,7 +1,6 @@
 //! `quorumscope completions` and `quorumscope man`: generate shell completions and manual pages.
 
-use super::{Cli, Outcome, print};
-use clap::CommandFactory;
+use super::{Outcome, definition, print};
 use clap_complete::{Shell, generate};
 use std::process::ExitCode;
 
@@ -14,7 +13,7 @@ pub(crate) struct Completions {
 impl Completions {
     pub(super) fn perform(self) -> Outcome {
         let mut script = Vec::new();
-        generate(self.shell, &mut Cli::command(), "quorumscope", &mut script);
+        generate(self.shell, &mut definition(), "quorumscope", &mut script);
         print(|out| out.write_all(&script))?;
         Ok(ExitCode::SUCCESS)
     }
@@ -28,7 +27,7 @@ pub(crate) struct Man {
 
 impl Man {
     pub(super) fn perform(self) -> Outcome {
-        let mut program = Cli::command();
+        let mut program = definition();
         // Building gives each subcommand its fully qualified name.
         program.build();
         let page = match &self.command {

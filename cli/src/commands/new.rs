@@ -78,7 +78,7 @@ impl Args {
         ];
         if self.schema == SCHEMA_FILE {
             lines.push(format!(
-                "  set up editor checks:   quorumscope schema > {SCHEMA_FILE}"
+                "  set up editor checks:   quorumscope schema --output {SCHEMA_FILE}"
             ));
         }
         lines

@@ -14,14 +14,14 @@ use super::input::{Input, MainFile};
 use super::limits::{Exceeded, Limits};
 use super::link::Page;
 use super::runner::Runner;
-use super::{Outcome, print, style};
+use super::{Outcome, output, print, style};
 use moments::Moments;
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::check::property::PropertyStatus;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::engine::world::World;
 use quorumscope_core::export::{report, trace_json};
-use std::io::{self, IsTerminal, Write};
+use std::io::Write;
 use std::process::ExitCode;
 
 #[derive(clap::Args)]
@@ -32,13 +32,13 @@ pub(crate) struct Args {
     #[arg(long, value_name = "SEED", value_parser = seed)]
     seed: Option<u64>,
     /// Print a summary for people; the default on a terminal
-    #[arg(long, group = "output")]
+    #[arg(long, group = "format")]
     summary: bool,
     /// Print the report as JSON; the default in a pipe or a file
-    #[arg(long, group = "output")]
+    #[arg(long, group = "format")]
     json: bool,
     /// Print the events as JSON Lines instead of the report
-    #[arg(long, group = "output")]
+    #[arg(long, group = "format")]
     trace: bool,
     /// For the system own: print the servers' console to standard error
     #[arg(long)]
@@ -57,7 +57,7 @@ impl Args {
         let (mut scenario, main) = self.input.read_with_main()?;
         scenario.seed = self.seed.unwrap_or(scenario.seed);
         let runner = Runner::new(self.limits, allocated);
-        let for_people = self.summary || !self.json && !self.trace && io::stdout().is_terminal();
+        let for_people = self.summary || !self.json && !self.trace && output::is_terminal();
         let printed = match (for_people, self.trace) {
             (true, _) => print_summary(&scenario, runner, &self.page, &main)?,
             (_, true) => print_trace(&scenario, runner)?,
@@ -90,7 +90,7 @@ fn print_summary(
     let run = runner.follow(scenario, |world, events| moments.read(world, events));
     if let Ok(world) = &run {
         let text = summary::summary(scenario, world.as_ref(), &moments, page, main);
-        print(|_| style::print(&text))?;
+        style::print(&text)?;
     }
     Ok(run)
 }
@@ -111,7 +111,7 @@ fn print_trace(scenario: &Scenario, runner: Runner) -> Result<Printed, String> {
     let mut written = Ok(());
     let run = runner.printing().follow(scenario, |world, events| {
         if written.is_ok() {
-            let mut out = io::BufWriter::new(io::stdout().lock());
+            let mut out = output::stream();
             let mut lines = events
                 .iter()
                 .map(|one| trace_json::event(one, world.scenario().spec));

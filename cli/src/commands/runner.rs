@@ -12,7 +12,6 @@ use quorumscope_core::engine::model::stage::duration;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::engine::trace::{Event, event_index};
 use quorumscope_core::engine::world::{World, open};
-use std::io::{self, IsTerminal};
 
 /// The most steps between two checks of the limits.
 const STEPS: u64 = 1 << 10;
@@ -41,7 +40,7 @@ impl Runner {
     /// the run.
     pub(super) fn printing(self) -> Self {
         Self {
-            with_bar: !io::stdout().is_terminal(),
+            with_bar: !super::output::is_terminal(),
             ..self
         }
     }

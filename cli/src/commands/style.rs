@@ -2,8 +2,9 @@
 //!
 //! `anstream` drops styles in a pipe and under `NO_COLOR`, so style alone must never carry meaning.
 
+use super::output;
 use anstyle::{AnsiColor, Style};
-use std::io::{self, Write};
+use std::io::Write;
 
 pub(super) const PLAIN: Style = Style::new();
 pub(super) const STRONG: Style = Style::new().bold();
@@ -30,9 +31,12 @@ pub(super) fn refusal(text: &str) -> String {
     plain(reason) + excerpt
 }
 
-/// Prints styled text on standard output.
-pub(super) fn print(text: &str) -> io::Result<()> {
-    anstream::stdout().write_all(text.as_bytes())
+/// Prints styled text as the command's result. A file gets no styles.
+pub(super) fn print(text: &str) -> Result<(), String> {
+    output::print(|out| match output::is_redirected() {
+        true => write!(out, "{}", anstream::adapter::strip_str(text)),
+        false => anstream::stdout().write_all(text.as_bytes()),
+    })
 }
 
 /// Prints a warning on standard error.

@@ -5,7 +5,7 @@ use super::input::Input;
 use super::link::Page;
 use super::progress::{Progress, speed};
 use super::workers::Workers;
-use super::{Outcome, interrupt, print, style};
+use super::{Outcome, interrupt, output, print, style};
 use crate::parallel::in_order;
 use quorumscope_core::analysis::metric::Metric;
 use quorumscope_core::analysis::sweep::{
@@ -19,7 +19,7 @@ use quorumscope_core::export::sweep::{Figure, csv_header, csv_line, link, usual_
 use quorumscope_core::systems::closed_forms;
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
-use std::io::{self, IsTerminal};
+use std::io;
 use std::ops::ControlFlow;
 use std::process::ExitCode;
 use std::time::{Duration, Instant};
@@ -108,7 +108,7 @@ impl Args {
             // After a run of a program, the next row may be long in coming.
             let is_program = sweep.scenario().spec.is_programmable();
             // On a terminal the rows themselves show the progress.
-            self.execute(sweep, !io::stdout().is_terminal(), |row| {
+            self.execute(sweep, !output::is_terminal(), |row| {
                 out.write_all(csv_line(sweep, &row).as_bytes())?;
                 if is_program || flushed.elapsed() >= FLUSH_EVERY {
                     flushed = Instant::now();

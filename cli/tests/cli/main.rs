@@ -13,6 +13,7 @@ mod interrupt;
 mod lab;
 mod lesson;
 mod notes;
+mod output;
 mod programs;
 mod run;
 mod search;

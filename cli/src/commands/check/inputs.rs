@@ -1,9 +1,9 @@
 //! Reads the files and folders of `check`, and names each bad entry on standard error.
 
+use crate::commands::output::open_input;
 use crate::commands::style;
 use quorumscope_core::course::gradebook::place;
 use quorumscope_core::course::intake::{self, Ambiguity, Content, Submission};
-use std::fs::File;
 use std::io::{self, Read, Write};
 use std::path::Path;
 use walkdir::{DirEntry, WalkDir};
@@ -35,7 +35,7 @@ pub(super) fn read(inputs: &[String]) -> Found {
         } else if Path::new(input).is_dir() {
             found.add_folder(input);
         } else {
-            found.add(name, File::open(input).and_then(limited));
+            found.add(name, open_input(input).and_then(limited));
         }
         if found.entries == before {
             found.error(&format!("{name}: no result code was found"));
@@ -77,7 +77,7 @@ impl Found {
                 Ok(entry) if entry.file_type().is_file() => {
                     let name = entry.path().to_string_lossy();
                     let before = (self.entries, self.submissions.len());
-                    self.add(&name, File::open(entry.path()).and_then(limited));
+                    self.add(&name, open_input(entry.path()).and_then(limited));
                     if before == (self.entries, self.submissions.len()) {
                         style::warn(&format!("{name}: no result code was found"));
                     }

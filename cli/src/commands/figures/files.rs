@@ -1,9 +1,11 @@
-//! Reads notes, and replaces files whole.
+//! Finds and reads notes.
 
+use crate::commands::file::identity;
+use crate::commands::wildcards;
 use quorumscope_core::export::source;
 use std::collections::BTreeSet;
-use std::fs::{self, File};
-use std::io::{self, Read, Write};
+use std::fs::File;
+use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 use walkdir::{DirEntry, WalkDir};
 
@@ -42,11 +44,12 @@ pub(super) fn notes(paths: &[PathBuf]) -> Vec<Result<Note, String>> {
                 }
                 Ok(_) => {}
                 Err(error) => {
-                    let path = error.path().unwrap_or(path).display();
+                    let path = error.path().unwrap_or(path).to_owned();
+                    let text = error.to_string();
                     let cause = error
-                        .io_error()
-                        .map_or(error.to_string(), io::Error::to_string);
-                    notes.push(Err(format!("{path}: {cause}")));
+                        .into_io_error()
+                        .map_or(text, |cause| wildcards::explain(&path, cause).to_string());
+                    notes.push(Err(format!("{}: {cause}", path.display())));
                 }
             }
         }
@@ -90,40 +93,4 @@ pub(super) fn read(path: &Path) -> io::Result<Vec<u8>> {
         true => Err(io::Error::other(format!("is larger than {MAX_MIB} MiB"))),
         false => Ok(bytes),
     }
-}
-
-/// One path for all the ways to a file, which need not exist.
-pub(super) fn identity(path: &Path) -> PathBuf {
-    fs::canonicalize(path).unwrap_or_else(|_| match (path.parent(), path.file_name()) {
-        (Some(folder), Some(name)) if folder.as_os_str().is_empty() => {
-            identity(Path::new(".")).join(name)
-        }
-        (Some(folder), Some(name)) => identity(folder).join(name),
-        _ => path.into(),
-    })
-}
-
-/// Writes a file whole or not at all. It keeps its permissions, and a link to it stays a link.
-pub(super) fn replace(path: &Path, contents: &str) -> Result<(), String> {
-    let target = identity(path);
-    let partial = target.with_file_name(format!(".quorumscope-{}.tmp", std::process::id()));
-    let write = || {
-        let permissions = fs::metadata(&target).ok().map(|old| old.permissions());
-        if permissions.as_ref().is_some_and(fs::Permissions::readonly) {
-            return Err(io::Error::other("is read-only"));
-        }
-        target.parent().map(fs::create_dir_all).transpose()?;
-        let mut file = File::create_new(&partial)?;
-        permissions
-            .map(|old| file.set_permissions(old))
-            .transpose()?;
-        file.write_all(contents.as_bytes())?;
-        file.sync_all()?;
-        drop(file);
-        fs::rename(&partial, &target)
-    };
-    write().map_err(|error| {
-        let _ = fs::remove_file(&partial);
-        format!("{}: {error}", path.display())
-    })
 }

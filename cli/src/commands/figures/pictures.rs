@@ -2,6 +2,7 @@
 
 use super::files::{self, Note};
 use super::markdown::{Form, Found};
+use crate::commands::file::identity;
 use crate::commands::runner::Runner;
 use crate::commands::style;
 use percent_encoding::percent_decode_str;
@@ -23,7 +24,7 @@ type Edit = (Range<usize>, String);
 /// Writes a picture.
 type Writer<'a> = &'a mut dyn FnMut(&Path, &str) -> Result<(), String>;
 
-/// The pictures of all notes, by the [identity](files::identity) of their files.
+/// The pictures of all notes, by the [identity] of their files.
 pub(super) struct Pictures {
     runner: Runner,
     /// Those that the notes name.
@@ -54,8 +55,7 @@ impl Pictures {
         for figure in figures {
             if let Form::Linked(picture) = &figure.form {
                 let file = local(picture).map(|path| note.folder().join(path));
-                self.reserved
-                    .extend(file.map(|file| files::identity(&file)));
+                self.reserved.extend(file.map(|file| identity(&file)));
             }
         }
     }
@@ -112,7 +112,7 @@ impl Pictures {
         let is_ours = stored.is_some_and(|stored| stored.says(&figure.text));
         let edits = edits(figure, &drawn.sentence, &path, is_ours);
         let (place, svg) = (place.into(), drawn.svg);
-        let done = self.done.entry(files::identity(&file));
+        let done = self.done.entry(identity(&file));
         done.or_insert(Done { place, svg, former });
         Ok(edits)
     }
@@ -141,7 +141,7 @@ impl Pictures {
     /// What the file held before this command; empty if there was none.
     fn former(&self, file: &Path, drawn: &Drawn) -> Result<Vec<u8>, String> {
         let name = file.display();
-        match self.done.get(&files::identity(file)) {
+        match self.done.get(&identity(file)) {
             Some(Done { place, svg, .. }) if *svg != drawn.svg => Err(format!(
                 "{name} is also the picture of another figure, at {place}: give this one another name"
             )),
@@ -156,7 +156,7 @@ impl Pictures {
     /// The path from a note to a file that is free, or that has this very picture.
     fn new_path(&self, note: &Note, drawn: &Drawn) -> String {
         let is_free = |path: &String| {
-            let file = files::identity(&note.folder().join(path));
+            let file = identity(&note.folder().join(path));
             match self.done.get(&file) {
                 Some(done) => done.svg == drawn.svg,
                 None if self.reserved.contains(&file) => false,

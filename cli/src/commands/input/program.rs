@@ -1,11 +1,12 @@
 //! The program that `--code` names for the system `own`: files, folders, and what they import.
 
+use super::super::output::open_input;
 use super::super::style;
 use super::MainFile;
 use quorumscope_core::engine::scenario::code::Code;
 use quorumscope_core::export::source;
 use quorumscope_core::systems::own::{folder, foreign};
-use std::fs::{self, File};
+use std::fs;
 use std::io::Read;
 use std::path::{Component, Path, PathBuf};
 use walkdir::{DirEntry, WalkDir};
@@ -88,7 +89,7 @@ fn read_file(path: &Path, is_loose: bool) -> Result<Source, String> {
     /// Enough to tell that a file is too large, even in UTF-16.
     const MAX_READ: usize = 2 * Code::MAX_BYTES + 4;
     let (shown, mut bytes) = (path.display().to_string(), Vec::new());
-    File::open(path)
+    open_input(path)
         .and_then(|file| file.take(MAX_READ as u64).read_to_end(&mut bytes))
         .map_err(|error| format!("{shown}: {error}"))?;
     let text = source::decode(&bytes);

@@ -1,7 +1,7 @@
 //! `quorumscope lesson check`: every claim and solution of some lessons, run and reported by line.
 
 use super::files;
-use crate::commands::{Outcome, print, style};
+use crate::commands::{Outcome, print, style, wildcards};
 use quorumscope_core::course::lesson::check::{self, Diagnostic};
 use std::process::ExitCode;
 
@@ -18,7 +18,7 @@ pub(crate) struct Args {
 impl Args {
     pub(super) fn perform(self) -> Outcome {
         let mut status = 0;
-        for input in &self.files {
+        for input in &wildcards::all(&self.files) {
             // A file that cannot be read does not keep the others from being checked.
             let found = self.check(input).unwrap_or_else(|refusal| {
                 eprintln!("{}", style::refusal(&refusal));

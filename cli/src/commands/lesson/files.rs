@@ -1,10 +1,10 @@
 //! Reads a lesson or course file from disk, with the lessons and images that it refers to.
 
 use crate::commands::input::{diagnostic, link_in};
+use crate::commands::output::open_input;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use quorumscope_core::course::curriculum::{Bundle, Curriculum, FileError, MARK, MAX_BUNDLE};
-use std::fs::File;
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 
@@ -100,7 +100,7 @@ fn path_of(input: &str, file: &str) -> PathBuf {
 }
 
 fn read(path: &Path) -> io::Result<Vec<u8>> {
-    limited(File::open(path)?)
+    limited(open_input(path)?)
 }
 
 fn limited(file: impl Read) -> io::Result<Vec<u8>> {

@@ -1,7 +1,7 @@
 //! `quorumscope lesson show`: a lesson as its learners will read it, or queries on a step's runs.
 
 use super::files;
-use crate::commands::{Outcome, print, style};
+use crate::commands::{Outcome, print, style, wildcards};
 use quorumscope_core::course::lesson::{self, Evaluation, Figures, Step, Task};
 use quorumscope_core::export::source::SourceError;
 use std::process::ExitCode;
@@ -10,6 +10,7 @@ use std::rc::Rc;
 #[derive(clap::Args)]
 pub(crate) struct Args {
     /// A lesson file, or - for standard input
+    #[arg(value_parser = wildcards::one)]
     file: String,
     /// Only the step with this number
     #[arg(long, value_name = "N")]

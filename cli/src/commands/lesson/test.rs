@@ -3,20 +3,21 @@
 mod attempt;
 mod lab;
 
+use crate::commands::output::Destination;
 use crate::commands::progress::Progress;
-use crate::commands::{Outcome, interrupt, print, style};
+use crate::commands::{Outcome, interrupt, print, style, wildcards};
 use quorumscope_core::course::lesson::lab_task::{self, FEEDBACK, Program, Report};
 use quorumscope_core::course::lesson::{Goal, Step, Verdict};
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::systems::own::folder;
-use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::process::ExitCode;
 use std::rc::Rc;
 
 #[derive(clap::Args)]
 pub(crate) struct Args {
     /// A built-in lab, named as for `new own --lab`; a lesson file or link; or - for standard input
+    #[arg(value_parser = wildcards::one)]
     lab: String,
     /// The JavaScript file that the lab asks for, with those that it imports, or a folder; repeat it to add more
     #[arg(long, value_name = "FILE", required = true)]
@@ -31,9 +32,9 @@ pub(crate) struct Args {
 
 impl Args {
     pub(super) fn perform(self) -> Outcome {
-        self.check_output()?;
+        let output = self.reserve_output()?;
         let step = lab::find(&self.lab, self.step.as_deref())?;
-        let (attempt, main) = attempt::read(&step, &self.code)?;
+        let (attempt, main) = attempt::read(&step, &wildcards::all(&self.code))?;
         interrupt::watch();
         let report = test(&step, &attempt)?;
         let runs = report.finished_runs;
@@ -55,8 +56,8 @@ impl Args {
         for (_, clue) in &outcome.clues {
             print(|out| writeln!(out, "- {}", style::plain(&main.with_path(clue))))?;
         }
-        match (&outcome.verdict, &self.output) {
-            (Some(Verdict::FailedTest(run)), Some(path)) => save(run, path)?,
+        match (&outcome.verdict, &output) {
+            (Some(Verdict::FailedTest(run)), Some(output)) => save(run, output)?,
             (Some(_), None) => eprintln!("To save the failing scenario, add --output FILE."),
             _ => {}
         }
@@ -67,19 +68,16 @@ impl Args {
         Ok(ExitCode::from(1))
     }
 
-    /// Refuses an output that would replace the lesson or a script.
-    fn check_output(&self) -> Result<(), String> {
-        let Some(output) = self.output.as_ref().and_then(|it| it.canonicalize().ok()) else {
-            return Ok(());
-        };
-        let code = self.code.iter().map(PathBuf::as_path);
-        let mut inputs = code
-            .chain([Path::new(&self.lab)])
-            .flat_map(fs::canonicalize);
-        match folder::is_script(&output.to_string_lossy()) || inputs.any(|it| it == output) {
-            true => Err("--output would replace a program or the lesson: name another file".into()),
-            false => Ok(()),
+    /// The file for the failing scenario. It must not be a script, even one that is not read.
+    fn reserve_output(&self) -> Result<Option<Destination>, String> {
+        let existing = self
+            .output
+            .as_ref()
+            .and_then(|path| path.canonicalize().ok());
+        if existing.is_some_and(|path| folder::is_script(&path.to_string_lossy())) {
+            return Err("--output would replace a program: name another file".into());
         }
+        self.output.as_deref().map(Destination::reserve).transpose()
     }
 }
 
@@ -108,10 +106,9 @@ fn test(step: &Rc<Step>, attempt: &Scenario) -> Result<Report, String> {
     Ok(report)
 }
 
-fn save(run: &Scenario, path: &Path) -> Result<(), String> {
-    let name = style::plain(&path.display().to_string());
-    fs::write(path, format!("{:#}\n", run.canonical()))
-        .map_err(|error| format!("--output: {name}: {error}"))?;
+fn save(run: &Scenario, output: &Destination) -> Result<(), String> {
+    output.save(&format!("{:#}\n", run.canonical()))?;
+    let name = style::plain(&output.path().display().to_string());
     let quote = if name.contains(' ') { "\"" } else { "" };
     eprintln!(
         "Replay the failing scenario with `quorumscope run {quote}{name}{quote}`, or drop that file on the page."

@@ -3,7 +3,7 @@
 use super::{files, fragment, warn_of_errors};
 use crate::commands::check::inputs::limited;
 use crate::commands::progress::Progress;
-use crate::commands::{Outcome, print, style};
+use crate::commands::{Outcome, output, print, style, wildcards};
 use quorumscope_core::course::assignment::MAX_KEYWORD;
 use quorumscope_core::course::curriculum::Entry;
 use quorumscope_core::course::intake::ClassList;
@@ -11,7 +11,6 @@ use quorumscope_core::course::labs;
 use quorumscope_core::course::library;
 use quorumscope_core::course::variants::{Variants, with_parameter};
 use quorumscope_model::address::share::LONG_LINK;
-use std::fs::File;
 use std::io;
 use std::path::Path;
 use std::process::ExitCode;
@@ -19,8 +18,10 @@ use std::process::ExitCode;
 #[derive(clap::Args)]
 pub(crate) struct Args {
     /// A lesson or course file, a built-in chapter by name or number, or `course` for all chapters
+    #[arg(value_parser = wildcards::one)]
     lesson: String,
     /// An export of your learning management system, a list of names or ids, or - for standard input
+    #[arg(value_parser = wildcards::one)]
     class_list: String,
     /// Your course keyword; give `check` the same one
     #[arg(long, alias = "word", value_name = "WORD")]
@@ -136,7 +137,7 @@ impl Args {
     fn class(&self) -> Result<ClassList, String> {
         let (name, bytes) = match self.class_list.as_str() {
             "-" => ("standard input", limited(io::stdin())),
-            file => (file, File::open(file).and_then(limited)),
+            file => (file, output::open_input(file).and_then(limited)),
         };
         let bytes = bytes.map_err(|error| format!("{name}: {error}"));
         let class = bytes.and_then(|bytes| ClassList::read(name, &bytes));

@@ -27,6 +27,7 @@ impl Sheet {
     /// An empty sheet, as wide as the terminal allows.
     pub(super) fn new(main: &MainFile) -> Self {
         let columns = Term::stdout().size_checked();
+        let columns = columns.filter(|_| !crate::commands::output::is_redirected());
         let columns = columns.map_or(WIDTHS.1, |(_, columns)| columns.into());
         Self {
             width: columns.clamp(WIDTHS.0, WIDTHS.1),

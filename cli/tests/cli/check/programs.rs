@@ -5,8 +5,8 @@ use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::engine::scenario::code::Code;
 use quorumscope_core::export::link::{self, ENGINE, LinkExtras};
 use std::fs;
-use std::process::{Command, Stdio};
-use std::time::Duration;
+#[cfg(unix)]
+use std::{process::Command, process::Stdio, time::Duration};
 
 /// A lab with a short search.
 const LAB: &str = "---\nlesson: 1\nid: quick\ntitle: Quick\n---\n## Echo {#echo}\n```run\n\
