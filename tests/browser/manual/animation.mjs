@@ -1,5 +1,4 @@
-// The README's animation: screenshots of a frame that recovers from a crash, and in which the slider
-// for f then passes the bound.
+// The README's animations, made of screenshots.
 
 import gifenc from 'gifenc';
 import { holdFrames } from '../held-frames.mjs';
@@ -7,7 +6,6 @@ import { holdFrames } from '../held-frames.mjs';
 /** @typedef {import('playwright-core').Page} Page */
 /** @typedef {{ pixels: Buffer, delay: number }} Frame */
 
-const [WIDTH, HEIGHT] = [760, 450];
 /** The page's frames between two pictures, and how many milliseconds a picture is shown. */
 const [STEPS, DELAY] = [19, 240];
 const COLOURS = 63;
@@ -16,12 +14,16 @@ const MAX_PICTURES = 300;
 
 /** @type {Record<string, import('./run.mjs').Picture>} */
 export const PICTURES = {
-  'pbft-traitor': { path: '?embed=1&view=stage,overview&latency=40', width: WIDTH, height: HEIGHT, gif: film },
+  'pbft-traitor': { path: '?embed=1&view=stage,overview&latency=40', width: 760, height: 450, gif: filmFaults },
+  'figure-steps': { path: '?figure=n,f,latency&preset=lying-primary', width: 640, height: 400, gif: filmSteps },
 };
 
-/** @param {Page} page */
-async function film(page) {
-  const slider = page.getByRole('slider', { name: 'Traitors, f' });
+/**
+ * Holds the page's clock, and returns what films it.
+ * @param {Page} page
+ */
+async function camera(page) {
+  /** @type {Frame[]} */
   const frames = [];
   const take = async (/** @type {number} */ delay) => {
     const now = await pixels(page);
@@ -36,14 +38,40 @@ async function film(page) {
       pictures += 1;
       if (pictures > MAX_PICTURES) throw new Error(`playback never reaches ${end}`);
       await page.evaluate(async (steps) => {
-        while (steps-- && document.querySelector('.transport [aria-label="Pause"]')) await globalThis.step();
+        while (steps-- && document.querySelector('button[aria-label="Pause"]')) await globalThis.step();
       }, STEPS);
       if (isFilmed) await take(DELAY);
     } while (!await page.locator(end).count());
     await take(2000);
   };
+  const finish = async () => {
+    await page.evaluate(() => globalThis.release());
+    await take(4000);
+    return encode(frames, page.viewportSize());
+  };
   await page.waitForLoadState('networkidle');
   await page.evaluate(holdFrames);
+  return { take, playUntil, finish };
+}
+
+/**
+ * A figure plays its steps.
+ * @param {Page} page
+ */
+async function filmSteps(page) {
+  const { playUntil, finish } = await camera(page);
+  await page.getByRole('button', { name: 'Play' }).dispatchEvent('click');
+  await playUntil('button[aria-label="Play"]');
+  return finish();
+}
+
+/**
+ * A frame recovers from a crash, and then the slider for f passes the bound.
+ * @param {Page} page
+ */
+async function filmFaults(page) {
+  const slider = page.getByRole('slider', { name: 'Traitors, f' });
+  const { take, playUntil, finish } = await camera(page);
   await take(800);
   await page.locator('.actor[data-node="0"]').dispatchEvent('click');
   await page.locator('.node-faults').waitFor();
@@ -56,9 +84,7 @@ async function film(page) {
   await playUntil('.caption:has-text("Why?")', false);
   await slider.press('ArrowRight');
   await playUntil('.caption.reason');
-  await page.evaluate(() => globalThis.release());
-  await take(4000);
-  return encode(frames);
+  return finish();
 }
 
 /**
@@ -79,15 +105,16 @@ async function pixels(page) {
 /**
  * A GIF with one palette, in which unchanged pixels are transparent.
  * @param {Frame[]} frames
+ * @param {{ width: number, height: number }} size
  */
-function encode(frames) {
+function encode(frames, { width, height }) {
   const all = new Uint8Array(Buffer.concat(frames.map((it) => it.pixels)));
   const palette = gifenc.quantize(all, COLOURS);
-  const [indices, size, gif] = [gifenc.applyPalette(all, palette), WIDTH * HEIGHT, gifenc.GIFEncoder()];
+  const [indices, size, gif] = [gifenc.applyPalette(all, palette), width * height, gifenc.GIFEncoder()];
   const transparentIndex = palette.push([0, 0, 0]) - 1;
   for (const [n, { delay }] of frames.entries()) {
     const changes = indices.subarray(n * size, (n + 1) * size).map((it, at) => (it === indices[(n - 1) * size + at] ? transparentIndex : it));
-    gif.writeFrame(changes, WIDTH, HEIGHT, { palette: n ? null : palette, colorDepth: 6, delay, transparent: true, transparentIndex, dispose: 1 });
+    gif.writeFrame(changes, width, height, { palette: n ? null : palette, colorDepth: 6, delay, transparent: true, transparentIndex, dispose: 1 });
   }
   gif.finish();
   return Buffer.from(gif.bytes());
