@@ -83,9 +83,9 @@ const STEPS: &[Step] = &[
     },
     Step {
         name: "js",
-        description: "JavaScript lints and types",
+        description: "JavaScript lints and types; the style sheets against the oldest browsers",
         run: js,
-        help: "fix what ESLint or tsc reports above; rerun with `npm run check`",
+        help: "fix what ESLint, tsc or Stylelint reports above; rerun with `npm run check`",
     },
     Step {
         name: "clippy",

@@ -96,7 +96,7 @@ impl Plan {
     fn add_lints(&mut self, path: &str) {
         let lints: &[&str] = match path.rsplit('.').next() {
             Some("rs" | "toml") => &["tidy", "fmt", "clippy"],
-            Some("js" | "mjs" | "cjs" | "ts") => &["tidy", "js"],
+            Some("js" | "mjs" | "cjs" | "ts" | "css") => &["tidy", "js"],
             _ => &["tidy"],
         };
         self.steps.extend(lints.iter().map(|name| (*name).into()));
