@@ -179,6 +179,13 @@ test('a crowded phase bar drops only some of its names', async () => {
   }
 });
 
+test('no sign in the components may become an emoji on a phone', () => {
+  const root = new URL('../../web/src/', import.meta.url);
+  const files = readdirSync(root, { recursive: true }).filter((name) => name.endsWith('.rs'));
+  const code = files.map((name) => readFileSync(new URL(name, root), 'utf8')).join('').replace(/aria-label=".*?"/g, '');
+  assert.deepEqual(code.match(/.*[↔-↙↩↪▶◀⏩-⏺⚠✔✖](?!\\u\{fe0e\}).*/g), null);
+});
+
 test('every inverted text opts out of the plate that forced colours lay behind it', () => {
   const root = new URL('../../', import.meta.url);
   const sheets = readdirSync(new URL('web/src', root), { recursive: true }).filter((it) => it.endsWith('.css')).map((it) => `web/src/${it}`);

@@ -451,6 +451,6 @@ pub(crate) fn inspect(context: &PageContext) -> Callback<MouseEvent> {
 /// A frame's link to the full page, with this query and fragment.
 pub(crate) fn home_link(link: &str) -> Html {
     html! {
-        <a class="home" href={window::base_url() + link} target="_blank" rel="noopener" aria-label="Quorumscope ↗"><span>{ "Quorumscope\u{a0}" }</span>{ "↗" }</a>
+        <a class="home" href={window::base_url() + link} target="_blank" rel="noopener" aria-label="Quorumscope ↗"><span>{ "Quorumscope\u{a0}" }</span>{ "↗\u{fe0e}" }</a>
     }
 }

@@ -263,7 +263,7 @@ impl Snippet {
              <div style=\"flex:none;display:grid;place-items:center;min-height:{SENTENCE}px;padding:0 8px;text-align:center;\
              text-wrap:balance;overflow-wrap:anywhere;font-size:{size};line-height:{line}\">{sentence}</div>\n\
              <a href=\"{link}\" target=\"_blank\" rel=\"noopener\" aria-label=\"{open}: {title}\" \
-             style=\"flex:1;align-self:end;display:flex;align-items:center;padding:0 12px;font-size:12px;outline-offset:-4px;{accent}\">{open} &#8599;</a></div>"
+             style=\"flex:1;align-self:end;display:flex;align-items:center;padding:0 12px;font-size:12px;outline-offset:-4px;{accent}\">{open} &#8599;&#65038;</a></div>"
         )
     }
 

@@ -141,7 +141,7 @@ fn controls(context: &PageContext, figure: &FigureView) -> Html {
             { dots::dots(context, figure) }
             <div class="settings" onpointerover={move |_| prepare(has_buttons)} onfocusin={move |_| prepare(has_buttons)}>{ for all }</div>
             <button type="button" class={classes!("button", "bare", "icon", reset.is_none().then_some("unused"))} aria-label={t!("Reset")} title={t!("Reset")} onclick={reset}>{ icon("undo") }</button>
-            <a class="open" href={full_page(view)} target="_blank" rel="noopener" title={t!("Open in Quorumscope")}>{ t!("Open") }{ "\u{a0}↗" }</a>
+            <a class="open" href={full_page(view)} target="_blank" rel="noopener" title={t!("Open in Quorumscope")}>{ t!("Open") }{ "\u{a0}↗\u{fe0e}" }</a>
         </section>
     }
 }

@@ -48,7 +48,7 @@ fn onward(page: &Page<'_>) -> Html {
     let (view, screen, runs) = (&page.context.view, page.screen, &page.study.runs);
     if screen.opens_full_page && view.ui.mode.is_embedded() && !view.place_link.is_empty() {
         let href = window::base_url() + &view.place_link;
-        return html! { <a class="button" {href} target="_blank" rel="noopener">{ translatable(format!("{} ↗", t!("Open the full page"))) }</a> };
+        return html! { <a class="button" {href} target="_blank" rel="noopener">{ translatable(format!("{} ↗\u{fe0e}", t!("Open the full page"))) }</a> };
     }
     let is_done = page
         .result()
