@@ -48,6 +48,12 @@ const STYLE = [
 /** Inline, because slide decks and site themes have rules for every iframe. */
 const FRAME_STYLE = 'position: absolute; inset: 0; width: 100%; height: 100%; max-width: none; max-height: none; margin: 0; border: 0;';
 
+/**
+ * The height of the picture on a phone, in a figure of 400 pixels, as in `picture_heights` of `snippet.rs`.
+ * @param {number} settings how many it has
+ */
+const narrowPicture = (settings) => 340 - ([36, 72][settings] ?? 32 + 24 * settings);
+
 export const Figure = class {
   #element;
   #frames;
@@ -108,6 +114,8 @@ export const Figure = class {
     if (style.height !== height && ['', this.#height].includes(style.height)) style.height = height;
     this.#height = height;
     this.#still.textContent = title;
+    const settings = this.#element.getAttribute('figure')?.split(',').filter((name) => name !== 'none') ?? [];
+    this.#still.style.setProperty('--quorumscope-narrow', `${narrowPicture(settings.length)}px`);
   }
 
   theme() {

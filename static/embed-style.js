@@ -10,6 +10,8 @@ sheet.replaceSync([
   `quorumscope-run[hidden], ${STAND_IN} + a { display: none !important; }`,
   // `embed-theme.js` sets the property. Print keeps the light picture.
   '@media screen { quorumscope-run[figure] img { content: var(--quorumscope-still); } }',
+  // The still of version 0.20.0 has one height, while a phone now gives each control a row. `embed-figure.js` sets the property.
+  '@container (max-width: 480px) { quorumscope-run[figure] img[style*="height:296px"] { height: var(--quorumscope-narrow, 296px) !important; } }',
   // A border would take room that the picture did not.
   `${STAND_IN} { width: 100%; border: 0; }`,
   `${STAND_IN}::after { content: ""; position: absolute; inset: 0; border: 1px solid #8886; border-radius: inherit; pointer-events: none; }`,

@@ -294,11 +294,24 @@ for (const [width, dark] of [[1280, false], [320, true]]) {
   });
 }
 
-test('a snippet of version 0.20.0 comes alive', async () => {
+/** Opens a page with a snippet of version 0.20.0; the options are those of `openPage`. */
+async function openReleased(options) {
   const { origin, below, foreign, pages } = await theSite();
   const snippet = readFileSync(new URL('../compat/snippet-0.20.0.html', import.meta.url), 'utf8');
   pages.set('/released', HEAD + snippet.replaceAll('https://quorumscope.example/', origin + below));
-  const host = await openPage({ url: `${foreign}/released`, started: false });
+  return openPage({ ...options, url: `${foreign}/released`, started: false });
+}
+
+test('on a phone, the sentence of a snippet of version 0.20.0 stays in its place', async () => {
+  const host = await openReleased({ width: 390 });
+  const frame = await frameOf(host, FIGURE);
+  await shows(host, FIGURE, 'live');
+  const [still, live] = [await host.locator(`${FIGURE} img + div`).boundingBox(), await frame.locator('.sentence').boundingBox()];
+  assert.equal(still.y, live.y);
+});
+
+test('a snippet of version 0.20.0 comes alive', async () => {
+  const host = await openReleased();
   const frame = await frameOf(host, FIGURE);
   await hasStarted(frame);
   await shows(host, FIGURE, 'live');
