@@ -25,4 +25,9 @@ export default defineConfig(
   { files: ['core/sandbox/quickjs/polyfills/*.cjs'], languageOptions: { globals: globals.node } },
   // Browser tests run in Node and hand functions to the page.
   { files: ['**/*.js', 'tests/browser/**'], languageOptions: { globals: globals.browser } },
+  {
+    files: ['tests/browser/**'],
+    ignores: ['tests/browser/keys.mjs'],
+    rules: { 'no-restricted-syntax': ['error', { selector: 'Literal[value=/^Control\\+/]', message: 'On macOS this is another command: use ControlOrMeta, or keys.mjs.' }] },
+  },
 );

@@ -54,7 +54,7 @@ test('one choice leads to the world map, where a drag moves a node and a region 
   await item(page, 'Crash all its servers').click();
   const { script } = await scenarioOf(page, (it) => it.script?.length > 0);
   assert.deepEqual(script.map((it) => [it.do, it.node]), [['crash', 0], ['crash', 3]]);
-  await page.keyboard.press('Control+z');
+  await page.keyboard.press('ControlOrMeta+z');
   await scenarioOf(page, (it) => !it.script);
   await page.reload();
   await node(page, 'Replica 0,.*Sydney').waitFor();

@@ -26,7 +26,7 @@ test('the menu opens the map of the bound, a cell plays its worst run, and the m
   await scenarioOf(page, ({ script }) => script?.filter((it) => it.behaviour === 'two-faced').length === 2);
   await page.keyboard.press('End');
   await page.locator('.violation').waitFor();
-  await page.keyboard.press('Control+z');
+  await page.keyboard.press('ControlOrMeta+z');
   await becomes(() => page.locator('#traitors').inputValue(), '0');
 
   await command(page, 'Map of the bound');

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { becomes, openPage } from './harness.mjs';
+import { becomes, inEachFont, openPage } from './harness.mjs';
 import { linkTo } from './scenarios.mjs';
 
 test('before the first timeout, the caption claims no messages', async () => {
@@ -19,10 +19,10 @@ test('a late event has its time in seconds, like the clock', async () => {
   assert.equal(await page.locator('.caption .when').innerText(), '20 s');
 });
 
-test('on a phone, the caption of a violation is whole', async () => {
+test('on a phone, the caption of a violation is whole', inEachFont(async () => {
   const page = await openPage({ calm: true, path: '?autoplay=0&preset=two-of-four', width: 320, height: 640 });
   await page.keyboard.press('End');
   await page.getByRole('button', { name: /^Agreement violated at/ }).click();
   await page.locator('.caption.bad').getByText(/executed request m\d/).waitFor();
   assert.ok(await page.locator('.caption .says').evaluate((says) => says.scrollHeight <= says.clientHeight + 1));
-});
+}));

@@ -4,6 +4,7 @@ import { mkdir } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { chromium } from 'playwright-core';
+import { useFont } from './fonts.mjs';
 import { serveSite } from './site.mjs';
 
 const ARGS = [
@@ -50,14 +51,14 @@ export async function theBrowser() {
  * Opens the page and waits until it has started.
  *
  * `path` is what follows the address (`?embed=1`, `#s=...`), `url` replaces the address whole,
- * `dark`, `calm` (reduced motion) and `touch` are the visitor's wishes and means; anything
- * else is handed to the browser's context. `page.problems` collects console errors,
- * failed requests, and requests that leave the site.
+ * `dark`, `calm` (reduced motion) and `touch` are the visitor's wishes and means, `font` is
+ * one of `FONTS`; anything else is handed to the browser's context. `page.problems` collects
+ * console errors, failed requests, and requests that leave the site.
  */
 export async function newPage(options = {}, acquire = undefined) {
   const { width = 1280, height = 800, dark = false, calm = false, touch = false } = options;
   const { path = '', url, started = true, ...rest } = options;
-  for (const own of ['width', 'height', 'dark', 'calm', 'touch', 'fresh']) delete rest[own];
+  for (const own of ['width', 'height', 'dark', 'calm', 'touch', 'fresh', 'font']) delete rest[own];
   const { origin, foreign, below } = await theSite();
   const media = { colorScheme: dark ? 'dark' : 'light', reducedMotion: calm ? 'reduce' : 'no-preference' };
   const isServed = !url || [origin, foreign].includes(new URL(url).origin);
@@ -76,6 +77,7 @@ export async function newPage(options = {}, acquire = undefined) {
   await page.addInitScript(() => {
     addEventListener('QuorumscopeStarted', ({ detail }) => (globalThis.hasStarted = detail?.wasm ?? true));
   });
+  if (options.font) await useFont(page, options.font);
   await page.goto(url ?? origin + below + path);
   if (started) await hasStarted(page);
   return page;

@@ -4,7 +4,8 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { command } from './controls.mjs';
-import { accessible, closePage, fitsSideways, openPage } from './harness.mjs';
+import { accessible, closePage, fitsSideways, inEachFont, openPage } from './harness.mjs';
+import { chooseNext } from './keys.mjs';
 
 const PRESET = '?preset=same-liar-raft-and-pbft';
 const SIZES = [{ width: 1280, height: 800 }, { width: 390, height: 844, touch: true }];
@@ -20,7 +21,7 @@ async function inject(page, node, name) {
   await page.getByRole('menuitem', { name: new RegExp(`^${name}`) }).click();
 }
 
-test('the paired preset has each verdict under its own canvas, and a table that fits', async () => {
+test('the paired preset has each verdict under its own canvas, and a table that fits', inEachFont(async () => {
   for (const size of SIZES) {
     const page = await openPage({ ...size, path: `${PRESET}&t=0.3` });
     await first(page).getByRole('button', { name: /^State Machine Safety violated at/ }).waitFor();
@@ -42,7 +43,7 @@ test('the paired preset has each verdict under its own canvas, and a table that 
     await accessible(page);
     await closePage(page);
   }
-});
+}));
 
 test('the paired preset opens side by side from the Scenarios tab, and the next one alone', async () => {
   const page = await openPage({ path: '?protocol=raft&autoplay=0&view=scenarios' });
@@ -76,7 +77,7 @@ test('three systems are chosen by keyboard, suffer the same crash, and each has 
   for (const size of SIZES) {
     const page = await openPage({ ...size, path: '?protocol=tendermint&latency=10&requests=1&autoplay=0' });
     await command(page, 'Side by side');
-    await page.getByLabel('Compare with').press('ArrowDown');
+    await chooseNext(page.getByLabel('Compare with'));
     const third = page.getByRole('region', { name: 'The third run' });
     await second(page).getByRole('img', { name: /^pBFT/ }).waitFor();
     await third.getByRole('img', { name: /^HotStuff/ }).waitFor();

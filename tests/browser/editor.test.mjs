@@ -103,7 +103,7 @@ test('each invalid field has its error, also on another page of names', async ()
   await button(dialog, 'Apply').click();
   await focused(field(dialog, 'Replica 99'));
   await field(dialog, 'Replica 99').fill('Rome');
-  await page.keyboard.press('Control+Enter');
+  await page.keyboard.press('ControlOrMeta+Enter');
   const { names, notes } = await scenarioOf(page, ({ title }) => title);
   assert.deepEqual([names[0], names[99], notes], ['Oslo', 'Rome', [{ at_ms: 1.5, text: 'Soon' }]]);
 });
@@ -122,7 +122,7 @@ test('an error in the source is marked at its line, and Apply loads another syst
   await button(dialog, 'Apply').click();
   await focused(source(dialog));
   await source(dialog).fill(RAFT);
-  await page.keyboard.press('Control+Enter');
+  await page.keyboard.press('ControlOrMeta+Enter');
   const { script } = await scenarioOf(page, ({ protocol }) => protocol === 'raft');
   assert.deepEqual(script, [{ at_ms: 2000, do: 'crash', node: 1 }]);
   await focused(button(page, 'Menu'));
@@ -175,7 +175,7 @@ test('search opens the source, where keys are text and Tab moves on', async () =
   await source(dialog).fill('{ "seed": 2, } //');
   const events = await page.locator('main').getAttribute('data-events');
   await page.keyboard.type(' s?kl9/');
-  await page.keyboard.press('Control+k');
+  await page.keyboard.press('ControlOrMeta+k');
   await dialog.getByText('Valid scenario').waitFor();
   assert.equal(await source(dialog).inputValue(), '{ "seed": 2, } // s?kl9/');
   assert.equal(await page.locator('main').getAttribute('data-events'), events);
@@ -184,7 +184,7 @@ test('search opens the source, where keys are text and Tab moves on', async () =
   await page.keyboard.press('Enter');
   await dialog.getByText('do: partition').waitFor();
   await accessible(page, 'dialog[open]');
-  await page.keyboard.press('Control+Enter');
+  await page.keyboard.press('ControlOrMeta+Enter');
   await scenarioOf(page, ({ seed }) => seed === 2);
 });
 
@@ -226,7 +226,7 @@ test('a read-only page has no editor of scenarios or lessons', async () => {
   await button(page, 'Share').click();
   await button(page, 'Copy').waitFor();
   assert.equal(await button(page, 'Add a title or notes').count(), 0);
-  await page.keyboard.press('Control+k');
+  await page.keyboard.press('ControlOrMeta+k');
   await page.getByRole('searchbox', { name: /^Search terms/ }).fill('yaml');
   await page.getByText('“yaml”').waitFor();
   assert.equal(await button(page.locator('dialog.search'), 'Edit scenario').count(), 0);

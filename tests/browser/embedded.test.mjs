@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { theSite } from './chromium.mjs';
-import { accessible, becomes, fitsSideways, hasStarted, openHost, openPage } from './harness.mjs';
+import { accessible, becomes, fitsSideways, hasStarted, inEachFont, openHost, openPage } from './harness.mjs';
 import { SPLIT_ONLY } from './split.mjs';
 
 const STAGE = '.stage:not(.beside) canvas';
@@ -51,14 +51,14 @@ async function fits(page, places, width, height) {
 }
 
 for (const [query, ...places] of FRAMES) {
-  test(`a frame fits 640 by 400 and a phone, also for a projector: ${query || 'the default'}`, async () => {
+  test(`a frame fits 640 by 400 and a phone, also for a projector: ${query || 'the default'}`, inEachFont(async () => {
     const page = await openPage({ path: `?embed=1&protocol=raft&t=1&${query}`, width: 640, height: 400 });
     for (const size of [[640, 400], [390, places.length > 2 ? 600 : 400], [1280, 720]]) {
       await fits(page, places, ...size);
       await page.evaluate(() => document.documentElement.classList.toggle('projector'));
       await fits(page, places, ...size);
     }
-  });
+  }));
 }
 
 test('projector=1 gives the stage the whole width of a frame, in larger type', async () => {

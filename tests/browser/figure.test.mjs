@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { accessible, becomes, fitsSideways, openHost, openPage } from './harness.mjs';
+import { accessible, becomes, fitsSideways, inEachFont, openHost, openPage } from './harness.mjs';
 import { native } from './native.mjs';
 
 const sentence = async (page) => (await page.locator('.sentence p').innerText()).trim();
@@ -114,7 +114,7 @@ for (const [query, picture] of [
   ['figure=fifo,bandwidth_mbit&preset=crashed-primary&view=spacetime', '.deck canvas'],
   ['figure=none&preset=availability&chart=uptime&lang=de', '.deck canvas'],
 ]) {
-  test(`all of a figure fits from 320 px: ${query}`, async () => {
+  test(`all of a figure fits from 320 px: ${query}`, inEachFont(async () => {
     const page = await openFigure(query);
     for (const width of [640, 320]) {
       await page.setViewportSize({ width, height: 400 });
@@ -127,7 +127,7 @@ for (const [query, picture] of [
       assert.deepEqual(cut, [], `${width} px`);
     }
     await accessible(page);
-  });
+  }));
 }
 
 test("an author's sentence stays text, and a wrong name lists the right ones", async () => {

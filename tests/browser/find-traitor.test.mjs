@@ -138,7 +138,7 @@ test('the reason for a fork leads to its proof, which needs the logs of both sid
   await page.locator('.actor[data-node="2"]').press('Enter');
   await page.locator('.no-proof').waitFor();
   assert.doesNotMatch(await marks(page), /proved/);
-  await page.keyboard.press('Control+z');
+  await page.keyboard.press('ControlOrMeta+z');
   await scenarioOf(page, ({ settings }) => !settings?.audit);
   assert.match(await page.locator('.actor[data-node="0"]').getAttribute('aria-label'), /Byzantine/);
 });

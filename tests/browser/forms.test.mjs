@@ -19,7 +19,7 @@ test('a number typed digit by digit is one change, made from what was there befo
   const page = await openPage({ path: '?autoplay=0&n=13&f=4&behaviour=two-faced&quorum=8' });
   await openPanel(page, 'Settings');
   await field(page, 'Replicas, n').click();
-  await page.keyboard.press('Control+a');
+  await page.keyboard.press('ControlOrMeta+a');
   await page.keyboard.type('1');
   await page.getByText('n = 1 tolerates f = 0').waitFor();
   await page.keyboard.type('0');
@@ -37,7 +37,7 @@ test('the least latency stays while the most is typed, and another model and an 
   const page = await openPage(still);
   await openPanel(page, 'Settings');
   await field(page, 'Maximum').click();
-  await page.keyboard.press('Control+a');
+  await page.keyboard.press('ControlOrMeta+a');
   await page.keyboard.type('80', { delay: 30 });
   await page.keyboard.press('Tab');
   await becomes(() => field(page, 'Minimum').inputValue(), '20');

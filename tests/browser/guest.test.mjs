@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { theSite } from './chromium.mjs';
-import { accessible, becomes, hasStarted, openHost, openPage, painted } from './harness.mjs';
+import { accessible, becomes, hasStarted, inEachFont, openHost, openPage, painted } from './harness.mjs';
 import { linkTo } from './scenarios.mjs';
 import { DIST } from './site.mjs';
 
@@ -277,10 +277,10 @@ test('a tap or a sideways finger moves the slider of a frame', async () => {
   await becomes(async () => await now() > middle * 1.5, true);
 });
 
-test('in a narrow frame the verdict is whole, and the phases keep clear of the legend', async () => {
+test('in a narrow frame the verdict is whole, and the phases keep clear of the legend', inEachFont(async () => {
   const page = await openPage({ path: '?embed=1&preset=crashed-primary&t=0.06', width: 339, height: 400 });
   const cut = await page.locator('.phase-bar > .verdict span').evaluateAll((all) => all.map((it) => it.scrollWidth > it.clientWidth));
   assert.deepEqual(cut, [false]);
   const [last, legend] = await Promise.all(['.phase-bar ol li:visible', '.phase-bar .more'].map((part) => page.locator(part).last().boundingBox()));
   assert.ok(last.x + last.width <= legend.x || last.y + last.height <= legend.y);
-});
+}));

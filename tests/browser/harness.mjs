@@ -7,16 +7,18 @@ import { after, afterEach } from 'node:test';
 import { inflateRawSync } from 'node:zlib';
 import { closeAll, hasStarted as hasLoaded, newPage, shot, theSite } from './chromium.mjs';
 import { acquire, release } from './contexts.mjs';
+import { FONTS } from './fonts.mjs';
 import { idle, waitAfterActions, withoutWaiting } from './idle.mjs';
 
 export { idle, shot, withoutWaiting };
 
 const AXE = createRequire(import.meta.url).resolve('axe-core/axe.min.js');
 const open = new Set();
+let font;
 
 /** Opens the page for the running test (options: see `newPage`), and closes it after. */
 export async function openPage(options) {
-  const page = await newPage(options, acquire);
+  const page = await newPage({ font, ...options }, acquire);
   open.add(page);
   waitAfterActions(page);
   if (options?.started !== false) await idle(page);
@@ -33,6 +35,24 @@ export async function closePage(page) {
   await release(page.context());
   assert.deepEqual(problems, []);
 }
+
+/**
+ * Makes a test of fit run once in each of the pinned fonts.
+ * @param {(context: import('node:test').TestContext) => Promise<void>} body
+ */
+export const inEachFont = (body) => async (context) => {
+  try {
+    for (font of FONTS) {
+      await body(context);
+      for (const page of open) await closePage(page);
+    }
+  } catch (error) {
+    context.diagnostic(`in the font ${font}`);
+    throw error;
+  } finally {
+    font = undefined;
+  }
+};
 
 /** Waits until a page or a frame has started and is idle. */
 export async function hasStarted(frame) {

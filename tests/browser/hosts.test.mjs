@@ -5,7 +5,7 @@ import { readFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { test } from 'node:test';
 import { theSite } from './chromium.mjs';
-import { fitsSideways, hasStarted, openHost, openPage, painted } from './harness.mjs';
+import { fitsSideways, hasStarted, inEachFont, openHost, openPage, painted } from './harness.mjs';
 
 const PLAYER = createRequire(import.meta.url).resolve('player.js/dist/player-0.1.0.js');
 
@@ -36,14 +36,14 @@ for (const [kind, sandbox] of Object.entries({ 'with all rights': undefined, san
     await frame.waitForFunction(() => Number(document.querySelector('main').dataset.events) > 3);
   });
 
-  test(`in what Canvas leaves, ${kind}, everything fits`, async () => {
+  test(`in what Canvas leaves, ${kind}, everything fits`, inEachFont(async () => {
     const { frame } = await openPageOf('canvas', sandbox);
     await fitsSideways(frame);
     const box = await frame.getByRole('button', { name: /play/i }).first().boundingBox();
     assert.ok(box && box.height >= 24, 'play can be hit');
     const [high, seen] = await frame.evaluate(() => [document.documentElement.scrollHeight, innerHeight]);
     assert.ok(high <= seen + 1, `${high} px high in a frame of ${seen} px`);
-  });
+  }));
 
   test(`height is told in three dialects, ${kind}, and stays`, async () => {
     const { host, frame } = await openPageOf('height', sandbox);

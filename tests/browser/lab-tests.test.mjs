@@ -188,7 +188,7 @@ test('a given file can be read but not changed, and the student starts in their 
   await button(page, 'main.js').click();
   await page.getByText('This file is given').waitFor();
   assert.equal(await editor(page).getAttribute('aria-readonly'), 'true');
-  await editor(page).press('Control+a');
+  await editor(page).press('ControlOrMeta+a');
   await page.keyboard.press('Backspace');
   await shows('The first vote of each server');
   await button(page, 'Files').click();
@@ -226,7 +226,7 @@ test('a failed broadcast opens at its votes, and a line leads to the violation',
   const page = await openPage({ path: '?autoplay=0&chapter=lab-bracha&step=1', calm: true });
   const correct = readFileSync(new URL('../tests/it/labs/bracha.js', import.meta.url), 'utf8');
   await page.locator('.cm-line', { hasText: 'const delivered' }).waitFor();
-  await editor(page).press('Control+a');
+  await editor(page).press('ControlOrMeta+a');
   await page.keyboard.insertText(correct.replace('readies >= JOIN', 'false'));
   await button(page, 'Test it').click();
   await reply(page, /n0 got .*“ready 22” from n\d, n\d.* no “ready”/);

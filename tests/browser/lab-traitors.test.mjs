@@ -43,7 +43,7 @@ test('f adds a traitor, whose own program appears in the editor and must attack'
   await page.locator('.primary-settings select').selectOption('program');
   await page.locator('.lab').getByText('traitor.js', { exact: true }).click();
   await page.locator('.cm-line', { hasText: 'node.intercept' }).waitFor();
-  await editor(page).press('Control+a');
+  await editor(page).press('ControlOrMeta+a');
   await page.keyboard.insertText('require("./main.js");');
   await page.getByText('Not run yet').waitFor();
   await button(page, 'Run').click();

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { test } from 'node:test';
 import { openPanel } from './controls.mjs';
-import { accessible, becomes, fitsSideways, hasStarted, openPage, scenarioOf } from './harness.mjs';
+import { accessible, becomes, fitsSideways, hasStarted, inEachFont, openPage, scenarioOf } from './harness.mjs';
 import { button, linkTo } from './scenarios.mjs';
 
 const ECHO = `const node = require("quorumscope");
@@ -38,7 +38,7 @@ async function open(path, options) {
 }
 
 async function write(page, text) {
-  await editor(page).press('Control+a');
+  await editor(page).press('ControlOrMeta+a');
   await page.keyboard.insertText(text);
   await shows(page, text);
 }
@@ -51,11 +51,11 @@ async function toEnd(page) {
 test('Ctrl+Enter runs the completed edit with the same seed and faults', async () => {
   const script = [{ at_ms: 300, do: 'crash', node: 1 }];
   const page = await open(link(ECHO, { seed: 7, script }));
-  await editor(page).press('Control+End');
+  await editor(page).press('ControlOrMeta+End');
   await page.keyboard.type('node.disk.g');
   await page.getByRole('option', { name: /get.*key/ }).click();
   await page.getByText('Not run yet').waitFor();
-  await page.keyboard.press('Control+Enter');
+  await page.keyboard.press('ControlOrMeta+Enter');
   const run = await scenarioOf(page, (it) => it.code !== ECHO);
   assert.deepEqual([run.code, run.seed, run.script], [`${ECHO}node.disk.get`, 7, script]);
   await shows(page, run.code);
@@ -199,9 +199,9 @@ test('on a phone, the contents lead to a lab whose editor is on the first screen
   await fitsSideways(page);
 });
 
-test('a long verdict is shown in full beside the editor', async () => {
+test('a long verdict is shown in full beside the editor', inEachFont(async () => {
   const page = await open('?chapter=lab-register&step=1');
   await toEnd(page);
   const verdict = page.locator('.phase-bar .violation span');
   assert.equal(await verdict.evaluate((it) => it.scrollWidth - it.clientWidth), 0);
-});
+}));

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { command, openMenu, openPanel, showBelow } from './controls.mjs';
-import { accessible, becomes, closePage, fitsSideways, idle, openPage } from './harness.mjs';
+import { accessible, becomes, closePage, fitsSideways, idle, inEachFont, openPage } from './harness.mjs';
 import { linkTo } from './scenarios.mjs';
 
 const PUPPET = linkTo({ script: [{ do: 'corrupt', node: 3, behaviour: 'puppet' }] });
@@ -91,7 +91,7 @@ test('a traitor that is not answered keeps silent while time plays on', async ()
   await page.getByRole('button', { name: 'Send', exact: true }).waitFor({ state: 'hidden' });
 });
 
-test('the clock is whole at every width', async () => {
+test('the clock is whole at every width', inEachFont(async () => {
   const page = await openPage({ path: `${still}25`, height: 700 });
   for (let width = 320; width <= 1360; width += 40) {
     await page.setViewportSize({ width, height: 700 });
@@ -104,9 +104,9 @@ test('the clock is whole at every width', async () => {
     assert.deepEqual(cut, [false, false], `${width} px`);
     await whole(page, '.clock');
   }
-});
+}));
 
-test('a frame of 320 pixels holds the run and its clock', async () => {
+test('a frame of 320 pixels holds the run and its clock', inEachFont(async () => {
   for (const touch of [false, true]) {
     const page = await openPage({ ...FRAME, touch });
     await fitsSideways(page);
@@ -118,7 +118,7 @@ test('a frame of 320 pixels holds the run and its clock', async () => {
     await accessible(page);
     await closePage(page);
   }
-});
+}));
 
 test('on a small screen, the next thing to do is under the main settings', async () => {
   for (const size of [SIZES.phone, SIZES.small, SIZES.enlarged]) {
@@ -232,7 +232,7 @@ test("German tabs stay in one row, and a phone shows a system's whole name", asy
 });
 
 for (const language of ['en', 'de', 'es']) {
-  test(`the tabs are one row whichever is open, and a phone shows five phases by their whole names: ${language}`, async () => {
+  test(`the tabs are one row whichever is open, and a phone shows five phases by their whole names: ${language}`, inEachFont(async () => {
     const page = await openPage({ path: `?protocol=tendermint&autoplay=0&t=0.1&lang=${language}` });
     await page.locator('.panel-list button').first().click();
     for (const tab of await page.locator('.side .tab').all()) {
@@ -244,10 +244,10 @@ for (const language of ['en', 'de', 'es']) {
     assert.equal(await names.count(), 5);
     const cut = await names.evaluateAll((all) => all.filter((it) => it.scrollWidth > it.clientWidth).map((it) => it.textContent));
     assert.deepEqual(cut, []);
-  });
+  }));
 }
 
-test('a long caption wraps and stays in its place', async () => {
+test('a long caption wraps and stays in its place', inEachFont(async () => {
   const page = await openPage({ path: `${still}&clients=8`, width: 320, height: 640 });
   const fits = await page.locator('.caption .says').evaluate((says) => {
     says.textContent = `Replica 1 holds ${Array.from({ length: 9 }, (_, client) => `c${client}#2`).join(',')} for number 12.`;
@@ -256,7 +256,7 @@ test('a long caption wraps and stays in its place', async () => {
   });
   assert.deepEqual(fits, [true, true]);
   await accessible(page, '.caption');
-});
+}));
 
 test('diagram and ledger stand side by side on a wide page, and one below the other on a narrow one', async () => {
   const page = await openPage({ path: '?autoplay=0&t=0.01', width: 1600, height: 900 });
@@ -298,7 +298,7 @@ test('forced colours keep apart what is chosen, what is off, and what happened',
   }
 });
 
-test('no dialog is cut off, however small or far enlarged the page is', async () => {
+test('no dialog is cut off, however small or far enlarged the page is', inEachFont(async () => {
   const page = await openPage({ path: still });
   for (const [button, name] of [['Files: save, open', 'Files'], ['Share', 'Share this run'], ['Help and keys', 'Help']]) {
     await page.setViewportSize({ width: 1280, height: 800 });
@@ -312,7 +312,7 @@ test('no dialog is cut off, however small or far enlarged the page is', async ()
     }
     await page.keyboard.press('Escape');
   }
-});
+}));
 
 test('at 320 by 240 pixels there is a ring to see, alone and in a frame', async () => {
   for (const path of [still, `${still}&embed=1`]) {
@@ -325,7 +325,7 @@ test('at 320 by 240 pixels there is a ring to see, alone and in a frame', async 
   }
 });
 
-test('with the spacing that readers may set, nothing is cut off or out of reach', async () => {
+test('with the spacing that readers may set, nothing is cut off or out of reach', inEachFont(async () => {
   const page = await openPage({ path: still });
   assert.ok((await page.getByRole('button', { name: 'Crash the primary' }).boundingBox()).x > 900, 'experiments are beside the stage');
   // As WCAG 1.4.12 has it; a sheet made by a script is no business of the page's policy.
@@ -339,4 +339,4 @@ test('with the spacing that readers may set, nothing is cut off or out of reach'
     await fitsSideways(page);
     for (const text of ['.clock', '.head [data-does=share]', '.caption .says']) await whole(page, text);
   }
-});
+}));

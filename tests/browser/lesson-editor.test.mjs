@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { accessible, becomes, fitsSideways, hasStarted, openPage } from './harness.mjs';
+import { TEXT_START } from './keys.mjs';
 
 /** @typedef {import('playwright-core').Page} Page */
 /** @typedef {import('playwright-core').Locator} Locator */
@@ -92,7 +93,7 @@ test('the preview shows the step at the caret with its figures, and outlasts an 
   await shows(page, 'last valid version');
   await shows(page, 'There are 3 servers.');
   await accessible(page, 'dialog[open]');
-  await page.keyboard.press('Control+Home');
+  await page.keyboard.press(TEXT_START);
   await shows(page, 'Introduction');
 });
 
@@ -118,7 +119,7 @@ test('the current run and moment go into the step with undo, and an added step h
   await holds(page, 'protocol: pbft\nnodes: 7\n');
   await holds(page, 'claims: all_answered\nstop: 120\nview: table\n');
   await shows(page, 'There are 7 servers.');
-  await page.keyboard.press('Control+z');
+  await page.keyboard.press('ControlOrMeta+z');
   await becomes(() => source(page).inputValue(), LESSON);
 
   await button(page, 'Add a step').click();

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { showBelow } from './controls.mjs';
-import { accessible, fitsSideways, openPage } from './harness.mjs';
+import { accessible, fitsSideways, inEachFont, openPage } from './harness.mjs';
 
 const FORK = '?n=4&f=2&behaviour=two-faced&autoplay=0';
 const PHONE = { width: 390, height: 844, touch: true };
@@ -24,7 +24,7 @@ test('a violation shows its two quorums, and the next step is the same attack wi
   assert.equal(await page.locator('.explanation').count(), 0);
 });
 
-test('on a phone, the verdict leads to the reason, which fits for a hundred replicas', async () => {
+test('on a phone, the verdict leads to the reason, which fits for a hundred replicas', inEachFont(async () => {
   const page = await openPage({ ...PHONE, path: '?n=100&f=34&autoplay=0', calm: true });
   await page.locator('.phase-bar .verdict').tap();
   await page.locator('.explanation:focus').waitFor();
@@ -32,7 +32,7 @@ test('on a phone, the verdict leads to the reason, which fits for a hundred repl
   assert.deepEqual(await overflow(page), [0, 0]);
   await fitsSideways(page);
   await accessible(page);
-});
+}));
 
 test('in a frame, the reason covers the stage only on request', async () => {
   const page = await openPage({ width: 640, height: 400, path: `${FORK}&t=0.3&embed=1`, calm: true });

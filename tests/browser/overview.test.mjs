@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { openMenu, openPanel, showBelow } from './controls.mjs';
-import { accessible, becomes, closePage, fitsSideways, hasStarted, openPage, scenarioOf } from './harness.mjs';
+import { accessible, becomes, closePage, fitsSideways, hasStarted, inEachFont, openPage, scenarioOf } from './harness.mjs';
 import { theSite } from './chromium.mjs';
 import { SYSTEMS } from './registry.mjs';
 
@@ -79,7 +79,7 @@ test('a notice moves neither the stage nor playback, and covers neither', async 
   }
 });
 
-test('on a phone, a topic opens with its title, its task, its picture and its first slider', async () => {
+test('on a phone, a topic opens with its title, its task, its picture and its first slider', inEachFont(async () => {
   for (const demo of ['scaling', 'availability', 'caching', 'parallelism', 'delegation']) {
     const page = await open(`?preset=${demo}`, PHONE);
     const parts = ['.introduction h2', '.introduction p', '.stage', '.primary-settings [type=range]'];
@@ -90,7 +90,7 @@ test('on a phone, a topic opens with its title, its task, its picture and its fi
     for (const part of ['.stage', '.caption', '.transport']) await inView(page.locator(part).first());
     await closePage(page);
   }
-});
+}));
 
 test('the legend of a schematic has its own marks, and no lettered ones', async () => {
   const page = await open('?preset=write-then-read&autoplay=0&t=0.1');

@@ -30,7 +30,7 @@ async function predict(page) {
 }
 
 async function crash(page, node) {
-  await page.locator('.actor').nth(node).press('Shift+F10');
+  await page.locator('.actor').nth(node).click({ button: 'right' });
   await page.getByRole('menuitem', { name: /^Crash/ }).first().click();
 }
 

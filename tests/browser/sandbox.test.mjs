@@ -196,7 +196,7 @@ test('the polyfills load only for a program that asks for them, and a failed dow
   await page.getByText(/The modules of Node\.js that the program uses could not be loaded/).first().waitFor();
   assert.equal((await page.evaluate(readState)).error, '');
   await page.context().unroute('**/polyfills.txt');
-  await page.keyboard.press('Control+Enter');
+  await page.keyboard.press('ControlOrMeta+Enter');
   await becomes(async () => /Buffer works/.test((await page.evaluate(readState)).error), true);
 });
 

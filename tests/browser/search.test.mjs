@@ -18,7 +18,7 @@ test('an exam term, typed and entered, plays its example', async () => {
   const page = await openPage({ path: '?autoplay=0' });
   const systems = { 'split brain': 'store', CAP: 'store', backoff: 'service', 'fail-stop': 'detector', MapReduce: 'hadoop', 'vector clock': 'logical' };
   for (const [query, system] of Object.entries(systems)) {
-    await search(page, query, query === 'CAP' ? 'Control+k' : '/');
+    await search(page, query, query === 'CAP' ? 'ControlOrMeta+k' : '/');
     await page.getByRole('button', { name: 'Run the example' }).first().waitFor();
     await page.keyboard.press('Enter');
     await scenarioOf(page, ({ protocol = 'pbft' }) => protocol === system);

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { becomes, closePage, fitsSideways, openPage, scenarioOf } from './harness.mjs';
+import { becomes, closePage, fitsSideways, inEachFont, openPage, scenarioOf } from './harness.mjs';
 import { SYSTEMS } from './registry.mjs';
 
 const systemsOf = (page) => page.locator('#system option').evaluateAll((all) => all.map(({ value }) => value));
@@ -57,7 +57,7 @@ const wrapped = (page) => page.locator('.properties .verdict:not(.defined .open)
 }).map(({ innerText }) => innerText));
 
 for (const lang of ['en', 'de', 'es']) {
-  test(`every system begins with its settings, and no list is clipped and no verdict wraps, on a desktop and a phone: ${lang}`, async () => {
+  test(`every system begins with its settings, and no list is clipped and no verdict wraps, on a desktop and a phone: ${lang}`, inEachFont(async () => {
     const page = await openSettings({ path: `?lang=${lang}`, calm: true });
     assert.deepEqual((await systemsOf(page)).sort(), SYSTEMS);
     assert.equal(await page.locator('.pane details.byzantine[open]').count(), 0);
@@ -77,9 +77,9 @@ for (const lang of ['en', 'de', 'es']) {
       widths.reverse();
     }
     assert.deepEqual([titles.size, [...found]], [SYSTEMS.length, []]);
-  });
+  }));
 
-  test(`no list is clipped in the forms of faults, the event log or a Byzantine node's question: ${lang}`, async () => {
+  test(`no list is clipped in the forms of faults, the event log or a Byzantine node's question: ${lang}`, inEachFont(async () => {
     const found = new Set();
     for (const query of ['f=1&behaviour=puppet&t=0.1', 'protocol=raft&t=0.6']) {
       const page = await openSettings({ path: `?lang=${lang}&${query}` });
@@ -104,7 +104,7 @@ for (const lang of ['en', 'de', 'es']) {
       await closePage(page);
     }
     assert.deepEqual([...found], []);
-  });
+  }));
 }
 
 test('the slider of the request rate opens a closed loop, and reaches thousands in round steps', async () => {

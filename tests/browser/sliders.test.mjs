@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { accessible, becomes, closePage, hasStarted, openHost, openPage, painted, shot } from './harness.mjs';
+import { accessible, becomes, closePage, hasStarted, inEachFont, openHost, openPage, painted, shot } from './harness.mjs';
 import { SYSTEMS } from './registry.mjs';
 
 const FRAME = '?embed=1&view=stage,overview';
@@ -47,7 +47,7 @@ async function watch(page) {
   return samples;
 }
 
-test('a student adds a traitor, reads the reason, and resets the frame', async () => {
+test('a student adds a traitor, reads the reason, and resets the frame', inEachFont(async () => {
   const host = await openHost(`<iframe src="{page}${FRAME}&behaviour=two-faced&speed=5000" title="A run" width="640" height="400" sandbox="allow-scripts"></iframe>`);
   const frame = host.frames()[1];
   await hasStarted(frame);
@@ -56,18 +56,22 @@ test('a student adds a traitor, reads the reason, and resets the frame', async (
   await frame.locator('.caption.reason.bad').waitFor();
   assert.deepEqual(await frame.evaluate(misfits), []);
   await shot(host, 'sliders-violated');
+  // A request's name needs most room in the last line, wherever the wording puts it.
+  const chip = await frame.locator('.reason .says').evaluateHandle((says) => says.appendChild(says.querySelector('.request').cloneNode(true)));
+  assert.deepEqual(await frame.evaluate(misfits), []);
+  await chip.evaluate((copy) => copy.remove());
   await frame.getByRole('slider', { name: /Latency/ }).press('ArrowRight');
   await frame.getByRole('button', { name: 'Reset' }).click();
   await becomes(() => values(frame), '4,1,40');
   await frame.locator('.caption:not(.bad)').getByText(/catches up/).waitFor();
-});
+}));
 
 const RUNS = [...SYSTEMS.map((it) => `protocol=${it}`), 'preset=two-of-four', 'preset=hotstuff-fork', 'preset=crashed-primary', 'preset=too-many-crashes'];
 /** By the frame's width, the least height of the stage with its phase bar during playback. */
 const LEAST_STAGE = { 640: 280, 320: 230 };
 
 // German has the longest texts.
-test('the frame of every system is mostly stage, is steady, and cuts no text', async () => {
+test('the frame of every system is mostly stage, is steady, and cuts no text', inEachFont(async () => {
   const wrong = new Set();
   for (const query of RUNS) {
     const page = await openPage({ path: `${FRAME}&${query}&lang=de&speed=800&autoplay=0`, width: 640, height: 400 });
@@ -87,9 +91,9 @@ test('the frame of every system is mostly stage, is steady, and cuts no text', a
     await closePage(page);
   }
   assert.deepEqual([...wrong], []);
-});
+}));
 
-test('on a phone, the full page cuts no phase, verdict or caption', async () => {
+test('on a phone, the full page cuts no phase, verdict or caption', inEachFont(async () => {
   const wrong = new Set();
   for (const query of RUNS) {
     const page = await openPage({ path: `?${query}&lang=de&speed=800&autoplay=0`, width: 320, height: 800 });
@@ -97,7 +101,7 @@ test('on a phone, the full page cuts no phase, verdict or caption', async () => 
     await closePage(page);
   }
   assert.deepEqual([...wrong], []);
-});
+}));
 
 test('no system refuses an end of a main slider', async () => {
   for (const system of SYSTEMS) {

@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { accessible, closePage, openPage, scenarioOf } from './harness.mjs';
+import { LINE_START } from './keys.mjs';
 
 const PHONE = { width: 390, height: 844, touch: true };
 const topic = (page, name) => page.getByRole('navigation', { name: 'Topics' }).getByRole('button', { name });
@@ -44,7 +45,7 @@ test('a typed text takes effect after a pause, and typing goes on where it was',
   const page = await openPage({ path: '?preset=parallelism&autoplay=0' });
   const field = page.getByRole('textbox', { name: 'Input text' });
   await field.fill('owl fox');
-  await field.press('Home');
+  await field.press(LINE_START);
   await scenarioOf(page, (scenario) => scenario.settings.text === 'owl fox');
   await page.keyboard.type('elk ');
   await scenarioOf(page, (scenario) => scenario.settings.text === 'elk owl fox');

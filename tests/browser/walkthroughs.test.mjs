@@ -4,7 +4,7 @@
 // where "…" stands for any text. A command must succeed, unless its comment ends in "exits with 1".
 
 import assert from 'node:assert/strict';
-import { spawnSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -16,6 +16,8 @@ import { nativePath } from './native.mjs';
 
 const SITE = 'https://quorumscope.example/';
 const PROGRAM = nativePath('--bin', 'quorumscope');
+/** Git for Windows has a shell, but does not put it on the path. */
+const SH = process.platform === 'win32' ? join(execFileSync('git', ['--exec-path'], { encoding: 'utf8' }).trim(), '../../../bin/sh.exe') : 'sh';
 const folder = mkdtempSync(join(tmpdir(), 'walkthroughs-'));
 after(() => rmSync(folder, { recursive: true }));
 
@@ -35,7 +37,7 @@ const literal = (text) => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
  */
 function shell(line) {
   const script = `exec 2>&1; quorumscope() { "$PROGRAM" "$@"; }; ${line}`;
-  const { status, stdout } = spawnSync('sh', ['-c', script], { cwd: folder, env: { ...process.env, PROGRAM }, encoding: 'utf8' });
+  const { status, stdout } = spawnSync(SH, ['-c', script], { cwd: folder, env: { ...process.env, PROGRAM }, encoding: 'utf8' });
   assert.equal(status, line.endsWith('exits with 1') ? 1 : 0, `${line}\n${stdout}`);
   return stdout.replaceAll('\r\n', '\n');
 }

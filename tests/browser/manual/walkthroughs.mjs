@@ -70,7 +70,7 @@ async function compareWithRule(page) {
 async function failLab(page) {
   const text = await readFile(new URL('../../../docs/walkthroughs/first-lab.md', import.meta.url), 'utf8');
   await page.getByRole('textbox', { name: 'Program' }).fill(/^```js\n([^]*?)^```$/m.exec(text)[1]);
-  await page.keyboard.press('Control+Home');
+  await page.keyboard.press('ControlOrMeta+Home');
   await press(page, 'Test it');
   await page.locator('.reply .lab-clues').waitFor();
 }
