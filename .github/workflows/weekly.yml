@@ -15,6 +15,24 @@ env:
 jobs:
   slow:
     uses: ./.github/workflows/slow.yml
+  # The README's test command, on the systems that most users have.
+  platforms:
+    strategy:
+      fail-fast: false
+      matrix:
+        runner: [windows-2025, macos-15]
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v6
+      - uses: ./.github/actions/setup
+      - run: cargo xtask test
+      - if: failure()
+        uses: actions/upload-artifact@v7
+        with:
+          name: shots-${{ matrix.runner }}
+          path: tests/browser/shots
+          if-no-files-found: ignore
   soak:
     runs-on: ubuntu-24.04
     timeout-minutes: 180
