@@ -221,7 +221,7 @@ pub(super) const STEP_DOWN: &Rule = &Rule::new(text!("step-down"), State)
 
 pub(super) const REJECT: &Rule = &Rule::new(text!("reject-block"), Number)
     .description("{Who} {who:rejects|reject} a block whose checksum does not match.")
-    .source(HDFS);
+    .source("Apache Hadoop, BlockReceiver.shouldVerifyChecksum");
 
 /// The textbook term for each rule.
 pub(super) const TERMS: &[(&str, &str)] = &[

@@ -174,7 +174,8 @@ pub(super) const RULES: &[RemovableRule] = &[
         .rule("A client accepts a tentative result only when 2f + 1 replicas have sent it in the \
             same view.")
         .omission("{Who} accepts a tentative result, although its {count} replies are from different views.")
-        .source("Castro & Liskov, OSDI 1999, section 5.1")
+        .source("This simulator's reading of Castro & Liskov, OSDI 1999, section 5.1, which asks only \
+            for matching replies")
         .hint("Let a Byzantine replica hide its certificates. In each of three views, let only it and the \
             primary prepare a request, and cut the link from that primary to the next.")
         .setup(r#"{ "clients": 2, "settings": { "tentative": true, "client_timeout_ms": 100 } }"#),
