@@ -4,6 +4,7 @@
 //! Crawlers ignore URL fragments and scripts, so the title, description and image are plain HTML;
 //! the simulation is in an iframe below them. The list shows the manual's pictures.
 
+use crate::sitemap;
 use anyhow::Result;
 use serde_json::Value;
 use std::path::Path;
@@ -66,7 +67,8 @@ fn escaped(text: &str) -> String {
 fn head(title: &str, story: &str, here: &str, url: Option<&str>) -> String {
     let (title, story) = (escaped(title), escaped(story));
     let own = url.map_or(String::new(), |url| {
-        format!("<meta property=\"og:url\" content=\"{url}{here}\"><link rel=\"canonical\" href=\"{url}{here}\">\n")
+        let current = sitemap::unversioned(url);
+        format!("<meta property=\"og:url\" content=\"{url}{here}\"><link rel=\"canonical\" href=\"{current}{here}\">\n")
     });
     let root = "../".repeat(here.matches('/').count());
     let picture = picture_tags(url.unwrap_or(&root));
@@ -140,6 +142,13 @@ mod tests {
         assert!(page(&preset, None).contains("og:image\" content=\"../../preview.png\""));
         let list = section("D", "d.webp", &[&preset]);
         assert!(list.contains("<h2>D</h2>") && list.contains("href=\"a-b/\""));
+    }
+
+    #[test]
+    fn a_preview_of_a_release_names_the_current_one_as_canonical() {
+        let url = format!("https://q.example/v/{}/", env!("CARGO_PKG_VERSION"));
+        let html = head("A", "B", "presets/", Some(&url));
+        assert!(html.contains("canonical\" href=\"https://q.example/presets/\""));
     }
 
     #[test]

@@ -29,18 +29,28 @@ pub(crate) fn write(site: &Path, url: &str) -> Result<()> {
     Ok(fs::write(site.join("sitemap.xml"), sitemap(url, &pages))?)
 }
 
+/// The address of the current site. A release lies below it in `v/X.Y.Z/`, and must not compete with
+/// it in search results.
+pub(crate) fn unversioned(url: &str) -> &str {
+    let release = concat!("v/", env!("CARGO_PKG_VERSION"), "/");
+    url.strip_suffix(release)
+        .filter(|site| site.ends_with('/'))
+        .unwrap_or(url)
+}
+
 fn primer_tags(url: &str, language: &str, languages: &[String]) -> String {
     let own = primer::path(language);
     let folder = primer::FOLDER;
+    let current = unversioned(url);
     let mut tags = format!(
         "<meta property=\"og:image\" content=\"{url}{folder}/preview.png\"><meta name=\"twitter:card\" content=\"summary_large_image\">\n\
-         <meta property=\"og:url\" content=\"{url}{own}\"><link rel=\"canonical\" href=\"{url}{own}\">\n"
+         <meta property=\"og:url\" content=\"{url}{own}\"><link rel=\"canonical\" href=\"{current}{own}\">\n"
     );
     for other in languages {
         let path = primer::path(other);
         let _ = writeln!(
             tags,
-            "<link rel=\"alternate\" hreflang=\"{other}\" href=\"{url}{path}\">"
+            "<link rel=\"alternate\" hreflang=\"{other}\" href=\"{current}{path}\">"
         );
     }
     tags
@@ -81,5 +91,18 @@ mod tests {
             assert!(read("primer/de/index.html").contains(tag), "{tag}");
         }
         assert!(site.path().join("primer/preview.png").is_file());
+    }
+
+    #[test]
+    fn the_primer_of_a_release_names_the_current_one_as_canonical() {
+        let url = format!("https://q.example/a/v/{}/", env!("CARGO_PKG_VERSION"));
+        let tags = primer_tags(&url, "de", &["en".into()]);
+        for tag in [
+            &format!("og:image\" content=\"{url}primer/preview.png\""),
+            "canonical\" href=\"https://q.example/a/primer/de/\"",
+            "hreflang=\"en\" href=\"https://q.example/a/primer/\"",
+        ] {
+            assert!(tags.contains(tag), "{tag}");
+        }
     }
 }
