@@ -1,8 +1,9 @@
 //! The development build of the page: one module, without LTO or binaryen.
 
-use anyhow::Result;
+use anyhow::{Result, ensure};
 use std::fs;
 use std::path::{Path, PathBuf};
+use std::process::Command;
 use std::time::SystemTime;
 use xtask::module::{self, Glue, Profile, Variant};
 use xtask::site::{self, Needs};
@@ -23,6 +24,32 @@ pub(crate) fn folder() -> PathBuf {
 
 fn parts() -> PathBuf {
     project::target().join("draft-parts")
+}
+
+/// Builds the page for a server, in a process of its own. Generating the bindings takes gigabytes,
+/// which the allocator would keep for as long as the server runs.
+pub(crate) struct Builder {
+    /// This program. It is looked up once, because Linux loses its path when Cargo rebuilds it.
+    program: PathBuf,
+    watch: bool,
+}
+
+impl Builder {
+    pub(crate) fn new(watch: bool) -> Result<Self> {
+        let program = std::env::current_exe()?;
+        Ok(Self { program, watch })
+    }
+
+    /// Builds the page into [`folder`]: `always`, or only if it is stale.
+    pub(crate) fn build(&self, always: bool) -> Result<()> {
+        let mut command = Command::new(&self.program);
+        command.arg("draft");
+        command.args(self.watch.then_some("--watch"));
+        command.args(always.then_some("--always"));
+        let status = command.status()?;
+        ensure!(status.success(), "the page was not built ({status})");
+        Ok(())
+    }
 }
 
 /// Builds the page into [`folder`], unless that holds a build of the present sources.

@@ -110,6 +110,16 @@ enum Task {
         #[arg(last = true)]
         command: Vec<String>,
     },
+    /// Make the development build; `serve` runs this
+    #[command(hide = true)]
+    Draft {
+        /// Keep the incremental cache for the next edit
+        #[arg(long)]
+        watch: bool,
+        /// Build even if the page is current
+        #[arg(long)]
+        always: bool,
+    },
     /// Complete a page that Trunk has built; Trunk.toml runs this
     #[command(hide = true)]
     TrunkHook,
@@ -172,7 +182,7 @@ fn main() -> ExitCode {
 /// Whether a task is one that is repeated after each edit.
 fn is_for_editing(task: &Task) -> bool {
     match task {
-        Task::Serve { watch, .. } => *watch,
+        Task::Serve { watch, .. } | Task::Draft { watch, .. } => *watch,
         Task::Test { names, .. } => names.iter().any(|name| !steps::is_step(name)),
         Task::NewSystem { .. } | Task::Regenerate { .. } | Task::TrunkHook => true,
         _ => false,
@@ -219,6 +229,8 @@ fn run_task(task: Task) -> Result<()> {
             name,
             command,
         } => costs::measure(&step, name, &command),
+        Task::Draft { always: true, .. } => draft::build(&draft::folder()),
+        Task::Draft { .. } => draft::build_if_stale(),
         Task::TrunkHook => trunk::post_build(),
         Task::Setup => {
             tools::install_for_quick_tier()?;

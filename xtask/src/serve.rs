@@ -21,16 +21,14 @@ const THREADS: usize = 4;
 pub(crate) fn serve(port: Option<u16>, watch: bool, release: bool) -> Result<()> {
     // A port that is taken is reported before the build, not minutes later.
     let server = listen(port)?;
-    let watch = watch.then(Watch::start).transpose()?;
+    let builder = draft::Builder::new(watch)?;
+    let watch = watch.then(|| Watch::start(&builder)).transpose()?;
     let folder = if release {
         project::release_tools(["fresh"])?;
         project::dist()
     } else {
-        match watch {
-            // A page that is current may lack the incremental cache, for which the first edit would wait.
-            Some(_) => draft::build(&draft::folder())?,
-            None => draft::build_if_stale()?,
-        }
+        // A page that is current may lack the incremental cache, for which the first edit would wait.
+        builder.build(watch.is_some())?;
         println!("\n{}\n", draft::NOTICE);
         draft::folder()
     };
@@ -49,7 +47,7 @@ pub(crate) fn serve(port: Option<u16>, watch: bool, release: bool) -> Result<()>
             });
         }
         if let Some(watch) = &watch {
-            watch.rebuild_on_change();
+            watch.rebuild_on_change(&builder);
         }
     });
     Ok(())

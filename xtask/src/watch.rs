@@ -1,6 +1,6 @@
 //! `cargo xtask serve --watch`: rebuilds the draft page when a source changes, and reloads the browser.
 
-use crate::draft;
+use crate::draft::Builder;
 use anyhow::Result;
 use std::path::Path;
 use std::sync::{Mutex, MutexGuard, PoisonError};
@@ -22,14 +22,14 @@ pub(crate) struct Watch {
 
 impl Watch {
     /// Makes the first build.
-    pub(crate) fn start() -> Result<Self> {
+    pub(crate) fn start(builder: &Builder) -> Result<Self> {
         let served = Mutex::new(stamp::last_change());
-        draft::build_if_stale()?;
+        builder.build(false)?;
         Ok(Self { served })
     }
 
     /// Rebuilds after each change, for ever. If a build fails, the previous one stays served.
-    pub(crate) fn rebuild_on_change(&self) {
+    pub(crate) fn rebuild_on_change(&self, builder: &Builder) {
         let mut tried = *self.served();
         loop {
             thread::sleep(POLL);
@@ -38,7 +38,7 @@ impl Watch {
                 continue;
             }
             tried = changed;
-            match draft::build_if_stale() {
+            match builder.build(false) {
                 Ok(()) => *self.served() = changed,
                 Err(error) => eprintln!("xtask: {error:#}\nstill serving the previous build"),
             }
