@@ -6,7 +6,7 @@ use super::measure::{SMALL, abridged};
 use super::phase_bar::PhaseBar;
 use super::stage::draw_stage;
 use super::stage_view::StageView;
-use super::svg::FONT;
+use super::svg::{FONT, FONT_FIT};
 use super::{Align, Ink, Scene, svg};
 use crate::geometry::at;
 use crate::run::present::Present;
@@ -86,7 +86,7 @@ pub(crate) fn image_of_width(
 ) -> String {
     let mut out = format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{width}\" height=\"{}\" viewBox=\"0 0 {w} {h}\" role=\"img\" \
-         font-family=\"{FONT}\" stroke-linecap=\"round\" stroke-linejoin=\"round\">\n<title>{}</title>\n\
+         font-family=\"{FONT}\" style=\"{FONT_FIT}\" stroke-linecap=\"round\" stroke-linejoin=\"round\">\n<title>{}</title>\n\
          <rect width=\"100%\" height=\"100%\" fill=\"#ffffff\"/>\n",
         (h * width / w).round(),
         escape(title),

@@ -25,6 +25,9 @@ pub struct Style<'a> {
 
 /// The font of a file. Nothing condenses its text as the canvas does, and these fit the estimated widths.
 pub const FONT: &str = quorumscope_core::export::FONT;
+/// The CSS that scales a substitute for that font until its digits are as wide. A reader without
+/// the font may get one that is a fifth wider.
+pub(super) const FONT_FIT: &str = "font-size-adjust:ch-width .556";
 
 /// Room for the caption.
 pub const CAPTION_HEIGHT: f32 = 40.0;
@@ -42,7 +45,7 @@ pub fn svg(scene: &Scene, style: &Style) -> String {
     };
     let mut out = format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{w}\" height=\"{total_height}\" viewBox=\"0 0 {w} {total_height}\" role=\"img\" \
-         font-family=\"{}\" stroke-linecap=\"round\" stroke-linejoin=\"round\">\n<title>{}</title>\n\
+         font-family=\"{}\" style=\"{FONT_FIT}\" stroke-linecap=\"round\" stroke-linejoin=\"round\">\n<title>{}</title>\n\
          <rect width=\"100%\" height=\"100%\" fill=\"{}\"/>\n",
         escape(style.font),
         escape(style.title),
@@ -264,6 +267,25 @@ mod tests {
         assert!(text.contains(">&lt;0&gt; &amp; &quot;1&quot;</text>"));
         assert!(text.contains("font-family=\"A, &quot;B C&quot;\"") && text.contains("c &lt; d"));
         assert!(text.ends_with("</svg>\n"));
+    }
+
+    #[test]
+    fn every_kind_of_file_scales_a_wider_font() {
+        let style = Style {
+            colour: &|ink| format!("{ink:?}"),
+            font: FONT,
+            size: (100.0, 80.0),
+            title: "",
+            caption: "",
+        };
+        let files = [
+            svg(&Scene::default(), &style),
+            crate::scene::figure::image_of_width(&[], style.size, 100.0, ""),
+            themed::image_url(&[], None),
+        ];
+        for file in files {
+            assert!(file.contains(FONT_FIT), "{file}");
+        }
     }
 
     #[test]

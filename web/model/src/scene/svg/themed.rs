@@ -4,7 +4,7 @@
 //! colours, and chooses among several drawings by the width of the image.
 
 use super::super::{Align, Ink, Mark, Scene, Seg, figure};
-use super::{BASELINE, FONT, anchor, element, path};
+use super::{BASELINE, FONT, FONT_FIT, anchor, element, path};
 use crate::geometry::{Point, at};
 use crate::ui::Theme;
 use std::f32::consts::TAU;
@@ -266,7 +266,7 @@ impl Sheet {
             all
         };
         let mut css = format!(
-            ":root{{{}fill:none;stroke-linecap:round;stroke-linejoin:round;font-family:{FONT}}}\
+            ":root{{{}fill:none;stroke-linecap:round;stroke-linejoin:round;font-family:{FONT};{FONT_FIT}}}\
              text{{white-space:pre;paint-order:stroke;stroke-width:4}}",
             variables(theme.unwrap_or(Theme::Light))
         );
