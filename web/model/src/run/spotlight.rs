@@ -21,7 +21,8 @@ impl Spotlight {
     pub(crate) fn is_faint(&self, transit: &Transit, is_routine: bool) -> bool {
         match self.messages.is_empty() {
             true => is_routine || !self.has_node(transit.from),
-            false => !self.messages.contains(&transit.message),
+            // The copies of a multicast share their number.
+            false => !self.messages.contains(&transit.message) || !self.has_node(transit.to),
         }
     }
 }

@@ -44,16 +44,7 @@ pub(super) fn of_events<'a>(
         let step = Step::about(event, scenario, String::new());
         add(&mut spotlight, step.nodes);
         spotlight.messages.extend(step.messages);
-        if let EventKind::Sent { to, .. } = &event.what {
-            let recipients = match to {
-                Recipients::One(node) => vec![*node],
-                Recipients::These(nodes) => nodes.to_vec(),
-                Recipients::Role { role, .. } => {
-                    Vec::from_iter(scenario.cast.nodes_of(usize::from(*role)).map(NodeId))
-                }
-            };
-            add(&mut spotlight, recipients);
-        }
+        add(&mut spotlight, recipients(event, scenario));
         if spotlight.messages.len() > MAX_MESSAGES {
             return Spotlight::default();
         }
@@ -61,29 +52,59 @@ pub(super) fn of_events<'a>(
     spotlight
 }
 
-/// What a written step names. A step about one sending is about all of its copies.
+/// The nodes to which an event sends a message.
+fn recipients(event: &Event, scenario: &Scenario) -> Vec<NodeId> {
+    let EventKind::Sent { to, .. } = &event.what else {
+        return Vec::new();
+    };
+    match to {
+        Recipients::One(node) => vec![*node],
+        Recipients::These(nodes) => nodes.to_vec(),
+        Recipients::Role { role, .. } => {
+            Vec::from_iter(scenario.cast.nodes_of(usize::from(*role)).map(NodeId))
+        }
+    }
+}
+
+/// What a written step names.
 pub(super) fn of_step(state: &State, step: &Step) -> Spotlight {
-    let named = Spotlight {
+    let view = &state.view;
+    view.reader
+        .event_log(|log| of_step_among(&log.events, step, &view.scenario))
+}
+
+/// A step about one sending is about all of its copies. So is one that names only the senders of a
+/// message; one that names some of its recipients is about their copies.
+fn of_step_among(events: &[Event], step: &Step, scenario: &Scenario) -> Spotlight {
+    let sent = Vec::from_iter(events.iter().filter_map(|event| match event.what {
+        EventKind::Sent { message, kind, .. } if step.messages.contains(&message) => {
+            Some((event, kind))
+        }
+        _ => None,
+    }));
+    if let ([_], [(first, _)]) = (&step.nodes[..], &sent[..]) {
+        let sending = |event: &Event| match event.what {
+            EventKind::Sent { kind, label, .. } => Some((event.at, event.node, kind, label)),
+            _ => None,
+        };
+        let is_copy = |event: &&Event| sending(event) == sending(first);
+        return of_events(events.iter().filter(is_copy), scenario);
+    }
+    let mut named = Spotlight {
         nodes: step.nodes.clone(),
         messages: step.messages.clone(),
     };
-    let ([_], [id]) = (&step.nodes[..], &step.messages[..]) else {
-        return named;
-    };
-    let sending = |event: &Event| match event.what {
-        EventKind::Sent { kind, label, .. } => Some((event.at, event.node, kind, label)),
-        _ => None,
-    };
-    let is_named =
-        |event: &&Event| matches!(event.what, EventKind::Sent { message, .. } if message == *id);
-    state.view.reader.event_log(|log| {
-        let Some(first) = log.events.iter().find(is_named) else {
-            return named;
+    for (event, kind) in &sent {
+        let only_receives = |node: &NodeId| {
+            let mut all = sent.iter();
+            step.nodes.contains(node) && all.all(|(other, own)| (other.node, own) != (*node, kind))
         };
-        let events = log.events.iter();
-        let copies = events.filter(|event| sending(event) == sending(first));
-        of_events(copies, &state.view.scenario)
-    })
+        let all = recipients(event, scenario);
+        if !step.nodes.is_empty() && !all.iter().any(only_receives) {
+            add(&mut named, all);
+        }
+    }
+    named
 }
 
 /// What the caption of a playing run tells.
@@ -122,4 +143,45 @@ pub(super) fn of_caption(state: &State) -> Spotlight {
             .filter_map(|member| log.event(member.id));
         of_events(members, &view.scenario)
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::run::session::beginning;
+    use quorumscope_core::engine::base::time::Time;
+    use quorumscope_core::systems;
+
+    #[test]
+    fn in_every_system_only_the_copies_to_lit_nodes_are_drawn_in_full() {
+        let mut multicasts = 0;
+        for spec in systems::known() {
+            let scenario = Scenario::of(spec);
+            let world = beginning(&scenario, 300);
+            let events = &world.event_log().events;
+            let arrived = Vec::from_iter(events.iter().filter_map(|event| match event.what {
+                EventKind::Delivered(transit) if transit.from != transit.to => Some(transit),
+                _ => None,
+            }));
+            let pair = arrived.iter().find_map(|one| {
+                let mut copies = arrived.iter().filter(|own| own.message == one.message);
+                Some([one, copies.find(|own| own.to != one.to)?])
+            });
+            let (Some([one, other]), Some(last)) = (pair, arrived.last()) else {
+                continue;
+            };
+            let faint = |nodes: &[NodeId], messages: &[_]| {
+                let mut step = Step::new(Time::ZERO, "");
+                (step.nodes, step.messages) = (nodes.to_vec(), messages.to_vec());
+                let named = of_step_among(events, &step, &scenario);
+                [one, other].map(|copy| named.is_faint(copy, false))
+            };
+            let of_one_copy = faint(&[one.from, one.to], &[one.message]);
+            assert_eq!(of_one_copy, [false, true], "{}", spec.name);
+            let of_sender = faint(&[one.from], &[one.message, last.message]);
+            assert_eq!(of_sender, [false, false], "{}", spec.name);
+            multicasts += 1;
+        }
+        assert!(multicasts > 2, "{multicasts}");
+    }
 }
