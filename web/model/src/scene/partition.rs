@@ -85,7 +85,7 @@ impl Border {
             0.0
         };
         let stage = rect(0.0, top, layout.size.0, layout.size.1 - top);
-        let mut pieces = pieces(sites, stage);
+        let mut pieces = pieces_around(sites, layout, stage);
         // A panel beside the nodes, such as a tree of blocks, belongs to no side.
         if let Some(panel) = layout.panel.filter(|it| it.w > 0.0) {
             let is_at_top = panel.y < top + 4.0 * STEP;
@@ -164,6 +164,27 @@ fn pieces(sites: &[Site], stage: Rect) -> Vec<Piece> {
     let mut pieces = straight(sites, stage).unwrap_or_else(|| traced(sites, stage));
     pieces.retain(|it| stage.inflate(STEP).contains(it[0]) && it[0].y.min(it[1].y) >= stage.y);
     pieces
+}
+
+/// The same, but clear of the nodes without a side too, such as a client that reaches all.
+fn pieces_around(sites: &[Site], layout: &Layout, stage: Rect) -> Vec<Piece> {
+    let line = pieces(sites, stage);
+    let areas = layout.nodes.iter().map(|node| node.bounds());
+    let neutral = areas.filter(|area| sites.iter().all(|(site, _)| !site.intersects(*area)));
+    let is_crossed = |area: Rect| line.iter().any(|[start, _]| area.contains(*start));
+    if !neutral.clone().any(is_crossed) {
+        return line;
+    }
+    let mut all = sites.to_vec();
+    for area in neutral {
+        // The bits of a distance that is not negative have its order.
+        let nearest = sites
+            .iter()
+            .min_by_key(|(site, _)| site.gap(area).to_bits());
+        all.extend(nearest.map(|(_, side)| (area, *side)));
+    }
+    all.dedup();
+    pieces(&all, stage)
 }
 
 /// The straight line with the widest margin between two sides, if there is one.

@@ -54,7 +54,7 @@ fn check(present: &Present, name: &str) {
             }
         }
         let sites = sites(present, &layout);
-        let pieces = pieces(&sites, rect(0.0, 0.0, size.0, size.1));
+        let pieces = pieces_around(&sites, &layout, rect(0.0, 0.0, size.0, size.1));
         let has_two = sites.iter().all(|it| it.1 < 2);
         for (index, a) in sites.iter().enumerate().take(12) {
             for b in &sites[index + 1..] {
@@ -205,4 +205,35 @@ fn the_label_keeps_clear_of_a_chart_beside_the_nodes() {
             assert!(gap >= MIN_MARGIN, "{cut} of {nodes} on {size:?}: {gap}");
         }
     }
+}
+
+#[test]
+fn the_line_crosses_no_card_of_a_node_without_a_side() {
+    let mut avoided = 0;
+    for spec in systems::known() {
+        let servers = Scenario::of(spec).cast.servers();
+        for cut in 1..servers.min(4) {
+            let groups = [Vec::from_iter(0..cut), Vec::from_iter(cut..servers)];
+            let script = json!([{ "do": "partition", "groups": groups }]);
+            let mut session = scripted(json!({ "protocol": spec.name }), script);
+            let present = seek(&mut session, Time(1_000));
+            for size in STAGES.into_iter().chain([(640.0, 260.0), (360.0, 232.0)]) {
+                let layout = Layout::of(size, &present);
+                let Some(border) = Border::of(&present, &layout) else {
+                    continue;
+                };
+                let sites = sites(&present, &layout);
+                let direct = pieces(&sites, rect(0.0, 0.0, size.0, size.1));
+                let has_side = |card: &Rect| sites.iter().any(|(site, _)| site.intersects(*card));
+                let cards = layout.nodes.iter().filter_map(|node| Some(node.card?.rect));
+                for card in cards.filter(|card| !has_side(card)) {
+                    let crosses = |[start, _]: &Piece| card.inflate(-2.0).contains(*start);
+                    let case = format!("{}, {cut} on {size:?}", spec.name);
+                    assert!(!border.pieces.iter().any(crosses), "{case}");
+                    avoided += usize::from(direct.iter().any(crosses));
+                }
+            }
+        }
+    }
+    assert!(avoided > 0);
 }
