@@ -15,6 +15,9 @@ use quorumscope_core::systems::attack::with_count;
 use quorumscope_core::t;
 use std::rc::Rc;
 
+/// Up to this many nodes, a figure has room for the cards, which count their own votes.
+const MAX_CARDS: u32 = 5;
+
 /// The kind of drawing for a figure of a run, or why the run cannot have the one that it asks for.
 pub(crate) fn choose(figure: &Figure, scenario: &Scenario) -> Result<Staging, String> {
     hooks::install_figures();
@@ -32,7 +35,7 @@ pub(crate) fn choose(figure: &Figure, scenario: &Scenario) -> Result<Staging, St
     let range = offered.find_map(|setting| setting.range.filter(|_| setting.field == size));
     Ok(match range {
         None => Staging::Usual,
-        Some(_) if has_votes => Staging::Small,
+        Some([_, most]) if has_votes && most > MAX_CARDS => Staging::Small,
         Some([_, most]) => {
             let largest = with_count(scenario, role, most as u16);
             let start = Session::open(&largest).present(Span::ZERO);
