@@ -101,10 +101,22 @@ impl Screenplay {
         // The words of a job need the width of a page. Where the height is given, each needs the
         // room for its row more than the counters of the headline do.
         Sheet {
-            stills: size.map_or_else(|| self.stills(), |_| self.stills_up_to(JOB_STILLS)),
+            stills: match size {
+                None => self.stills(),
+                Some(size) if is_slide || self.has_lanes_in(size) => self.stills_up_to(JOB_STILLS),
+                Some(_) => self.stills_up_to(JOB_STILLS - 1),
+            },
             columns: if is_slide { 2 } else { 1 },
             has_headlines: size.is_none(),
         }
+    }
+
+    /// Whether each DataNode has room for its lane, in a single column of all the stills of a job.
+    fn has_lanes_in(&self, size: Size) -> bool {
+        let (w, h) = figure::room(size);
+        let each = (h - TITLE) / JOB_STILLS as f32 - LINE - 3.0 * GAP;
+        let layout = Layout::without_headline((w - 2.0 * GAP, each), &self.state.view.present);
+        layout.schematic.is_some()
     }
 
     /// The present instant in a frame, above a caption of this height.

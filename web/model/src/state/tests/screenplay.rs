@@ -194,7 +194,8 @@ fn with_any_number_of_datanodes_the_strip_of_a_job_has_whole_words_or_only_colou
             // Up to three DataNodes, there is room for every word.
             let last = svg.rsplit("\n<g transform=").next().unwrap();
             let is_spelled = last.matches(">River 1<").count() == 2;
-            if !broken.is_empty() || count <= 3 && !is_spelled {
+            let has_shuffle = last.contains(">Shuffle<");
+            if !broken.is_empty() || !has_shuffle || count <= 3 && !is_spelled {
                 wrong.push(format!("{count} in {size:?}: {is_spelled}, {broken:?}"));
             }
         }
