@@ -75,7 +75,7 @@ pub(crate) const ALL: &[PresetPoint] = &[
         ),
     PresetPoint::of("phi-poisoned", "skip_outages")
         .at(
-            15_900,
+            13_700,
             "The silence of node 3 at 5 s teaches phi accrual that long gaps are normal. So its \
              crash at 12 s goes unnoticed for almost 2 s.",
         )
@@ -84,9 +84,9 @@ pub(crate) const ALL: &[PresetPoint] = &[
              5000 and first(suspected(peer = 3)).time_ms < 5100 and first(fault(name = \
              crash)).time_ms == 12000 and count(trusted(peer = 3, time_ms > 8000)) == 3 and \
              near(first(suspected(time_ms > 8000)).time_ms - 12000, 2000, 200) and \
-             last(suspected(peer = 3)).time_ms < 14000",
-        )
-        .on(Picture::Chart("when")),
+             first(suspected(time_ms > 8000)).time_ms > at_ms and last(suspected(peer = \
+             3)).time_ms < 14000",
+        ),
     PresetPoint::of("phi-ignores-outage", "skip_outages")
         .at(
             79_000,

@@ -177,17 +177,17 @@ pub(crate) const ALL: &[PresetPoint] = &[
         ),
     PresetPoint::of("standby-takes-over", "failover_ms")
         .at(
-            5370,
-            "The standby has timed out on the NameNode. It takes over once a majority of \
-             JournalNodes accept its new epoch and send the edit log.",
+            13_760,
+            "The NameNode stays down, yet the job finishes: the standby took over, with a new \
+             epoch and the edit log from a majority of JournalNodes.",
         )
         .proved_by(
-            "rule(name = take-over, node = 1, time_ms < at_ms) and count(sent(kind = promised, \
-             time_ms < at_ms)) == 3 and count(delivered(kind = promised, time_ms < at_ms)) >= 2 \
-             and rule(name = finish, node = 1)",
+            "fault(name = crash, node = 0) and down == 1 and rule(name = take-over, node = 1) and \
+             count(delivered(kind = promised, time_ms < 5365)) == 2 and near(first(sent(kind = \
+             edit, from = 1)).time_ms, 5365, 1) and rule(name = finish, node = 1) and \
+             response(time_ms <= at_ms)",
         )
-        .about(&[0, 1, 2, 3, 4])
-        .on(Picture::Diagram),
+        .about(&[0, 1, 6]),
     PresetPoint::of("two-masters", "standby")
         .at(
             10_400,

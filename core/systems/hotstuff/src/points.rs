@@ -129,9 +129,9 @@ pub(crate) const ALL: &[PresetPoint] = &[
         .about(&[0, 1, 2, 3]),
     PresetPoint::of("hotstuff-forking", "views_per_leader:1..4")
         .at(
-            105,
+            85,
             "Byzantine replica 3 built its no-op on the locked block, not on the newest. The \
-             voting rule allows that, so the blocks of m2 and m3 are orphaned.",
+             voting rule allows that, so the blocks of m2 and m3 will be orphaned.",
         )
         .proved_by(
             "rule(name = fork, node = 3, sequence = 2, time_ms <= at_ms) and last(reached(name = \
@@ -155,7 +155,7 @@ pub(crate) const ALL: &[PresetPoint] = &[
         .violating(),
     PresetPoint::of("hotstuff-fork", "quorum")
         .at(
-            80,
+            90,
             "Two Byzantine replicas of four vote on both branches, so each branch gets valid \
              certificates. Replicas 2 and 3 commit different blocks.",
         )

@@ -139,7 +139,7 @@ pub(crate) const ALL: &[PresetPoint] = &[
         .at(
             1705,
             "The leader skipped the prepare phase for B. After its crash, proposer 4 must run \
-             that phase once, much as Raft holds an election.",
+             that phase once, to learn what the acceptors have accepted.",
         )
         .proved_by(
             "count(sent(kind = prepare, from = 3)) == 1 and sent(kind = accept, from = 3, \

@@ -323,7 +323,7 @@ pub(crate) const ALL: &[PresetPoint] = &[
              count(elected(round = 1, time_ms <= at_ms)) == 2 and violated",
         )
         .violating()
-        .on(Picture::Diagram),
+        .on(Picture::Votes),
     PresetPoint::of("a-vote-forgotten-among-four", "n:3..4")
         .at(
             145,

@@ -149,19 +149,19 @@ pub(super) const ALL: &[PresetPoint] = &[
     PresetPoint::of("hidden-certificate", "none")
         .at(
             1967,
-            "Replica 3 hides its certificate for m1 from the next primary. In vain: any quorum \
-             includes an honest holder, here replica 2, so m1 keeps number 1.",
+            "Three replicas prepared m1. One has crashed, and Byzantine replica 3 hides its \
+             certificate. But honest replica 2 reports its own, so m1 keeps number 1.",
         )
         .proved_by(
-            "scenario(\"script.0.behaviour\") == \"hiding-view-change\" and reached(name = \
-             prepared, node = 3, sequence = 1, round = 0) and reached(name = prepared, node = 2, \
-             sequence = 1, round = 0) and delivered(kind = view-change, from = 3, to = 1, lie = \
-             true, time_ms > at_ms) and delivered(kind = view-change, from = 2, to = 1, lie = \
-             false, time_ms > at_ms) and rule(name = propose, round = 1).sequence == 2 and \
-             holds(agreement)",
+            "scenario(\"script.0.behaviour\") == \"hiding-view-change\" and count(reached(name = \
+             prepared, round = 0)) == 3 and not reached(name = prepared, node = 1, round = 0) and \
+             fault(name = crash, node = 0, time_ms < at_ms) and delivered(kind = view-change, from \
+             = 3, to = 1, lie = true) and delivered(kind = view-change, from = 2, to = 1, lie = \
+             false) and rule(name = propose, round = 1).sequence == 2 and holds(agreement)",
         )
         .about(&[1, 2, 3])
-        .sending("view-change"),
+        .sending("view-change")
+        .on(Picture::Votes),
     PresetPoint::of("replayed", "none")
         .at(
             480,

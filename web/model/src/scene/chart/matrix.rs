@@ -1,10 +1,10 @@
 //! Matrix charts, with separators between groups of rows.
 
 use super::{
-    Frame, SMALL, block, fill_area, label_block, legend, margin_text, rectangle, row_labels,
-    text_width,
+    Frame, SMALL, block, fill_area, fits_bold, label_block, legend, margin_text, rectangle,
+    row_labels, text_width,
 };
-use crate::geometry::at;
+use crate::geometry::{at, rect};
 use crate::scene::{Align, Ink, Scene};
 use quorumscope_core::analysis::chart::Matrix;
 use quorumscope_core::t;
@@ -78,6 +78,18 @@ fn areas(scene: &mut Scene, shape: &Matrix, pitch: f32, frame: Frame) {
     }
 }
 
+/// Fills the place of a column that has lost all its cells, which would else be a mere gap.
+fn lost_column(scene: &mut Scene, x: f32, pitch: f32, frame: Frame) {
+    let (w, h) = (pitch - 4.0, frame.bottom - frame.top - 2.0);
+    let area = rect(x - w / 2.0, frame.top + 1.0, w, h);
+    scene
+        .rounded_rect(area, 3.0, Some(Ink::BadWash), Some((Ink::Bad, 1.25)))
+        .dashed();
+    if fits_bold(t!("lost"), w) {
+        scene.bold(area.center(), t!("lost"), SMALL, Ink::Bad);
+    }
+}
+
 /// Draws the column names where they fit, and emphasizes those with a note.
 fn column_labels(scene: &mut Scene, shape: &Matrix, pitch: f32, frame: Frame) {
     let widths = shape.columns.iter().map(|column| text_width(&column.name));
@@ -90,7 +102,10 @@ fn column_labels(scene: &mut Scene, shape: &Matrix, pitch: f32, frame: Frame) {
             note if note == t!("lost") => Ink::Bad,
             _ => Ink::Warn,
         };
-        if ink != Ink::Muted {
+        let mut cells = shape.rows.iter().filter_map(|(_, row)| row.get(index));
+        if ink == Ink::Bad && pitch >= DENSE && cells.all(Option::is_none) {
+            lost_column(scene, x, pitch, frame);
+        } else if ink != Ink::Muted {
             let mark = [(-1.0, 0.7), (1.0, 0.7), (0.0, -0.9)];
             scene.polygon(at(x, frame.bottom + 3.0), 3.5, &mark, Some(ink), None);
         }

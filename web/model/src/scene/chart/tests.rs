@@ -293,3 +293,17 @@ fn negative_values_lie_below_zero_and_inside_the_frame() {
         assert!((level(tick).unwrap() - expected).abs() < 0.01, "{tick}");
     }
 }
+
+#[test]
+fn the_column_of_a_lost_block_says_so() {
+    for (preset, lost) in [("two-of-three", 0), ("three-of-three", 2)] {
+        let mut world = open(&systems::presets::find(preset).unwrap().scenario());
+        world.run_until(Time(4_800_000), u64::MAX);
+        let plot = plotted(&systems::charts_of("hadoop")[0], world.as_ref());
+        let scene = compared_chart(&plot, None, SIZES[0], None);
+        let labels = texts(&scene)
+            .into_iter()
+            .filter(|(text, ..)| *text == "lost");
+        assert_eq!(labels.count(), lost, "{preset}");
+    }
+}

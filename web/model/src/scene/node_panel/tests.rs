@@ -250,3 +250,15 @@ fn a_message_has_the_colour_of_a_block_only_if_it_names_that_block() {
         }
     }
 }
+
+#[test]
+fn a_figure_has_room_for_a_fork_and_the_blocks_that_it_passes() {
+    let scenario = presets::find("hotstuff-forking").unwrap().scenario();
+    let present = seek(&mut Session::open(&scenario), Time(85_000));
+    let (layout, scene) = render(&present, (640.0, 260.0));
+    let shown = words(&layout, &scene);
+    for block in ["m1", "m2", "m3", "no-op"] {
+        assert!(shown.contains(&block.into()), "{shown:?}");
+    }
+    assert_eq!(problems(&layout, &scene), [""; 0]);
+}

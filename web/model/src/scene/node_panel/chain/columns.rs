@@ -19,7 +19,14 @@ pub(super) struct Sizes {
 }
 
 impl Sizes {
-    /// The narrowest sizes.
+    /// The sizes in which a long caption has no room.
+    const TIGHT: Self = Self {
+        block: 52.0,
+        link: 8.0,
+        ..Self::NARROW
+    };
+
+    /// The narrowest sizes with room for every caption.
     pub(super) const NARROW: Self = Self {
         block: 60.0,
         link: 11.0,
@@ -121,6 +128,13 @@ pub(super) fn fit(chain: &Chain, area: Rect) -> (Sizes, Vec<Column>) {
         &columns[oldest.min(newest.saturating_sub(1))..=newest],
     ) {
         sizes = titled;
+    }
+    // A block that forks off the annotated ones is worth tighter columns.
+    let last = columns.iter().rposition(|column| !column.blocks.is_empty());
+    let wanted = &columns[oldest..=last.unwrap_or(0).max(oldest)];
+    let has_fork = chain.blocks.iter().any(|block| block.is_aside);
+    if has_fork && !fits(sizes, wanted) && fits(Sizes::TIGHT, wanted) {
+        sizes = Sizes::TIGHT;
     }
     while columns.len() > newest + 1 && !fits(sizes, &columns[oldest..]) {
         columns.pop();
