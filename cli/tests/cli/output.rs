@@ -1,5 +1,6 @@
 //! `--output FILE`, and wildcards in the names of input files.
 
+use crate::commands::text;
 use crate::programs::{errors, folder};
 use clap::Command as Definition;
 use std::fs::{self, File};
@@ -197,7 +198,7 @@ fn wildcards_are_expanded_in_a_path_with_spaces_and_brackets() {
     let root = folder("wildcards", &FILES);
     let mut check = command(&root, "lesson check");
     let checked = check.arg("week [3] a/*w?.md").output().unwrap();
-    let printed = String::from_utf8_lossy(&checked.stdout);
+    let printed = text(&checked.stdout);
     assert!(printed.contains("w1.md: 1 step"), "{}", errors(&checked));
     assert!(printed.contains("w2.md: 1 step") && !printed.contains("w3.md"));
     assert_fails(&root, "lesson show w*/*.md", 2, "matches 2 files");
@@ -215,7 +216,9 @@ fn wildcards_are_expanded_in_a_path_with_spaces_and_brackets() {
         let named = run(&root, &format!("{line} {file}"));
         let matched = run(&root, &format!("{line} {}", file.replace('.', "*.")));
         assert_eq!(matched.status, named.status, "{line}: {}", errors(&matched));
-        assert!(matched.stdout == named.stdout, "{line}");
+        // A match is printed with the separator of the platform.
+        let printed = text(&matched.stdout).replace('\\', "/");
+        assert_eq!(printed, text(&named.stdout).replace('\\', "/"), "{line}");
         assert_fails(&root, &format!("{line} x*.md"), 2, "x*.md: no file matches");
     }
 }
