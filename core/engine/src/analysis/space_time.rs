@@ -222,7 +222,7 @@ fn claimed(claim: &Claim, scenario: &Scenario) -> Option<Kind> {
         Claim::Applied { .. } => Kind::Executed(spec.words.done),
         Claim::Answered { .. } => Kind::Answered,
         Claim::Entered { round, .. } if *round > 0 => {
-            Kind::Entered(spec.words.round.unwrap_or(text!("round")))
+            Kind::Entered(spec.entered_word().unwrap_or(text!("round")))
         }
         Claim::Entered { .. } => return None,
         Claim::GaveUp { .. }

@@ -174,6 +174,14 @@ impl Spec {
         let word = self.display_name(|names| second(names.words, name));
         word.unwrap_or(name)
     }
+
+    /// The English name of what its nodes enter: a round, unless the word `entered-round` says otherwise.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn entered_word(&self) -> Option<&'static str> {
+        let own = self.display_name(|names| second(names.words, "entered-round"));
+        own.or(self.words.round)
+    }
 }
 
 fn second(pairs: &[(&str, &'static str)], first: &str) -> Option<&'static str> {

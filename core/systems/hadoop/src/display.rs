@@ -38,6 +38,7 @@ pub(crate) const NAMES: DisplayNames = DisplayNames {
         ("beat", text!("heartbeat")),
         ("store", text!("disk write")),
         ("work", text!("task")),
+        ("entered-round", text!("epoch")),
         ("placed", text!("allocated")),
         ("counted", text!("output committed")),
         ("workers that live", text!("live DataNodes")),

@@ -358,8 +358,7 @@ pub fn markers(spec: &Spec) -> Vec<Entry> {
             Kind::Executed(words.done),
             t!("{done}, or a response accepted", done = words.done),
         )),
-        words
-            .round
+        spec.entered_word()
             .map(|round| (Kind::Entered(round), t!("a new {round}", round))),
         Some((Kind::Timeout, t!("a timer expired").into())),
         Some((

@@ -1,5 +1,6 @@
 //! The cards, labels and figures of `hadoop` equal the state of its run.
 
+use quorumscope_engine::analysis::space_time::{Kind, Marker};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::opening::Opening;
 use quorumscope_engine::model::protocol::NodeId;
@@ -230,4 +231,12 @@ fn output_blocks_are_told_from_input_blocks() {
     };
     let names = Vec::from_iter(disk.cells.iter().map(|it| it.text.full.as_str()));
     assert_eq!(names, ["b1", "b4 out"]);
+}
+
+#[test]
+fn a_standby_enters_an_epoch_and_not_a_task() {
+    let world = at("standby-takes-over", 60_000);
+    let events = world.event_log().events.iter();
+    let mut markers = events.filter_map(|event| Marker::of(event, world.scenario()));
+    assert!(markers.any(|marker| marker.kind == Kind::Entered("epoch")));
 }
