@@ -10,6 +10,7 @@ mod state;
 mod uptime;
 
 pub(super) use headline::recent_rates;
+pub(super) use uptime::outages;
 
 use super::balancer::Policy;
 use super::{BALANCERS, Msg, PROVIDERS, SERVERS, Service, Settings};

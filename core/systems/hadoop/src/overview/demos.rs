@@ -16,7 +16,7 @@ use quorumscope_engine::model::stage::duration;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::scenario::resize::resized;
 use quorumscope_engine::t;
-use quorumscope_engine::world::World;
+use quorumscope_engine::world::{World, issued_requests};
 
 pub(crate) const ALL: &[Demo] = &[Demo {
     name: "parallelism",
@@ -146,12 +146,17 @@ fn stall(world: &dyn World, struck: &Struck<'_>) -> Option<&'static str> {
 /// How a job was done in spite of a fault.
 fn despite_fault(world: &dyn World, struck: &Struck<'_>, time: &str) -> Option<String> {
     let backups = (BACKUPS.measure)(world)?;
-    let is_straggler = world.event_log().events.iter().any(|event| {
+    // The time is that of the last job, so its reason must be too.
+    let start = issued_requests(world).map(|job| job.at).max()?;
+    let events = world.event_log().events.iter();
+    let mut events = events.filter(|event| event.at >= start);
+    let has_lost_task = events.clone().any(|event| applies_rule(event, "again"));
+    let is_straggler = events.any(|event| {
         (applies_rule(event, "mapped") || applies_rule(event, "reduced"))
             && struck.since(event.node).is_some_and(|at| at < event.at)
     });
     let n = struck.healthy(DATANODES);
-    if (AGAIN.measure)(world)? > backups {
+    if has_lost_task && (AGAIN.measure)(world)? > backups {
         Some(t!("Lost tasks run again, and the job takes {time}", time))
     } else if is_straggler {
         // A speculative attempt may have overtaken it.

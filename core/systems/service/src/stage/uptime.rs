@@ -10,6 +10,7 @@ use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::schematic::Uptime;
 use quorumscope_engine::model::workload::REQUESTS;
 use quorumscope_engine::trace::annotation::Annotation;
+use quorumscope_engine::world::World;
 use quorumscope_engine::world::issued_requests;
 
 const MAX_SERVERS: u16 = 8;
@@ -26,7 +27,7 @@ pub(super) fn of(run: &Run<'_>) -> Option<Uptime> {
     uptime.until = run.world.scenario().until;
     uptime.availability = (SERVICE_AVAILABILITY.measure)(run.world);
     for server in run.membership().nodes_of(SERVERS).map(NodeId) {
-        uptime.servers.push((server, outages(run, server)));
+        uptime.servers.push((server, outages(run.world, server)));
     }
     uptime.are_separate = settings(run).by_name && uptime.servers.len() > 1;
     add_requests(run, &mut uptime);
@@ -52,14 +53,15 @@ fn is_about_availability(run: &Run<'_>) -> bool {
         && each.unsigned_abs() * u64::from(cast.clients()) <= MAX_REQUESTS
 }
 
-fn outages(run: &Run<'_>, server: NodeId) -> Vec<(Time, Time)> {
+/// When a server was down.
+pub(crate) fn outages(world: &dyn World, server: NodeId) -> Vec<(Time, Time)> {
     let mut outages: Vec<(Time, Time)> = Vec::new();
     let mut is_down = false;
-    let history = run.world.history().iter();
+    let history = world.history().iter();
     for change in history.filter(|change| change.node == server) {
         match (change.deed, outages.last_mut()) {
             (Annotation::Down, _) if !is_down => {
-                outages.push((change.at, run.now()));
+                outages.push((change.at, world.now()));
                 is_down = true;
             }
             (Annotation::Up, Some((_, end))) if is_down => {

@@ -103,3 +103,20 @@ fn the_second_action_ends_on_what_the_stage_shows() {
     ));
     assert!(faults.is_empty(), "{}", faults.join("\n"));
 }
+
+#[test]
+#[ignore = "slow tier"]
+fn an_ending_names_no_cause_that_only_an_earlier_run_or_job_had() {
+    let ending = |preset: &str, indices: &[usize]| {
+        after(&presets::find(preset).unwrap().scenario(), indices).1
+    };
+    // Four servers, repaired fast; a crashed DataNode, then a slow one.
+    assert!(ending("availability", &[0, 0]).contains("although some server is always up"));
+    assert!(ending("parallelism", &[0, 1]).contains("waits for its slowest DataNode"));
+    // The crash of the load balancer leaves no requests behind.
+    let counts = [&[1][..], &[2, 1]].map(|indices| {
+        let (page, _) = after(&presets::find("scaling").unwrap().scenario(), indices);
+        page.state.view.scenario.script.len()
+    });
+    assert_eq!(counts[0], counts[1]);
+}

@@ -3,6 +3,7 @@
 use super::{CRASH_BALANCER, ONE_TO_EIGHT, after_fault, first_request};
 use crate::charts::PARALLEL;
 use crate::spec::metrics::{CRASHES, RETRIES, SERVICE_AVAILABILITY};
+use crate::stage::outages;
 use crate::{BALANCERS, SERVERS};
 use quorumscope_engine::analysis::requests::Requests;
 use quorumscope_engine::base::time::Span;
@@ -107,6 +108,13 @@ fn conclusion(world: &dyn World) -> Option<String> {
         .map(|node| u64::from(world.node_status(NodeId(node)).crashes))
         .sum();
     match (crashes, failed) {
+        (1.., 1..) if n > 1 && !were_all_down(world) => Some(t!(
+            "With {crashes:one crash|# crashes} among {n} servers, {failed} of {asked} requests {failed:fails|fail}, although some server is always up",
+            crashes,
+            n,
+            failed,
+            asked
+        )),
         (1.., 1..) => Some(t!(
             "With {crashes:one crash|# crashes} {n:of the only server|among # servers}, {failed} of {asked} requests {failed:fails|fail}: {n:without a spare, each crash is an outage|redundancy can mask a crash only while another server is up}",
             crashes,
@@ -121,6 +129,15 @@ fn conclusion(world: &dyn World) -> Option<String> {
         )),
         _ => None,
     }
+}
+
+/// Whether all servers were ever down together. Such a time begins with the crash of one.
+fn were_all_down(world: &dyn World) -> bool {
+    let servers = world.scenario().cast.nodes_of(SERVERS);
+    let each = Vec::from_iter(servers.map(|node| outages(world, NodeId(node))));
+    each.iter().flatten().any(|(crash, _)| {
+        (each.iter()).all(|own| own.iter().any(|(from, to)| (from..to).contains(&crash)))
+    })
 }
 
 /// The lasting random crashes of all servers, and of them alone.

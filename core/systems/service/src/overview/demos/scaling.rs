@@ -69,12 +69,14 @@ fn load_and_capacity(Moment { world, at, .. }: Moment<'_>) -> Option<String> {
     ))
 }
 
-/// The run with the servers and cores that a title names, if it has others. It loses its faults, so
-/// that the two clusters can be compared.
+/// The run with the servers and cores that a title names, if it has others. It loses its faults and
+/// the requests that came with them, so that the two clusters can be compared.
 fn cluster(scenario: &Scenario, servers: u16, cores: u16) -> Option<Scenario> {
     let resized = DEMO.sliders[0].with(scenario, servers);
     let changed = DEMO.sliders[1].with(&resized, cores);
-    (changed != *scenario).then(|| changed.baseline())
+    let mut plain = changed.baseline();
+    (plain.script).retain(|action| action.fault.name != names::REQUEST);
+    (changed != *scenario).then_some(plain)
 }
 
 fn crash_server(scenario: &Scenario) -> Option<Value> {
