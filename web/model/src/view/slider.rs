@@ -67,7 +67,7 @@ impl Baseline {
             && (view.preset.is_none()
                 || change::differ_in_one_setting(&self.current, run)
                 || run.canonical() == self.origin.canonical());
-        let change = is_related.then(|| Change::between(&self.origin, &self.current, run));
+        let change = is_related.then(|| Change::between(&self.current, run));
         let change = change.flatten();
         let is_dragged = !self.has_rested
             && (self.change.as_ref().zip(change.as_ref()))

@@ -25,15 +25,10 @@ pub(super) struct Change {
 
 impl Change {
     /// The change from `older` to `newer`; `None` if no run differs from `newer` in one thing.
-    pub(super) fn between(origin: &Scenario, older: &Scenario, newer: &Scenario) -> Option<Self> {
+    pub(super) fn between(older: &Scenario, newer: &Scenario) -> Option<Self> {
         let (cause, other) = setting(older, newer, &[])
             .or_else(|| retuned_fault(older, newer))
-            .or_else(|| added_faults(older, newer))
-            .or_else(|| {
-                // One remedy can replace another, which changes two things.
-                let is_rerun = is_experiment(older, newer) && is_experiment(origin, newer);
-                setting(origin, newer, &[]).filter(|_| is_rerun)
-            })?;
+            .or_else(|| added_faults(older, newer))?;
         Some(Self {
             cause,
             other: Rc::new(other),

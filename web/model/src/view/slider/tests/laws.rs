@@ -159,10 +159,8 @@ fn a_second_action_is_compared_with_a_run_that_lacks_only_that() {
 
     let mut frame = Frame::open("preset=delegation");
     press(&mut frame, "Add a second provider");
-    assert_eq!(
-        press(&mut frame, "Serve a fallback"),
-        "Failed requests: 0, was 29 · Fallbacks: 29, was 0"
-    );
+    // One remedy replaces another, so no run that was shown lacks only the second.
+    assert_eq!(press(&mut frame, "Serve a fallback"), "");
 
     let mut frame = Frame::open("preset=availability");
     // In the opening seed alone, the second remedy looks like a loss.
