@@ -96,8 +96,8 @@ fn named_preset(link: &str) -> Option<&'static Preset> {
     presets::find(name.trim()).filter(|_| find_in(link).is_none())
 }
 
-/// `twin` with the changes that lead from `base` to `first`. Its script stays its own, and it
-/// ignores a setting that it lacks.
+/// `twin` with the changes that lead from `base` to `first`. It keeps its own script, and
+/// ignores a setting or a node that it lacks.
 fn merged(base: &Scenario, first: &Scenario, twin: &Scenario) -> Scenario {
     let mut merged = twin.clone();
     // No parameter has every model of latency.
@@ -110,6 +110,14 @@ fn merged(base: &Scenario, first: &Scenario, twin: &Scenario) -> Scenario {
     // A new size may have moved a setting that the first run has kept, such as its quorum.
     for changes in [changes, differences(&resized, first)] {
         merged = read_over(&merged, &changes).0;
+    }
+    // A button appends its fault and its requests. In one run alone, they would be a second difference.
+    for added in first.script.iter().skip(resized.script.len()) {
+        let mut longer = merged.clone();
+        longer.script.push(added.unbound());
+        if first.spec == twin.spec && check(&longer).is_ok() {
+            merged = longer;
+        }
     }
     // Both runs show the same instant, so neither may stop before the other.
     merged.until = first.until;

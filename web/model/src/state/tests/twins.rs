@@ -1,7 +1,7 @@
 //! Two runs share one figure: its controls move both, and its account is true of both.
 
 use super::Page;
-use crate::action::{Action, Edit};
+use crate::action::{Action, Change, Edit};
 use crate::address;
 use crate::edit::setup::current_behaviour;
 use crate::edit::sliders::Move;
@@ -12,6 +12,7 @@ use crate::state::snippet::Snippet;
 use crate::view::figure::TellingInstant;
 use quorumscope_core::analysis::outcome::slices::finish;
 use quorumscope_core::engine::base::time::Span;
+use quorumscope_core::engine::fault::FaultInjection;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::systems::{LISTED, accounts, charts_of};
 
@@ -269,4 +270,18 @@ fn a_snippet_keeps_the_parameters_that_its_twin_takes_over() {
     }
     let html = finish(snippet("?n=5&twin=nodes:7").html("./", "en"));
     assert!(html.contains("beside=nodes%3A7"));
+}
+
+#[test]
+fn a_buttons_fault_strikes_both_runs() {
+    let mut page = open("?preset=normal-case&twin=stays-silent&figure=crash-the-primary");
+    let own = second(&page).script.len();
+    let buttons = address::figure::buttons(&page.state.view.scenario);
+    page.finish(Change::Experiment(buttons[0]));
+    let added = &page.state.view.scenario.script;
+    assert!(added.iter().any(|action| action.fault.name == "crash"));
+    let instants = |script: &[FaultInjection]| {
+        Vec::from_iter(script.iter().map(|action| (action.fault.name, action.at)))
+    };
+    assert_eq!(instants(&second(&page).script[own..]), instants(added));
 }
