@@ -264,13 +264,13 @@ pub(super) const LAWS: &[Law] = &[
                     request.at < end && request.end() >= Some(said.beat().during.start)
                 }))
     }),
-    law(&["is stale: the others"], |said| {
-        lags(
-            said.run,
-            said.node("who"),
-            said.span().start,
-            said.span().start,
-        )
+    law(&["is stale: another node"], |said| {
+        let (node, at) = (said.node("who"), said.span().start);
+        let then = Run::until(said.run.scenario(), at).world;
+        let mut servers = (0..said.run.scenario().servers()).map(NodeId);
+        lags(said.run, node, at, at)
+            && then.node_status(node).up
+            && servers.any(|other| then.sketch(other).done > then.sketch(node).done)
     }),
     law(&["has caught up with"], |said| {
         let at = said.beat().during.start;

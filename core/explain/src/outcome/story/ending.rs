@@ -257,6 +257,10 @@ impl Plot<'_> {
         let Some(at) = last_decision(self.run, span, &[]) else {
             return self.is_final().then_some(Ending::Idle);
         };
+        // The messages of that decision are still under way, so a count would be no result yet.
+        if self.next <= at + self.delay {
+            return None;
+        }
         *done = at;
         let usual = last_decision(self.calm, (Time::ZERO, Time::NEVER), &self.subjects);
         // A decision that only the faults have made necessary is late from their beginning.
@@ -316,7 +320,7 @@ impl Plot<'_> {
             None => return beats,
             Some(Ending::Idle) if self.scenario().clients() > 0 => {
                 at = self.onset.at;
-                let idle = || words::idle(world, state.lacks_quorum());
+                let idle = || words::idle(world, self.onset.at, state.lacks_quorum());
                 (Part::Result, self.client_words(state).unwrap_or_else(idle))
             }
             Some(Ending::Idle) => {

@@ -213,7 +213,18 @@ impl<'a> Plot<'a> {
                 }
                 Role::Detection if times == 0 => !(cue.is_minor && has_detection),
                 Role::Detection => {
-                    times == 1 && !is_stalled && !has_recovered && !cue.again.is_empty()
+                    // Another node, or another slot, may time out in the round that was told.
+                    let is_told_round = |other: &Wave<'_>| {
+                        other.first.cue == wave.first.cue
+                            && other.first.label.view >= wave.first.label.view
+                    };
+                    let repeats_round =
+                        cue.again.contains("{round}") && told.iter().any(is_told_round);
+                    times == 1
+                        && !is_stalled
+                        && !has_recovered
+                        && !cue.again.is_empty()
+                        && !repeats_round
                 }
                 _ if times > 0 => false,
                 Role::Setback => *at <= done && !is_stalled && self.is_setback(index),

@@ -162,6 +162,23 @@ fn lags(world: &dyn World, node: NodeId) -> bool {
     staleness::lags(world, node, world.now()) == Some(true)
 }
 
+/// The most that another server has executed. A restart may have made it forget some.
+fn foremost_other(world: &dyn World, node: NodeId) -> u64 {
+    let servers = (0..world.scenario().servers()).map(NodeId);
+    let others = servers.filter(|other| *other != node);
+    others
+        .map(|other| world.sketch(other).done)
+        .max()
+        .unwrap_or(0)
+}
+
+/// Whether a correct node has executed less than another.
+fn is_laggard(world: &dyn World, node: NodeId) -> bool {
+    Condition::of(world, node).is_correct()
+        && lags(world, node)
+        && world.sketch(node).done < foremost_other(world, node)
+}
+
 fn is_unheard(world: &dyn World, node: NodeId) -> bool {
     let mut others = (0..world.scenario().total_nodes())
         .map(NodeId)
@@ -291,12 +308,13 @@ impl Watcher<'_> {
             return;
         };
         let is_repair = is_lifted || was_down && is_up;
+        // A later change of this instant may crash the laggard, or erase what the others had.
+        onset.laggard.take_if(|(node, _)| !is_laggard(past, *node));
         if is_repair || name == Some("restart") {
             let mut returned = fault
                 .map_or(vec![node], FaultInjection::subjects)
                 .into_iter();
-            let laggard =
-                returned.find(|it| Condition::of(past, *it).is_correct() && lags(past, *it));
+            let laggard = returned.find(|node| is_laggard(past, *node));
             onset.laggard = onset.laggard.or(laggard.map(|it| (it, None)));
         }
         // New faults come before repairs, since the story is theirs.
@@ -329,12 +347,14 @@ impl Watcher<'_> {
                 }
             }
             Claim::Applied { .. } | Claim::TookOver { .. } => {
-                let laggard = self.onsets.last_mut().and_then(|it| it.laggard.as_mut());
-                if let Some((node, caught_up @ None)) = laggard
-                    && *node == event.node
-                    && !lags(past, *node)
+                let node = event.node;
+                if let Some(onset) = self.onsets.last_mut()
+                    && onset.laggard == Some((node, None))
+                    && !lags(past, node)
                 {
-                    *caught_up = Some(event.at);
+                    // A node that goes ahead of all has decided by itself, as a new leader does.
+                    let has_followed = past.sketch(node).done <= foremost_other(past, node);
+                    onset.laggard = has_followed.then_some((node, Some(event.at)));
                 }
             }
             _ => {}
@@ -398,6 +418,10 @@ impl Watcher<'_> {
         let Some(cue) = find(sign) else {
             return;
         };
+        // A node that adopts the suspicion of another has neither waited nor timed out.
+        if sign == Sign::Suspects && expired.is_none() && cues[cue].says.starts_with("Timeout.") {
+            return;
+        }
         // A step of which nobody can hear repairs nothing.
         if cues[cue].role == Role::Recovery && is_unheard(past, event.node) {
             return;

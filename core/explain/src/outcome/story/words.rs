@@ -7,7 +7,7 @@ use crate::outcome::word::clause;
 use crate::outcome::word::{fields, joined};
 use quorumscope_engine::analysis::operations::Operations;
 use quorumscope_engine::analysis::voters::{Presence, Roll};
-use quorumscope_engine::base::time::Span;
+use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::fault::{FaultInjection, brief, names};
 use quorumscope_engine::model::protocol::{Label, NodeId};
 use quorumscope_engine::model::stage::duration;
@@ -15,7 +15,7 @@ use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
 use quorumscope_engine::text::template::{Fields, say};
 use quorumscope_engine::trace::event_log::RequestRecord;
-use quorumscope_engine::world::World;
+use quorumscope_engine::world::{World, issued_requests};
 
 /// How many nodes a sentence names. It counts more.
 const MAX_NAMED: usize = 2;
@@ -125,10 +125,12 @@ fn request_fields<'a>(world: &'a dyn World, request: &RequestRecord) -> Fields<'
         .text("op", Operations::of(world).name(request.op))
 }
 
-pub(super) fn idle(world: &dyn World, lacks_quorum: bool) -> String {
+/// The result of a fault that begins `at` an instant, and keeps no correct client waiting.
+pub(super) fn idle(world: &dyn World, at: Time, lacks_quorum: bool) -> String {
+    let ends_later = issued_requests(world).any(|request| request.end() > Some(at));
     if world.scenario().spec.is_programmable() {
         t!("What follows is up to the program.").into()
-    } else if work::requests(world).open() > 0 {
+    } else if ends_later || work::requests(world).open() > 0 {
         whole_run(world)
     } else if lacks_quorum {
         t!("The work is done. Further requests would lack a quorum.").into()
@@ -264,7 +266,7 @@ pub(super) fn held_up(scenario: &Scenario, node: NodeId) -> String {
 }
 
 pub(super) fn behind(scenario: &Scenario, node: NodeId) -> String {
-    let template = "{Who} is stale: the others have executed more.";
+    let template = "{Who} is stale: another node has executed more.";
     about(scenario, template, &[node])
 }
 
