@@ -132,7 +132,10 @@ impl LinkRule {
 
     /// The rule as observers see it.
     pub(super) fn impairment(&self) -> Impairment {
+        // A network that drops only some kinds of message everywhere still connects its nodes.
+        let is_filter = self.from.is_none() && self.to.is_none() && self.kinds != u64::MAX;
         let kind = match self.effect {
+            LinkEffect::Cut { hold: false } if is_filter => LinkFaultKind::Lossy,
             LinkEffect::Cut { .. } => LinkFaultKind::Cut,
             LinkEffect::Lose(_) => LinkFaultKind::Lossy,
             LinkEffect::Garble => LinkFaultKind::Garbled,

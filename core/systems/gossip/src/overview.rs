@@ -32,11 +32,11 @@ pub(super) const OVERVIEW: Overview = Overview {
     briefs: &[
         Brief::new(
             &["stage:updated"],
-            text!("Update: {who} now {who:has|have} {value}."),
+            text!("{Who} {who:applies|apply} an update, and now {who:has|have} {value}."),
         ),
         Brief::new(
             &["stage:merged"],
-            text!("Merge: {who} now {who:has|have} the value {value}."),
+            text!("{Who} {who:merges|merge} a peer's state, and now {who:has|have} {value}."),
         ),
         Brief::new(
             &["rule:lose-interest"],

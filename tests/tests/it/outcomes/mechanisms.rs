@@ -57,7 +57,7 @@ fn the_load_is_not_blamed_alone_if_less_of_it_fails_too() {
 #[test]
 fn traitors_are_named_beside_the_latency_if_both_are_needed() {
     let query = "?n=7&f=3&attack=delay&latency=200";
-    for said in ["traitor", "a latency of"] {
+    for said in ["traitor", "latency of"] {
         check(query, &[], "timeout-too-short", said, &[]);
     }
 }

@@ -88,6 +88,7 @@ const REPEATS: &str =
 const FIRES_AGAIN: &str = text!("The {timer} timer of {who} expires {again:again.|# more times.}");
 const LOSES: &str = text!("{Message} from {from} to {to} is lost.");
 const DISCARDS: &str = text!("{Message} from {from} to {to} is corrupted and discarded.");
+const OMITS: &str = text!("{Message} from {from} to {to} is never sent.");
 const SETS: &str = text!("{Who} starts its {timer} timer: it expires at {until}.");
 const STOPS: &str = text!("{Who} stops its {timer} timer.");
 const FIRES: &str = text!("The {timer} {who:timer|timers} of {who} {who:expires|expire}.");
@@ -384,6 +385,7 @@ impl<'a> Narrator<'a> {
         let fields = self.message(fields.node("from", transit.from), transit.kind);
         match reason {
             DropReason::Corruption => say(DISCARDS, &fields),
+            DropReason::Silent | DropReason::Withheld => say(OMITS, &fields),
             _ => say(LOSES, &fields),
         }
     }

@@ -37,6 +37,9 @@ pub fn brief(
     let has = |name: &&str| args.0.contains_key(name);
     let is_whole = !subjects.is_empty() && !["to", "peer", "kinds"].iter().any(has);
     let receives = args.name("direction") == Some("receive");
+    let is_one_link = args.node("from").is_some() && args.node("to").is_some();
+    let is_discarded =
+        args.name("cause") == Some("corruption") && !action.delivers_corruption(scenario.spec);
     let template = match (action.fault.name, over) {
         (names::SLOW, false) if is_whole && !has(&"per_mille") => {
             "{From} is slowed down: its messages take {extra_ms} longer."
@@ -44,6 +47,10 @@ pub fn brief(
         (names::SLOW, false) => "Messages[ from {from}][ to {to}] are slowed down.",
         (names::SLOW, true) if is_whole => "{From} is no longer slowed down.",
         (names::SLOW, true) => "Messages are no longer slowed down.",
+        (names::CUT, false) if !is_one_link && has(&"kinds") => {
+            "The links[ from {from}][ to {to}] fail for some messages."
+        }
+        (names::CUT, false) if !is_one_link => "The links[ from {from}][ to {to}] fail.",
         (names::CUT, false) if has(&"kinds") => {
             "The link[ from {from}][ to {to}] fails for some messages."
         }
@@ -59,6 +66,14 @@ pub fn brief(
         }
         (names::OMIT, false) if has(&"service_ms") => {
             "The router's queue of {node|each node} holds only {capacity:one message|# messages}."
+        }
+        (names::OMIT, false) if is_discarded && receives => {
+            "{Per_mille|All}[{?per_mille} of the][ {kinds}] messages[ from {peer}][ to {node}] are \
+             corrupted and discarded."
+        }
+        (names::OMIT, false) if is_discarded => {
+            "{Per_mille|All}[{?per_mille} of the][ {kinds}] messages[ from {node}][ to {peer}] are \
+             corrupted and discarded."
         }
         (names::OMIT, false)
             if is_whole && !action.delivers_corruption(scenario.spec) && receives =>

@@ -220,7 +220,7 @@ pub(super) fn setting(run: &Record, path: &str) -> String {
                 role.nouns()
             })
         ),
-        ("latency", Some(time), _) => t!("a latency of {time}", time),
+        ("latency", Some(time), _) => t!("the default latency of {time}", time),
         ("quorum", Some(quorum), _) => t!("a quorum of {quorum}", quorum),
         ("until_ms", ..) => t!("the default time limit").into(),
         (costs::PROCESSING, ..) => t!("no processing time").into(),

@@ -16,6 +16,7 @@ use quorumscope_engine::declarations::account::{Step, Trigger, WrittenStep};
 use quorumscope_engine::declarations::demo::Demo;
 use quorumscope_engine::declarations::experiment::{Experiment, is_under_way, on_spare};
 use quorumscope_engine::declarations::metric::Metric;
+use quorumscope_engine::fault::names;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::world::{World, issued_requests};
 use quorumscope_engine::{t, text};
@@ -72,6 +73,15 @@ fn after_fault(world: &dyn World, struck: &Struck<'_>) -> Option<String> {
                 asked
             )
         })
+    } else if n == 0 && has_only_network_faults(world, struck) {
+        (failed > 0).then(|| {
+            t!(
+                "{servers:The server's|Every server's} messages are lost or late: {failed} of {asked} requests {failed:fails|fail}",
+                servers = world.scenario().cast.count(SERVERS),
+                failed,
+                asked
+            )
+        })
     } else if n == 0 {
         (failed > 0).then(|| {
             t!(
@@ -106,6 +116,25 @@ fn after_fault(world: &dyn World, struck: &Struck<'_>) -> Option<String> {
             asked
         ))
     }
+}
+
+/// Whether each server has a fault of its links, which leaves the server itself healthy.
+fn has_only_network_faults(world: &dyn World, struck: &Struck<'_>) -> bool {
+    const NETWORK: [&str; 5] = [
+        names::OMIT,
+        names::SLOW,
+        names::CUT,
+        names::ISOLATE,
+        names::PARTITION,
+    ];
+    let scenario = world.scenario();
+    scenario.cast.nodes_of(SERVERS).map(NodeId).all(|server| {
+        scenario.script.iter().any(|action| {
+            NETWORK.contains(&action.fault.name)
+                && Some(action.at) == struck.since(server)
+                && action.subjects().contains(&server)
+        })
+    })
 }
 
 /// Whether a request has failed since the first server was struck.

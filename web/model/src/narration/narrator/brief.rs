@@ -24,6 +24,8 @@ const MESSAGE: &str = "";
 pub(super) const LIE: Topic = ("event:", "lie", 0);
 /// A caption of more words than this counts even two nodes, instead of naming them.
 const MAX_WORDS: usize = 12;
+/// The votes that a phase confirms were sent at most this many message delays before it.
+const VOTE_DELAYS: u64 = 4;
 /// How many events of one phase are read.
 const SCAN_LIMIT: usize = 60_000;
 
@@ -221,6 +223,10 @@ impl Narrator<'_> {
             .events()
             .split_at(event_index(self.events(), stretch.event));
         let earlier = earlier.iter().rev().take(SCAN_LIMIT);
+        let span = self.scenario.latency.sampled_mean().times(VOTE_DELAYS);
+        let recent = earlier
+            .clone()
+            .take_while(|event| event.at + span >= stretch.from);
         let later = later.iter().take(SCAN_LIMIT).take_while(is_known);
         let during = later.clone().take_while(|it| it.at < stretch.to);
         let sent = Vec::from_iter(during.filter(|it| stretch.shares_slot(it, own)));
@@ -229,14 +235,25 @@ impl Narrator<'_> {
         let speakers = if correct.is_empty() { &sent } else { &correct };
         let mut ballots = stated(world, speakers.iter().copied());
         let mut traitors = Participants::of(&lies).nodes;
-        let (all, kinds) = (earlier.chain(later), self.proposals());
+        let (all, kinds) = (earlier.chain(later), self.kinds_of(Speech::Proposal));
         let proposals = all.clone().filter(|it| stretch.shares_slot(it, kinds));
         let is_attack =
             viewer.knows_traitors() && self.scenario.byzantine_by(stretch.from).next().is_some();
         let has_false_votes = || stated(world, sent.iter().copied()).len() > 1;
+        let has_split = || {
+            let kinds = self.kinds_of(Speech::Vote);
+            let votes = recent.clone();
+            let votes = votes.filter(|event| stretch.shares_slot(event, kinds));
+            stated(world, votes).len() > 1
+        };
         let template = match (stretch.brief.speech, ballots.len()) {
             (Speech::Other, _) => self.rule_behind(&sent).unwrap_or(stretch.brief.says),
             (Speech::Vote | Speech::Confirmation, 0) => text!("the votes are for nil."),
+            // Without a proposal that all have seen, correct nodes disagree by themselves.
+            (Speech::Vote, 2..) if !is_attack => text!("the votes split between several values."),
+            (Speech::Confirmation, _) if !is_attack && has_split() => {
+                text!("the votes have split, and {who} {who:confirms|confirm} {first}.")
+            }
             _ if !is_attack => stretch.brief.says,
             (Speech::Proposal, 2..) if correct.is_empty() => {
                 text!("the traitor proposes {first} to some, {second} to others.")
@@ -282,12 +299,12 @@ impl Narrator<'_> {
         ((spec.name, template, 0), self.in_phase(stretch, &text))
     }
 
-    /// The kinds of message that propose a value, as a bit mask.
-    fn proposals(&self) -> u64 {
+    /// The kinds of message that say one sort of thing, as a bit mask.
+    fn kinds_of(&self, speech: Speech) -> u64 {
         let spec = self.scenario.spec;
         let briefs = systems::overview(spec.name).briefs.iter();
         briefs
-            .filter(|it| it.speech == Speech::Proposal)
+            .filter(|brief| brief.speech == speech)
             .fold(0, |mask, it| mask | spec.mask_of(it.names))
     }
 
@@ -401,6 +418,7 @@ fn shared(topic: Topic) -> Option<&'static str> {
     Some(match topic {
         LIE => text!("{Who}, a traitor, sends {message}."),
         (MESSAGE, ..) => text!("{Who} {who:sends|send} {message}."),
+        ("lost:", "corruption", _) => text!("{Message} from {from} is corrupted and discarded."),
         ("lost:", ..) => text!("{Message} from {from} is lost."),
         _ => return None,
     })
