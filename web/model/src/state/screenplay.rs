@@ -5,6 +5,7 @@
 
 mod inference;
 mod lead;
+mod pass;
 mod stills;
 mod strip;
 mod subject;
@@ -15,6 +16,7 @@ mod written;
 pub use crate::view::figure::TellingInstant;
 pub use telling::Request;
 
+use self::pass::Pass;
 use super::features::captions::Captions;
 use super::features::outcome::Explaining;
 use super::features::stories::{self, Telling};
@@ -65,8 +67,10 @@ pub struct Shot {
     topic: Option<Topic>,
     /// The title of the current phase.
     pub(super) phase: Option<&'static str>,
+    /// The round and the slot that the caption of a phase is about, if it names a round or a value.
+    pass: Option<Pass>,
     /// The time of what the caption tells.
-    told: Time,
+    pub(super) told: Time,
     /// When that is over, if it takes time.
     over: Option<Time>,
     /// The caption without the title of a beat.
@@ -84,6 +88,7 @@ impl Shot {
             caption: caption.into(),
             topic: None,
             phase: None,
+            pass: None,
             told: at,
             over: None,
             sentence: caption.into(),
@@ -277,6 +282,7 @@ impl Screenplay {
             ms,
             topic,
             phase: phase.map(|state| state.phase.title),
+            pass: topic.and_then(|topic| Pass::of(&self.state, topic)),
             sentence: self.caption().into(),
             spotlight: subject::of_caption(&self.state),
             ..Shot::of(at, &caption)

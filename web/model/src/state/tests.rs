@@ -25,6 +25,7 @@ mod figure_quiet;
 mod figure_steps;
 mod findings;
 mod follow;
+mod inferred_steps;
 mod journeys;
 mod kept;
 mod laws;

@@ -13,7 +13,7 @@ use crate::state::features::stories;
 use crate::ui::Level;
 use crate::visibility::Fact;
 use quorumscope_core::analysis::account::Step;
-use quorumscope_core::analysis::outcome::story::{Part, Story};
+use quorumscope_core::analysis::outcome::story::{Ending, Part, Story};
 use quorumscope_core::engine::base::time::{Span, Time};
 use quorumscope_core::engine::model::schematic::Schematic;
 use quorumscope_core::engine::scenario::Scenario;
@@ -83,7 +83,7 @@ impl Screenplay {
             }
         }
         chosen.push(end);
-        sorted_by_key(chosen, |shot| shot.at.0)
+        in_order(chosen)
     }
 
     /// All that a still could show.
@@ -117,6 +117,7 @@ impl Screenplay {
         let point = still(&account.point);
         if account.concludes || !has_notes && point.at >= end.at {
             end.at = end.at.max(point.at);
+            end.told = end.at;
             end.caption = point.caption;
             end.spotlight = point.spotlight;
         } else {
@@ -134,11 +135,14 @@ impl Screenplay {
                 .actions
                 .first()
                 .map(|index| view.scenario.script[*index].fault.name);
+            let is_idle_attack = story.is_attack && story.ending == Some(Ending::Idle);
             // The action of an attack says more than its first beat.
             for beat in story
                 .beats
                 .iter()
                 .filter(|beat| !story.is_attack || beat.part != Part::Fault)
+                // An attack that keeps nobody waiting has no result before that of the run.
+                .filter(|beat| !(is_idle_attack && beat.part == Part::Result))
             {
                 let is_cause = matches!(beat.part, Part::Fault | Part::Return);
                 let kind = (beat.part, fault.filter(|_| is_cause));
@@ -239,6 +243,7 @@ impl Screenplay {
     /// fault take precedence.
     fn steps(&self) -> Vec<Candidate> {
         let mut all: Vec<Candidate> = Vec::new();
+        let mut has_rival = false;
         let fault = stories::told(&self.state)
             .first()
             .map_or(Time::ZERO, Story::start);
@@ -250,12 +255,22 @@ impl Screenplay {
             .flat_map(|part| part.chunk_by(|one, other| one.caption == other.caption))
         {
             let shot = &shots[shots.len() / 2];
+            // Later steps may speak of the second proposal, so that is told too.
+            if !has_rival && shot.rivals(all.iter().map(|(_, other)| other)) {
+                has_rival = true;
+                all.push((Rank::Unusual, shot.clone()));
+                continue;
+            }
             let Some((class, ..)) = shot
                 .topic
                 .filter(|_| all.iter().all(|(_, other)| other.topic != shot.topic))
             else {
                 continue;
             };
+            let is_jump = |(_, other): &Candidate| other.jumps_to(shot) || shot.jumps_to(other);
+            if all.iter().any(is_jump) {
+                continue;
+            }
             let is_new_phase = all
                 .iter()
                 .all(|(rank, other)| *rank != Rank::Phase || other.phase != shot.phase);
@@ -322,6 +337,18 @@ impl Screenplay {
         }
         end
     }
+}
+
+/// Sorts stills by the times that they print. Each shows an instant a little after that time, but
+/// none after the next still's.
+fn in_order(stills: Vec<Shot>) -> Vec<Shot> {
+    let mut sorted = sorted_by_key(stills, |shot| shot.told.0);
+    let mut next = Time::NEVER;
+    for shot in sorted.iter_mut().rev() {
+        shot.at = shot.at.min(next);
+        next = shot.at;
+    }
+    sorted
 }
 
 /// Adds the most telling candidates before the `end`, until there are `most`.

@@ -141,10 +141,17 @@ async fn found(scenario: &Scenario, moment: Option<Time>, added: Option<usize>) 
     };
     let mut play = Screenplay::open(scenario, &LinkView::default(), None, options);
     play.settle().await;
-    if moment.is_none() {
+    // A demo's account is proved at its rest, and any other by a replay.
+    if moment.is_none() || Presentation::of(scenario).plays_whole() {
         follow::follow(&mut play.state, Cue::Run);
         play.settle().await;
-        play.account = play.written_for_figure().await;
+    }
+    if moment.is_none() || account::of_notes(scenario).is_none() {
+        let whole = play.written_for_figure().await;
+        play.account = match moment {
+            Some(moment) => whole.and_then(|whole| written::until(whole, moment)),
+            None => whole,
+        };
     }
     let added_at = added.map(|index| scenario.script[index].at);
     play.account.take_if(|own| Some(own.point.at) < added_at);
@@ -273,7 +280,7 @@ impl Screenplay {
         let subject = match self.title() {
             Some(title) if title.ends_with(['.', '?', '!']) => title,
             Some(title) => title + ".",
-            None => self.faults(),
+            None => self.faults(result),
         };
         let whole = format!("{subject} {result}");
         match whole.trim() {
@@ -284,18 +291,20 @@ impl Screenplay {
     }
 
     /// The faults that matter. Several may cause a failure only together, so it has them all. Any
-    /// other sentence tells what came of the last one.
-    fn faults(&self) -> String {
+    /// other `result` tells what came of the last one, or of the repair that has followed it.
+    fn faults(&self, result: &str) -> String {
         let mut named = Vec::new();
-        for (_, beat) in self
-            .past_beats()
-            .filter(|(_, beat)| beat.part == Part::Fault)
-        {
+        for (_, beat) in self.past_beats() {
+            let is_last_repair =
+                beat.part == Part::Return && named.is_empty() && !self.has_failed();
+            if beat.part != Part::Fault && !is_last_repair {
+                continue;
+            }
             let says = self.on_stage(&beat.says);
-            if !named.contains(&says) {
+            if !(named.contains(&says) || is_last_repair && says == result) {
                 named.insert(0, says);
             }
-            if !self.has_failed() {
+            if beat.part == Part::Fault && !self.has_failed() {
                 break;
             }
         }

@@ -7,6 +7,7 @@ use crate::state::features::links::preset_of;
 use crate::visibility::Fact;
 use quorumscope_core::analysis::account::{Account, Step};
 use quorumscope_core::analysis::point::PresetPoint;
+use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::systems::{Presentation, overview, point_of};
 
@@ -45,6 +46,18 @@ impl Screenplay {
             Account::of(vec![Step::new(at, sentence)])
         })
     }
+}
+
+/// An account as far as it is told by a moment, whose step is then the point.
+pub(super) fn until(account: Account, moment: Time) -> Option<Account> {
+    if moment > account.point.at && !account.concludes {
+        return None;
+    }
+    let mut steps = account.lead;
+    steps.push(account.point);
+    steps.retain(|step| step.at <= moment);
+    steps.last_mut()?.at = moment;
+    Account::of(steps)
 }
 
 /// The point of a run that is a preset.

@@ -1,0 +1,151 @@
+//! The steps that no author has written are true, and in order.
+
+use super::figure::{instant, open};
+use crate::address;
+use crate::address::link_view::LinkView;
+use crate::state::screenplay::{Screenplay, Shot, TellingInstant};
+use quorumscope_core::analysis::outcome::slices::finish;
+use quorumscope_core::analysis::outcome::story::{self, Beat};
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_testkit::sample;
+
+fn preset(name: &str) -> Scenario {
+    address::read(&format!("?preset={name}")).unwrap().scenario
+}
+
+fn stills(scenario: &Scenario) -> Vec<Shot> {
+    finish(Screenplay::of(scenario, &LinkView::default(), None, false)).stills()
+}
+
+/// The beats of all stories of a run, a line each.
+fn beats(scenario: &Scenario) -> String {
+    let stories = finish(story::of(scenario));
+    let all = stories.iter().flat_map(|story| &story.beats);
+    Vec::from_iter(all.map(Beat::caption)).join("\n")
+}
+
+/// The steps of a figure, a line each.
+fn steps(scenario: &Scenario) -> String {
+    let found = finish(TellingInstant::of(scenario, None, None));
+    let lead = found.lead.iter().map(|step| &*step.sentence);
+    Vec::from_iter(lead.chain([&*found.sentence])).join("\n")
+}
+
+#[test]
+fn a_beat_claims_nothing_that_its_run_refutes() {
+    for (name, refuted) in [
+        ("corrupted-line", "are lost"),
+        ("all-forget", "is stale"),
+        ("figure-8-committed", "Server 0 has caught up"),
+        ("broadcast-eager", "1 of 3 possible"),
+        ("no-second-opinion", "and 2 hear nothing"),
+        ("two-requests", "No request is open"),
+        ("tendermint-lock", "Round 0 brings no proposal either"),
+        (
+            "hotstuff-stale-leader",
+            "The link from the leader (replica 0) fails",
+        ),
+    ] {
+        let told = beats(&preset(name));
+        assert!(
+            !told.is_empty() && !told.contains(refuted),
+            "{name}: {told}"
+        );
+    }
+}
+
+#[test]
+fn a_step_claims_nothing_that_its_run_refutes() {
+    for (name, refuted) in [
+        ("without-pre-prepare", "got a quorum"),
+        ("without-pre-prepare", "backups vote for"),
+        ("withheld-proposals", "is lost"),
+    ] {
+        let told = steps(&preset(name));
+        assert!(!told.contains(refuted), "{name}: {told}");
+    }
+}
+
+#[test]
+fn the_steps_of_two_ballots_do_not_mix() {
+    let told = steps(&preset("paxos-highest"));
+    assert!(
+        told.contains("proposes A") && told.contains("proposes B"),
+        "{told}"
+    );
+    let strip = Vec::from_iter(
+        stills(&preset("paxos-late-accept"))
+            .into_iter()
+            .map(|still| still.caption),
+    )
+    .join("\n");
+    assert!(
+        strip.contains("proposes B") && strip.contains("accept B"),
+        "{strip}"
+    );
+}
+
+#[test]
+fn a_result_after_a_repair_names_the_repair() {
+    let document = r#"{ "protocol": "election", "script": [
+        { "at_ms": 0, "do": "crash", "node": 4 }, { "at_ms": 700, "do": "restart", "node": 4 }] }"#;
+    let found = finish(TellingInstant::of(
+        &Scenario::parse(document).unwrap(),
+        None,
+        None,
+    ));
+    assert!(found.sentence.contains("restarts"), "{}", found.sentence);
+}
+
+#[test]
+fn a_filter_for_one_kind_of_message_takes_no_link_down() {
+    let page = open("?figure&preset=with-commit");
+    assert_eq!(page.state.view.present.notes(), "all links lossy");
+}
+
+#[test]
+fn a_server_that_loses_messages_is_not_called_unhealthy() {
+    let ending = |fault: &str| {
+        let mut document = preset("scaling").to_value();
+        document["script"] = serde_json::json!([{ "at_ms": 500, "do": fault, "node": 1 }]);
+        steps(&Scenario::from_value(&document).unwrap())
+    };
+    assert!(
+        ending("omit").contains("lost or late"),
+        "{}",
+        ending("omit")
+    );
+    assert!(
+        ending("crash").contains("No healthy server"),
+        "{}",
+        ending("crash")
+    );
+}
+
+#[test]
+fn a_figure_at_a_moment_has_the_written_step_of_that_moment() {
+    for name in ["three-phases", "crashed-primary", "commit-blocked"] {
+        let whole = instant(&open(&format!("?figure&preset={name}")));
+        for (index, step) in whole.lead.iter().enumerate() {
+            let moment = Time(step.from.0 + 1);
+            let found = finish(TellingInstant::of(&preset(name), Some(moment), None));
+            assert_eq!(
+                (found.at, &found.sentence),
+                (moment, &step.sentence),
+                "{name}"
+            );
+            assert!(index == 0 || found.lead.len() == index, "{name}: {found:?}");
+        }
+    }
+}
+
+#[test]
+#[ignore = "slow tier"]
+fn the_times_of_no_strip_run_backwards() {
+    for preset in sample::presets() {
+        let (name, all) = (preset.name, stills(&preset.scenario()));
+        assert!(all.is_sorted_by_key(|still| still.told), "{name}: {all:?}");
+        assert!(all.is_sorted_by_key(|still| still.at), "{name}: {all:?}");
+    }
+}
