@@ -21,7 +21,7 @@ use quorumscope_core::engine::base::time::{Span, Time};
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::engine::text::times::with_rounded_times;
 use quorumscope_core::engine::trace::EventKind;
-use quorumscope_core::engine::world::issued_requests;
+use quorumscope_core::engine::world::{World, issued_requests};
 use quorumscope_core::systems::Presentation;
 use quorumscope_core::t;
 use std::ops::Range;
@@ -48,6 +48,51 @@ pub(super) fn of_notes(notes: &[Step], end: Time, scenario: &Scenario) -> Vec<Le
     steps(&Vec::from_iter(shots), end, scenario)
 }
 
+/// The steps of a written account of two runs.
+pub(super) fn of_twins(
+    lead: &[Step],
+    end: Time,
+    [first, second]: [&dyn World; 2],
+) -> Vec<LeadStep> {
+    let shots = lead.iter().map(|step| Shot {
+        at: clearest(step, first).max(clearest(step, second)),
+        ..Shot::of(step.at, &step.sentence)
+    });
+    steps(&Vec::from_iter(shots), end, first.scenario())
+}
+
+/// The instant that shows a written step best. A message cannot be seen as it is sent, so a step
+/// that sends any rests where the first to arrive is halfway.
+fn clearest(step: &Step, world: &dyn World) -> Time {
+    let events = &world.event_log().events;
+    let since = &events[events.partition_point(|event| event.at < step.at)..];
+    let mut sent = Vec::new();
+    let mut arrival = step.at + world.scenario().latency.sampled_mean();
+    for event in since {
+        match event.what {
+            _ if event.at > step.at && sent.is_empty() => break,
+            EventKind::Sent { message, .. } if event.at == step.at => {
+                let is_told = match step.messages.is_empty() {
+                    true => step.nodes.is_empty() || step.nodes.contains(&event.node),
+                    false => step.messages.contains(&message),
+                };
+                sent.extend(is_told.then_some(message));
+            }
+            EventKind::Delivered(transit) | EventKind::Dropped(transit, _)
+                if event.at > step.at && sent.contains(&transit.message) =>
+            {
+                arrival = event.at;
+                break;
+            }
+            _ => {}
+        }
+    }
+    match sent.is_empty() {
+        true => step.at,
+        false => Time(step.at.0.midpoint(arrival.0)),
+    }
+}
+
 /// Shots as steps, none of which reaches into the next.
 fn steps(shots: &[Shot], end: Time, scenario: &Scenario) -> Vec<LeadStep> {
     let usual = scenario.latency.sampled_mean().times(DELAYS);
@@ -69,7 +114,7 @@ fn steps(shots: &[Shot], end: Time, scenario: &Scenario) -> Vec<LeadStep> {
         LeadStep {
             from,
             at: shot.at.clamp(from, last),
-            end: over.clamp(from, last),
+            end: over.max(shot.at).clamp(from, last),
             ms: (GLANCE_MS + WORD_MS * words).max(least),
             sentence: shot.sentence.clone(),
             spotlight: shot.spotlight.clone(),
@@ -120,6 +165,9 @@ impl Screenplay {
                 shot.topic = Some((PASSAGE, "", 0));
                 shot.at = Time(step.at.0.midpoint(next.0));
                 shot.over = Some(next);
+            } else {
+                let reader = &self.state.view.reader;
+                shot.at = reader.with_world(|world| clearest(step, world));
             }
             shot
         };

@@ -13,6 +13,7 @@ use quorumscope_core::analysis::account::{Account, Side, Step, Twins};
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::engine::text::times::with_rounded_times;
+use quorumscope_core::engine::world::World;
 use quorumscope_core::systems::accounts;
 use quorumscope_core::t;
 use std::rc::Rc;
@@ -34,7 +35,7 @@ pub(super) async fn tell(request: &Request, twin: &TwinRun) -> TellingInstant {
         false => written([&request.run, &twin.scenario]).await,
     };
     let mut instant = match written {
-        Some(twins) => of_written(twins, &request.run),
+        Some(instant) => instant,
         None if has_notes => of_notes(request.tell_alone().await, twin),
         None => {
             let mut alone = request.clone();
@@ -55,8 +56,8 @@ pub(super) async fn tell(request: &Request, twin: &TwinRun) -> TellingInstant {
     instant
 }
 
-/// The first written account that fits two runs, in either order.
-async fn written(runs: [&Scenario; 2]) -> Option<Twins> {
+/// The steps of the first written account that fits two runs, in either order.
+async fn written(runs: [&Scenario; 2]) -> Option<TellingInstant> {
     let all = accounts(runs[0].spec.name).iter();
     let proofs = Vec::from_iter(all.filter_map(|written| Some(written.twins?.1)));
     if proofs.is_empty() || runs[0].spec != runs[1].spec {
@@ -68,16 +69,17 @@ async fn written(runs: [&Scenario; 2]) -> Option<Twins> {
         }
     }
     let [first, second] = runs.map(point::recorded);
-    proofs.iter().find_map(|proof| {
+    let twins = proofs.iter().find_map(|proof| {
         proof([&*first, &*second]).or_else(|| {
             let mut swapped = proof([&*second, &*first])?;
             swapped.sides.reverse();
             Some(swapped)
         })
-    })
+    })?;
+    Some(of_written(twins, [&*first, &*second]))
 }
 
-fn of_written(twins: Twins, run: &Scenario) -> TellingInstant {
+fn of_written(twins: Twins, worlds: [&dyn World; 2]) -> TellingInstant {
     let Account {
         mut lead, point, ..
     } = twins.account;
@@ -95,7 +97,7 @@ fn of_written(twins: Twins, run: &Scenario) -> TellingInstant {
     for step in &mut lead {
         step.sentence = with_rounded_times(&step.sentence);
     }
-    let steps = lead::of_notes(&lead, point.at, run);
+    let steps = lead::of_twins(&lead, point.at, worlds);
     let sentence = with_rounded_times(&point.sentence);
     instant(steps, (point.at, &sentence), twins.sides.map(side))
 }
