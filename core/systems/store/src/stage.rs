@@ -257,8 +257,17 @@ fn version(run: &Run<'_>, stored: Stored) -> String {
 /// The colour of a version. Timestamps are often round numbers, so they are coloured by write
 /// instead.
 fn hue(run: &Run<'_>, stored: Stored) -> Hue {
-    match settings(run).versioning {
-        Versioning::Counter => Hue::of_request(stored.version.counter.into()),
+    /// Half of the colours.
+    const OPPOSITE: u64 = 3;
+    let settings = settings(run);
+    let counter = u64::from(stored.version.counter);
+    match settings.versioning {
+        Versioning::Counter if settings.primary || settings.read_first => Hue::of_request(counter),
+        // Clients that count on their own give the same numbers to different values.
+        Versioning::Counter => {
+            let client = stored.write.0.0.saturating_sub(run.membership().servers());
+            Hue::of_request(counter + OPPOSITE * u64::from(client))
+        }
         Versioning::Timestamp | Versioning::Vector => Hue::of_request(write_number(run, stored)),
     }
 }

@@ -64,13 +64,27 @@ fn references<'a>(run: &Run<'a>) -> Vec<&'a Replica> {
 /// version.
 fn flag(run: &Run<'_>, replica: &Replica, key: u32) -> Option<&'static str> {
     let settings = &replica.context.settings;
-    let rank_at = |replica: &Replica| replica.get(key).map(|stored| settings.rank(stored));
-    let current = references(run).into_iter().map(rank_at).max().flatten();
-    match rank_at(replica) {
-        own if own < current => Some(t!("stale")),
-        own if own > current => Some(t!("diverged")),
-        _ => None,
+    let copies = references(run)
+        .into_iter()
+        .filter_map(|other| other.get(key));
+    let current = copies.max_by_key(|stored| settings.rank(*stored));
+    let own = replica.get(key);
+    if is_older(replica, own, current) {
+        Some(t!("stale"))
+    } else {
+        is_older(replica, current, own).then(|| t!("diverged"))
     }
+}
+
+/// Whether one copy is older than another. Without a primary, the writes of two clients with the
+/// same version number are concurrent: the rank only breaks their tie, and either may have failed.
+fn is_older(replica: &Replica, one: Option<Stored>, other: Option<Stored>) -> bool {
+    let settings = &replica.context.settings;
+    let (Some(one), Some(other)) = (one, other) else {
+        return other.is_some();
+    };
+    let is_tie = one.version.counter == other.version.counter && one.version.by != other.version.by;
+    settings.rank(one) < settings.rank(other) && (settings.primary || !is_tie)
 }
 
 pub(super) fn warning(flag: Option<&str>) -> Text {
@@ -164,11 +178,7 @@ fn many_keys(run: &Run<'_>, replica: &Replica) -> Vec<Row> {
         .collect();
     let lacks = |other: &Replica| {
         let mut entries = other.disk.table.iter().take(MAX_COMPARED_KEYS);
-        entries.any(|(key, stored)| {
-            replica
-                .get(*key)
-                .is_none_or(|own| rank(own) < rank(*stored))
-        })
+        entries.any(|(key, stored)| is_older(replica, replica.get(*key), Some(*stored)))
     };
     let stale = references(run).into_iter().any(lacks).then(|| t!("stale"));
     let flag = stale.or_else(|| flag(run, replica, latest.last()?.0));

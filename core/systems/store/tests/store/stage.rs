@@ -250,3 +250,16 @@ fn the_opening_completes_a_write_and_a_read_within_ten_seconds() {
     assert!(history.iter().any(|op| op.writes) && history.iter().any(|op| !op.writes));
     assert!(at(opening.preset.unwrap(), opening.still_ms).in_flight_count() > 0);
 }
+
+#[test]
+fn concurrent_writes_differ_in_colour_and_neither_is_stale() {
+    for w in [1, 2] {
+        let mut document = at("two-sides-write", 0).scenario().canonical();
+        document["settings"]["w"] = w.into();
+        let world = run(&read(&document));
+        let [first, second] = [0, 2].map(|node| cells(&*world, node, 1).cells.remove(0));
+        assert_eq!(first.text, second.text, "the same version number");
+        assert_ne!(first.hue, second.hue);
+        assert_eq!([first.flag, second.flag], [None, None], "W = {w}");
+    }
+}
