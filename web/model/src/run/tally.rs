@@ -16,6 +16,7 @@ use quorumscope_core::analysis::overview::{Subject, VoteCount, Voting};
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::model::protocol::{Label, NodeId};
 use quorumscope_core::engine::model::stage::{Hue, Text};
+use quorumscope_core::engine::text::template::{Fields, say};
 use quorumscope_core::engine::world::World;
 use quorumscope_core::{systems, t, text};
 use std::rc::Rc;
@@ -68,6 +69,8 @@ pub struct Tally {
     pub(crate) holder: Option<NodeId>,
     pub(crate) voting: &'static Voting,
     pub(crate) title: Text,
+    /// Which vote a table shows, such as `number 1 in view 0`. It stays on one while others follow.
+    pub(crate) slot: Option<String>,
     pub(crate) rows: Vec<Row>,
     pub(crate) voters: Vec<NodeId>,
     pub(crate) quorum: usize,
@@ -164,6 +167,7 @@ pub(crate) fn build(
         holder,
         voting,
         title: title(present, voting, holder),
+        slot: slot_name(present, voting, slot).filter(|_| is_table),
         rows,
         voters,
         quorum,
@@ -176,7 +180,11 @@ pub(crate) fn build(
 /// A tally in words. A table also says who has voted.
 fn describe(tally: &Tally, present: &Present) -> String {
     let needed = threshold(tally.voting, tally.quorum, tally.voters.len());
-    let mut parts = vec![format!("{}, {needed}", tally.title.full)];
+    let title = &tally.title.full;
+    let mut parts = vec![match &tally.slot {
+        Some(slot) => format!("{title}, {slot}, {needed}"),
+        None => format!("{title}, {needed}"),
+    }];
     for row in &tally.rows {
         let mut part = format!("{}: {}", row.name, row.text(tally).full);
         if present.board.is_vote_table() && row.votes > 0 {
@@ -379,6 +387,15 @@ fn values(
     };
     insertion_sort_by_key(&mut count.0, |it| it.0);
     Vec::from_iter(count.0.into_iter().map(|it| (look(it.0), it.1)))
+}
+
+/// The position in the log that the votes are about, in the system's words, if they have one.
+fn slot_name(present: &Present, voting: &Voting, (round, slot): (u32, u64)) -> Option<String> {
+    let has_position = matches!(voting.subject, Subject::Value) && slot > 0;
+    let fields = Fields::new(&present.membership)
+        .number("slot", slot)
+        .number("round", round);
+    has_position.then(|| say(present.spec.sentences.slot, &fields).text)
 }
 
 fn title(present: &Present, voting: &Voting, holder: Option<NodeId>) -> Text {

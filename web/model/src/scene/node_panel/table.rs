@@ -130,10 +130,18 @@ impl TablePainter for Table {
         let grid = Grid::of(tally, size);
         if size.1 >= MIN_TITLED {
             let needed = t!("{count} needed", count = tally.quorum);
-            let title = Text::from(format!("{} · {needed}", tally.title.full)).or(needed);
             let pen = Pen::new(grid.text_size.min(13.0), false, Ink::Muted);
+            let room = size.0 - MARGIN;
+            let heading = |name: &str| match &tally.slot {
+                Some(slot) => format!("{name} · {slot} · {needed}"),
+                None => format!("{name} · {needed}"),
+            };
+            let mut title = Text::from(heading(&tally.title.full));
+            if pen.measure(&title, &title.full).width > room {
+                title.full = heading(&tally.title.short);
+            }
             let middle = at(size.0 / 2.0, grid.head.y - NOTES - TITLE / 2.0);
-            centred(&mut scene, pen, &title, middle, size.0 - MARGIN);
+            centred(&mut scene, pen, &title.or(needed), middle, room);
         }
         draw_names(&mut scene, present, tally, &grid);
         let mut rows = Vec::from_iter(tally.rows.iter().enumerate());

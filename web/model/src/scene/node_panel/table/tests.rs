@@ -96,3 +96,14 @@ fn it_stays_on_the_slot_that_traitors_have_split_at_every_size_of_cluster() {
         }
     }
 }
+
+#[test]
+fn its_heading_names_the_vote_that_it_stays_on() {
+    let lie = quorumscope_core::systems::presets::find("lying-primary").unwrap();
+    let present = table_at(&lie.scenario(), 3000);
+    for size in SIZES {
+        let scene = render(&present, size).1;
+        let has = |wanted: &str| texts(&scene).iter().any(|(text, ..)| text.contains(wanted));
+        assert!(has("number 1 in view 0") && has("3 needed"), "{size:?}");
+    }
+}
