@@ -148,7 +148,9 @@ impl Layout {
             let mut dots = dots::layout((size.0, size.1 - top), &present.membership);
             dots.nodes.iter_mut().for_each(|place| place.at.y += top);
             dots.middle.y += top;
-            dots.size.1 += top;
+            // The nodes of a low stage take more height than it has, but their labels must not.
+            let bottoms = dots.nodes.iter().map(|place| place.bounds().bottom());
+            dots.size.1 = bottoms.fold(size.1, f32::max);
             dots
         });
         layout.has_headline = top > 0.0;
