@@ -156,3 +156,12 @@ test('a packed link opens as a figure, with a demo and without one', async () =>
     assert.equal(await sentence(packed), await sentence(await openFigure(`figure&preset=${preset}`)), preset);
   }
 });
+
+test("on a phone, the mark of a request's name is no higher than its line", inEachFont(async () => {
+  const page = await openFigure('figure=f&preset=lying-primary&view=votes', { width: 358 });
+  const excess = await page.locator('.sentence .request').first().evaluate((name) => {
+    const mark = getComputedStyle(name, '::before');
+    return parseFloat(mark.height) + parseFloat(mark.borderBottomWidth) - parseFloat(getComputedStyle(name.closest('p')).lineHeight);
+  });
+  assert.ok(excess < 0.5, `${excess} px`);
+}));
