@@ -119,7 +119,9 @@ impl Plan {
         let top = job.masters.len() as f32 * if area.h >= 240.0 { 35.0 } else { 23.0 };
         let lane = ROW * lane_rows(job) as f32 + LANE_MARGIN;
         let used = at_most(area, (area.w, top + lane * job.workers.len() as f32));
-        let lanes = rect(used.x, used.y + top, used.w * 0.97 - client, used.h - top);
+        // On a phone, the words of the blocks need all the room there is.
+        let share = if area.w < 360.0 { 0.98 } else { 0.97 };
+        let lanes = rect(used.x, used.y + top, used.w * share - client, used.h - top);
         // Messages between servers pass beside their names.
         let left = name + (area.w - 340.0).clamp(0.0, 400.0) * 0.07;
         let count = job.workers.len();
