@@ -163,10 +163,8 @@ impl Conflict {
     /// The conflict of `present`, if it has one. It finds none in faults that `present` hides.
     pub(super) fn of(world: &dyn World, present: &Present, callouts: Callouts) -> Option<Self> {
         let find = hooks::installed().find_conflict?;
-        find(
-            world,
-            callouts.narrowed(present).as_ref().unwrap_or(present),
-        )
+        let narrowed = callouts.narrowed(present, world.scenario());
+        find(world, narrowed.as_ref().unwrap_or(present))
     }
 
     pub(crate) fn find(world: &dyn World, present: &Present) -> Option<Self> {

@@ -2,11 +2,13 @@
 
 use crate::run::present::Present;
 use quorumscope_core::engine::check::property::PropertyStatus;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::systems::Presentation;
 
 /// The violation whose facts stand at their nodes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) enum Callouts {
-    /// The one that has just happened, or else the gravest.
+    /// The one that has just happened, or else the gravest, but not the trade-off of a demo.
     #[default]
     Any,
     /// The first one of the property with this index.
@@ -16,14 +18,23 @@ pub(crate) enum Callouts {
 
 impl Callouts {
     /// The instant without the other violations; `None` if there is nothing to leave out.
-    pub(super) fn narrowed(self, present: &Present) -> Option<Present> {
-        if self == Self::Any || present.properties.iter().all(PropertyStatus::holds) {
+    pub(super) fn narrowed(self, present: &Present, scenario: &Scenario) -> Option<Present> {
+        if present.properties.iter().all(PropertyStatus::holds) {
+            return None;
+        }
+        // A demo has introduced no property, so no caption of it tells the one that it gives up.
+        let untold = present
+            .trade_off
+            .filter(|_| Presentation::has_preset(scenario));
+        if self == Self::Any && untold.is_none() {
             return None;
         }
         let mut statuses = present.properties.to_vec();
         for (index, status) in statuses.iter_mut().enumerate() {
-            let is_marked = self == Self::First(index);
-            status.witnesses.truncate(usize::from(is_marked));
+            if self != Self::Any || untold == Some(status.promise.name) {
+                let is_marked = self == Self::First(index);
+                status.witnesses.truncate(usize::from(is_marked));
+            }
         }
         Some(Present {
             properties: statuses.into(),
