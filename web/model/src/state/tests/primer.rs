@@ -8,6 +8,7 @@ mod failures;
 mod figure;
 mod ideas;
 mod marks;
+mod pictures;
 
 use super::Page;
 use figure::Figure;

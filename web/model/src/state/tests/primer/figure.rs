@@ -3,7 +3,7 @@
 use super::super::experiments::finished;
 use super::super::{CONTROLLERS, Page};
 use super::section;
-use crate::action::{Action, Change, Edit, UiAction};
+use crate::action::{Action, Change, Edit, StepChoice, UiAction};
 use crate::address::figure::choices;
 use crate::edit::setup::Field;
 use crate::edit::sliders::Move;
@@ -102,6 +102,12 @@ impl Figure {
     pub(super) fn lead(&self) -> Vec<&str> {
         let steps = self.shown().current().unwrap().lead.iter();
         steps.map(|step| &*step.sentence).collect()
+    }
+
+    /// The figure at one of its steps, which the reader has chosen by its dot.
+    pub(super) fn show_step(&mut self, step: usize) {
+        self.page.finish(UiAction::ShowStep(StepChoice::At(step)));
+        self.page.follow_steps();
     }
 
     /// Whether each twin passes its test, and in what words. A single run has none.
