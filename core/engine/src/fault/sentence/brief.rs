@@ -34,6 +34,19 @@ pub fn brief(
     {
         fields = fields.without("node").node("node", *node);
     }
+    match short_template(action, scenario, over) {
+        Some(short) => say(short, &fields).counting(cast, 2),
+        None => first_clause(&say(template(action, scenario.spec, over), &fields).text),
+    }
+}
+
+/// The template of an action whose narration would be too long even in its first clause.
+fn short_template(
+    action: &FaultInjection,
+    scenario: &Scenario,
+    over: bool,
+) -> Option<&'static str> {
+    let (args, subjects) = (&action.args, action.subjects());
     let has = |name: &&str| args.0.contains_key(name);
     let is_whole = !subjects.is_empty() && !["to", "peer", "kinds"].iter().any(has);
     let receives = args.name("direction") == Some("receive");
@@ -83,9 +96,9 @@ pub fn brief(
         (names::OMIT, false) if is_whole && !action.delivers_corruption(scenario.spec) => {
             "{Node} loses {per_mille|all} of its outgoing messages."
         }
-        _ => return first_clause(&say(template(action, scenario.spec, over), &fields).text),
+        _ => return None,
     };
-    say(template, &fields).counting(cast, 2)
+    Some(template)
 }
 
 /// A narration without the explanation that follows its first statement.

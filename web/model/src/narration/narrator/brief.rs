@@ -223,10 +223,6 @@ impl Narrator<'_> {
             .events()
             .split_at(event_index(self.events(), stretch.event));
         let earlier = earlier.iter().rev().take(SCAN_LIMIT);
-        let span = self.scenario.latency.sampled_mean().times(VOTE_DELAYS);
-        let recent = earlier
-            .clone()
-            .take_while(|event| event.at + span >= stretch.from);
         let later = later.iter().take(SCAN_LIMIT).take_while(is_known);
         let during = later.clone().take_while(|it| it.at < stretch.to);
         let sent = Vec::from_iter(during.filter(|it| stretch.shares_slot(it, own)));
@@ -240,18 +236,12 @@ impl Narrator<'_> {
         let is_attack =
             viewer.knows_traitors() && self.scenario.byzantine_by(stretch.from).next().is_some();
         let has_false_votes = || stated(world, sent.iter().copied()).len() > 1;
-        let has_split = || {
-            let kinds = self.kinds_of(Speech::Vote);
-            let votes = recent.clone();
-            let votes = votes.filter(|event| stretch.shares_slot(event, kinds));
-            stated(world, votes).len() > 1
-        };
         let template = match (stretch.brief.speech, ballots.len()) {
             (Speech::Other, _) => self.rule_behind(&sent).unwrap_or(stretch.brief.says),
             (Speech::Vote | Speech::Confirmation, 0) => text!("the votes are for nil."),
             // Without a proposal that all have seen, correct nodes disagree by themselves.
             (Speech::Vote, 2..) if !is_attack => text!("the votes split between several values."),
-            (Speech::Confirmation, _) if !is_attack && has_split() => {
+            (Speech::Confirmation, _) if !is_attack && self.has_split(world, stretch) => {
                 text!("the votes have split, and {who} {who:confirms|confirm} {first}.")
             }
             _ if !is_attack => stretch.brief.says,
@@ -290,13 +280,22 @@ impl Narrator<'_> {
             }
             _ => stretch.brief.says,
         };
-        let fields = self
-            .fields_of(speakers)
-            .without("value")
-            .maybe("value", self.values(speakers));
+        let fields = self.fields_of(speakers).without("value");
+        let fields = fields.maybe("value", self.values(speakers));
         let fields = with_values(self.with_quorums(fields), &ballots).nodes("traitors", &traitors);
         let text = self.with_counts(say(template, &fields));
         ((spec.name, template, 0), self.in_phase(stretch, &text))
+    }
+
+    /// Whether the votes that a phase confirms were for several values.
+    fn has_split(&self, world: &dyn World, stretch: &Stretch) -> bool {
+        let span = self.scenario.latency.sampled_mean().times(VOTE_DELAYS);
+        let kinds = self.kinds_of(Speech::Vote);
+        let earlier = &self.events()[..event_index(self.events(), stretch.event)];
+        let earlier = earlier.iter().rev().take(SCAN_LIMIT);
+        let recent = earlier.take_while(|event| event.at + span >= stretch.from);
+        let votes = recent.filter(|event| stretch.shares_slot(event, kinds));
+        stated(world, votes).len() > 1
     }
 
     /// The kinds of message that say one sort of thing, as a bit mask.

@@ -299,7 +299,7 @@ fn the_column_of_a_lost_block_says_so() {
     for (preset, lost) in [("two-of-three", 0), ("three-of-three", 2)] {
         let mut world = open(&systems::presets::find(preset).unwrap().scenario());
         world.run_until(Time(4_800_000), u64::MAX);
-        let plot = plotted(&systems::charts_of("hadoop")[0], world.as_ref());
+        let plot = plotted(systems::charts_of("hadoop")[0], world.as_ref());
         let scene = compared_chart(&plot, None, SIZES[0], None);
         let labels = texts(&scene)
             .into_iter()
