@@ -10,7 +10,7 @@ sheet.replaceSync([
   `quorumscope-run[hidden], ${STAND_IN} + a { display: none !important; }`,
   // `embed-theme.js` sets the property. Print keeps the light picture.
   '@media screen { quorumscope-run[figure] img { content: var(--quorumscope-still); } }',
-  // The still of version 0.20.0 has one height, while a phone now gives each control a row. `embed-figure.js` sets the property.
+  // The still of version 0.20.0 has one height, but on a phone a figure gives each control a row. `embed-figure.js` sets the property.
   '@container (max-width: 480px) { quorumscope-run[figure] img[style*="height:296px"] { height: var(--quorumscope-narrow, 296px) !important; } }',
   // A border would take room that the picture did not.
   `${STAND_IN} { width: 100%; border: 0; }`,
