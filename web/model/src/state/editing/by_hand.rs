@@ -3,19 +3,18 @@
 use super::{injection, open_chosen, remember_original, show_problem};
 use crate::action::Navigation;
 use crate::edit::by_hand::{self, Intervention, further_requests, has_story, in_time, time_limit};
-use crate::edit::setup::{Field, byzantine_nodes, check, parse_actions, with_traitor_toggled};
+use crate::edit::setup::{check, parse_actions, with_traitor_toggled};
 use crate::playback::Command;
 use crate::state::follow::{Cue, follow};
 use crate::state::{State, editing, panels, speed};
 use crate::text::ms;
 use crate::ui::{Notice, Target};
 use crate::visibility::Fact;
-use quorumscope_core::analysis::opening::Opening;
 use quorumscope_core::engine::base::time::{Span, Time};
 use quorumscope_core::engine::fault::{FaultInjection, names};
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::systems::presets;
+use quorumscope_core::systems::attack::without_opening_faults;
 use quorumscope_core::t;
 use serde_json::{Value, json};
 use std::rc::Rc;
@@ -53,29 +52,6 @@ pub(super) fn may_add_work(state: &State) -> bool {
 /// one of their numbers, and it has no *Undo*.
 pub(super) fn may_drop_future(state: &State) -> bool {
     may_add_work(state) && !state.ui.mode.is_figure()
-}
-
-/// Lets a first traitor take the place of the opening run's own faults, and returns whether there
-/// were any. Together they could exceed a bound that the traitors alone keep.
-pub(super) fn replace_opening_faults(
-    state: &State,
-    before: &Scenario,
-    changed: &mut Scenario,
-) -> bool {
-    let is_first = byzantine_nodes(before).is_empty() && !byzantine_nodes(changed).is_empty();
-    let may_replace = is_first
-        && !before.script.is_empty()
-        && may_drop_future(state)
-        && Field::first(before.spec).contains(&Field::Byzantine);
-    let opening = Opening::of(before.spec.name).preset.filter(|_| may_replace);
-    let opening = opening.and_then(presets::find);
-    if opening.is_none_or(|preset| preset.scenario().script != before.script) {
-        return false;
-    }
-    let count = changed.script.len();
-    let stays = |action: &FaultInjection| !has_story(action) || !before.script.contains(action);
-    changed.script.retain(stays);
-    changed.script.len() < count
 }
 
 /// Appends actions to the script, with enough work after them to show their effect.
@@ -237,9 +213,12 @@ fn make_traitor(state: &mut State, node: NodeId, is_traitor: bool) {
     remember_original(state);
     // To the visitor this is still the same run, so it keeps its original and its speed.
     let original = state.ui.side.original.take();
-    let mut changed = with_traitor_toggled(&before.unannotated(), node);
-    let has_dropped = replace_opening_faults(state, &before, &mut changed);
-    open_chosen(state, &changed);
+    let mut plain = before.unannotated();
+    if may_drop_future(state) {
+        plain = without_opening_faults(&plain);
+    }
+    let has_dropped = plain.script != before.script;
+    open_chosen(state, &with_traitor_toggled(&plain, node));
     state.ui.side.original = original;
     speed::set_baseline(state, baseline);
     if has_begun && is_traitor && state.notice.is_none() {

@@ -1,6 +1,6 @@
 //! Applies edits of form fields: typing in one field is one undo step, and keeps the current instant.
 
-use super::{by_hand, remember_original};
+use super::remember_original;
 use crate::action::{Action, Edit};
 use crate::edit::setup::{ScriptLoss, byzantine_nodes, script_losses};
 use crate::narration::narrator::Narrator;
@@ -37,7 +37,7 @@ pub(crate) fn edit(state: &mut State, edit: &Edit) {
     let before = before.unwrap_or_else(|| state.track.session.scenario());
     let now = state.track.session.now();
     let started_at = ongoing.map_or(now, |(_, started_at)| started_at);
-    let (mut changed, is_main) = match settings::edit(state, edit, &before) {
+    let (changed, is_main) = match settings::edit(state, edit, &before) {
         Ok(edited) => edited,
         Err(problem) => {
             // A setting may need a part of the system that has not been loaded yet.
@@ -47,7 +47,6 @@ pub(crate) fn edit(state: &mut State, edit: &Edit) {
             };
         }
     };
-    let has_dropped = is_main && by_hand::replace_opening_faults(state, &before, &mut changed);
     let editing = edit.field.clone().map(|field| (field, started_at));
     if changed == *state.track.scenario {
         if amends {
@@ -76,9 +75,6 @@ pub(crate) fn edit(state: &mut State, edit: &Edit) {
         state.edits.field = editing;
     }
     state.notice = dropped_actions_notice(state, &before, &changed);
-    if has_dropped {
-        by_hand::report_dropped(state);
-    }
     keep_selection(state, seek_to.is_some());
     if let Some(at) = seek_to {
         state.track.session.seek(at);
