@@ -76,12 +76,18 @@ fn report_miss(state: &mut State) {
 /// run into that of the new fault. The visitor's own faults stay, and so does a demo's premise.
 fn without_later_faults(state: &State, action: &FaultInjection) -> Option<Scenario> {
     let mut scenario = (*state.track.scenario).clone();
+    let now = state.track.session.destination();
+    // A restart alone has no story of its own, and without it the new fault would be a second one.
+    let mut later = scenario.script.iter().filter(|old| old.at > now);
+    let has_only_restarts =
+        later.clone().next().is_some() && later.all(|old| old.fault.name == names::RESTART);
     let may_drop = state.track.preset.is_some()
+        && !has_only_restarts
         && !Presentation::has_preset(&scenario)
         && action.is_failure()
         && action.fault.name != names::RESTART
         && by_hand::may_drop_future(state);
-    (may_drop && drop_future(&mut scenario, state.track.session.destination())).then_some(scenario)
+    (may_drop && drop_future(&mut scenario, now)).then_some(scenario)
 }
 
 /// If an experiment ends a fault that has yet to begin: when that fault's story is over. An earlier
