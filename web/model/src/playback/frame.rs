@@ -66,15 +66,21 @@ impl Playback {
 
     /// Sets the speed for this frame of the way to a rest, of which `left` remains.
     fn approach_rest(&mut self, left: Span, elapsed: f64) {
+        let is_told = self
+            .clock
+            .wait
+            .is_some_and(|wait| wait.tempo != Tempo::Step);
         let mut hurried = None;
         if self.is_playing()
             && let Some(rest) = &mut self.rest
         {
+            if is_told {
+                rest.note_story();
+            }
             hurried = rest
                 .hurried_speed(left, self.clock.speed(), elapsed)
                 .filter(|_| rest.is_awaited());
         }
-        let is_told = self.clock.wait.is_some_and(|it| it.tempo != Tempo::Step);
         self.clock.hurry(if self.is_speed_chosen() || is_told {
             None
         } else {

@@ -29,6 +29,8 @@ pub struct Rest {
     departure: Option<Time>,
     /// For how long the run has played since then.
     played_ms: f64,
+    /// For how long the end of the way plays at normal speed.
+    end_ms: f64,
     reached: Option<Time>,
     /// Whether only a link says where the event is.
     is_unconfirmed: bool,
@@ -46,6 +48,7 @@ impl Rest {
             action,
             departure,
             played_ms: 0.0,
+            end_ms: END_MS,
             reached: None,
             is_unconfirmed: false,
         }
@@ -116,11 +119,17 @@ impl Rest {
         }
     }
 
+    /// Notes that a story is being told. It is never hurried, so a long one shortens the end instead.
+    pub(super) fn note_story(&mut self) {
+        let left_ms = START_MS + MIDDLE_MS + END_MS - self.played_ms;
+        self.end_ms = left_ms.clamp(END_MS / 2.0, END_MS);
+    }
+
     /// Counts a frame of the way, of which `left` remains. Returns the speed that passes its middle
     /// in time, if `speed` is too slow for that.
     pub(super) fn hurried_speed(&mut self, left: Span, speed: f64, frame_ms: f64) -> Option<f64> {
         self.played_ms += frame_ms;
-        let middle = left.0 as f64 - speed * END_MS;
+        let middle = left.0 as f64 - speed * self.end_ms;
         let needed = middle / (START_MS + MIDDLE_MS - self.played_ms).max(REMAINDER_MS);
         (self.played_ms > START_MS && needed > speed).then_some(needed)
     }

@@ -288,6 +288,8 @@ fn jump_to_rest(state: &mut State, from: Time, approach: Approach) {
     let at = match rest_at(state) {
         at if jumps => at.unwrap_or(state.timeline().end()).max(from),
         Some(at) if from < at && at <= state.track.session.now() => at,
+        // A change at the very end leaves nothing to play.
+        Some(at) if at <= from && state.has_reached(Time::NEVER) => state.track.session.now(),
         _ => return,
     };
     let deadline = state.deadline(LOOK_AHEAD_MS);
