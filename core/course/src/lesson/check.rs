@@ -10,7 +10,9 @@ use quorumscope_engine::analysis::no_effect;
 use quorumscope_engine::base::json::{clipped, quoted, unknown};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::ignored;
+use quorumscope_engine::fault::names;
 use quorumscope_engine::scenario::{Scenario, top_level};
+use quorumscope_engine::world::World;
 use quorumscope_engine::{t, text};
 use quorumscope_export::source::{Position, SourceError};
 use quorumscope_systems as systems;
@@ -117,6 +119,15 @@ pub fn step(step: &Rc<Step>, seeds: u32) -> Vec<Diagnostic> {
     }
     found.extend(variety(step, &outcomes));
     found
+}
+
+fn is_wear(world: &dyn World, index: u32) -> bool {
+    world.scenario().script[index as usize].fault.name == names::WEAR
+}
+
+fn crashes_at_random(world: &dyn World) -> bool {
+    let mut indices = 0..world.scenario().script.len() as u32;
+    indices.any(|index| is_wear(world, index) && no_effect::warning(world, index).is_none())
 }
 
 /// A warning if a step [varies](Step::varies), but one answer is right in most of these outcomes.
@@ -240,9 +251,13 @@ impl<R: AsyncFnMut(&mut Evaluation)> Checker<'_, R> {
         let mut evaluation = Evaluation::new(step, &scenarios);
         (self.run)(&mut evaluation).await;
         let outcome = evaluation.finish()?;
+        // Beside a run with random crashes, one in which they never strike is the comparison.
+        let compares_crashes = evaluation.worlds().into_iter().any(crashes_at_random);
         for (run, world) in step.runs.iter().zip(evaluation.worlds()) {
-            for (_, warning) in no_effect::warnings(world) {
-                self.warn(run.at, warning);
+            for (index, warning) in no_effect::warnings(world) {
+                if !(compares_crashes && is_wear(world, index)) {
+                    self.warn(run.at, warning);
+                }
             }
             for ignored in ignored::inputs(world.scenario()) {
                 self.warn(run.at, format!("{}: {}", ignored.path, ignored.reason));
