@@ -206,7 +206,7 @@ fn no_bystander_is_blamed_and_no_fault_is_hidden() {
         "?preset=raft-failover&latency=66..90&n=6",
         &[],
         "timeout-too-short",
-        "With a latency",
+        "With the default latency",
         &["Without"],
     );
 }

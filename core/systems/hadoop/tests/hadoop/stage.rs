@@ -235,7 +235,9 @@ fn output_blocks_are_told_from_input_blocks() {
 
 #[test]
 fn a_standby_enters_an_epoch_and_not_a_task() {
-    let world = at("standby-takes-over", 60_000);
+    let mut world = at("standby-takes-over", 0);
+    world.record(true);
+    world.run_until(Time::NEVER, u64::MAX);
     let events = world.event_log().events.iter();
     let mut markers = events.filter_map(|event| Marker::of(event, world.scenario()));
     assert!(markers.any(|marker| marker.kind == Kind::Entered("epoch")));

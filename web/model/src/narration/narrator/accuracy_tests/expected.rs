@@ -1,6 +1,7 @@
 //! The expected value of each field of a sentence, recomputed from the events alone.
 
 use super::*;
+use quorumscope_core::engine::fault::NodeReference;
 use quorumscope_core::engine::text::template::Arg;
 
 /// The acceptable values of a template field, computed from the events alone.
@@ -433,6 +434,11 @@ fn action_field(narrator: &Narrator<'_>, index: u32, name: &str) -> Vec<Arg> {
         return vec![Arg::Text(quorumscope_core::engine::text::template::list(
             &args,
         ))];
+    }
+    if action.unbound().args.node_reference(name) == Some(NodeReference::Leader) {
+        let leader = action.args.node(name).expect("the leader of that instant");
+        let leader = narrator.scenario.cast.name(leader);
+        return vec![Arg::Text(format!("the leader ({leader})"))];
     }
     let own = action
         .args
