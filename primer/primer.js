@@ -85,11 +85,11 @@
   }
 
   /**
-   * A host may have left out the folder that a link leads to.
+   * A host may have left out the folder that a link leads to, and the offline copy lacks it.
    * @param {HTMLAnchorElement} link
    */
   async function keepIfPresent(link) {
-    const isPresent = await fetch(link.href, { method: 'HEAD' }).then((response) => response.ok, () => false);
+    const isPresent = navigator.onLine && await fetch(link.href, { method: 'HEAD' }).then((response) => response.ok, () => false);
     if (!isPresent) link.remove();
   }
 
