@@ -44,6 +44,7 @@ const FAULTS = [
   [{ do: 'corrupt', node: 1, behaviour: 'silent' }],
   [{ do: 'request', at_ms: 100, read: true }],
   [{ do: 'weaken', at_ms: 100, node: 2, per_mille: 150, until_ms: 1500 }],
+  [{ do: 'pause', at_ms: 100, node: 0, until_ms: 1500 }],
   [{ do: 'surge', at_ms: 100, per_mille: 3000, until_ms: 900 }],
   [{ do: 'corrupt', node: 0, behaviour: 'puppet' }, { do: 'dictate', at_ms: 50, message: 2, to: 1, choice: 'withhold' }],
   [{ do: 'set-clock', at_ms: 300, node: 1, offset_ms: 250 }],

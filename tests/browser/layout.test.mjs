@@ -193,7 +193,8 @@ test('the stage gets the room, and keeps it whatever appears below', async () =>
     assert.ok((await page.locator('.stage canvas').first().boundingBox()).height >= height, JSON.stringify(size));
     await closePage(page);
   }
-  for (const [size, height] of [[SIZES.usual, 420], [SIZES.phone, 385]]) {
+  // On a phone, the bare address gives three rows to the invitation.
+  for (const [size, height] of [[SIZES.usual, 420], [SIZES.phone, 350], [{ ...SIZES.phone, path: '?latency=40' }, 385]]) {
     const page = await openPage(size);
     assert.ok((await page.locator('.stage canvas').first().boundingBox()).height >= height, JSON.stringify(size));
     const before = await page.locator('.stages').boundingBox();

@@ -240,7 +240,7 @@ test('the page is accessible and fits in colours of the visitor', async () => {
 test('a lie and the facts that it causes are read out, except in an exercise', async () => {
   const path = '?n=4&f=2&behaviour=two-faced&autoplay=0&t=0.3';
   const page = await openPage({ path });
-  await page.getByRole('button', { name: /^Replica 0, Byzantine, .*tells R2: m1; tells R3: null/ }).waitFor();
+  await page.getByRole('button', { name: /^Replica 0, Byzantine, .*tells R2: m1; tells R3: no-op/ }).waitFor();
   await page.getByRole('img', { name: /These facts conflict: R3: executed 1: no-op; R2: executed 1: m1\./ }).waitFor();
   await accessible(page);
   const exercise = await openPage({ path: `${path}&reveal=0` });
