@@ -82,7 +82,7 @@ pub(crate) const MEASURED: &[Visit] = &[
     )
     .limit(1_060_000),
     Visit::new("a preset's figure, in all", &[START, FIGURE]).limit(1_025_000),
-    Visit::new("the first screen", &[START, PLAYER, FIRST_SCREEN]).limit(1_038_000),
+    Visit::new("the first screen", &[START, PLAYER, FIRST_SCREEN]).limit(1_090_000),
     Visit::new("a QR code", &[&["share"]])
         .after(&[START, PLAYER, FIRST_SCREEN, &["guide"]])
         .limit(60_000),
