@@ -212,8 +212,14 @@ pub trait World: Any {
         None
     }
 
-    /// Whether a partition or link failure currently blocks messages from `from` to `to`.
+    /// Whether a partition or link failure currently blocks messages from `from` to `to`, even if
+    /// only those of some kinds.
     fn severed(&self, from: NodeId, to: NodeId) -> bool;
+
+    /// Whether messages of every kind are currently blocked from `from` to `to`.
+    fn is_link_down(&self, from: NodeId, to: NodeId) -> bool {
+        self.severed(from, to)
+    }
 
     /// Whether a message may have been lost as it was sent, other than in its sender's last step
     /// before a crash.

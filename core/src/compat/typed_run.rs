@@ -109,6 +109,10 @@ impl<P: Protocol> World for Simulation<P> {
         self.world.severed(from, to)
     }
 
+    fn is_link_down(&self, from: NodeId, to: NodeId) -> bool {
+        self.world.is_link_down(from, to)
+    }
+
     fn has_sender_survived_loss(&self) -> bool {
         self.world.has_sender_survived_loss()
     }

@@ -513,7 +513,9 @@ fn names(scenario: &Scenario) -> (&'static str, &'static str) {
 fn largest_connected(world: &dyn World, correct: &[NodeId]) -> u32 {
     let side = |node: &NodeId| world.node_status(*node).side;
     let mut impairments = world.impairments().into_iter();
-    let broken = impairments.any(|i| matches!(i.ill, LinkFaultKind::Cut | LinkFaultKind::Lossy));
+    // A cut that holds back some kinds of message shows as a slow link, but is severed.
+    let broken = impairments.any(|i| matches!(i.ill, LinkFaultKind::Cut | LinkFaultKind::Lossy))
+        || (world.ongoing_faults().iter()).any(|(_, action)| action.fault.name == names::CUT);
     if !broken && correct.iter().all(|node| side(node).is_none()) {
         return correct.len() as u32;
     }

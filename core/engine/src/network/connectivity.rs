@@ -56,9 +56,17 @@ impl Network {
 
     /// Whether no packet of any kind gets from one node to another.
     fn blocks(&self, from: NodeId, to: NodeId) -> bool {
-        self.silent(from)
-            || self.partitions.iter().any(|it| it.separates(from, to))
-            || (self.rules.iter()).any(|it| it.kinds == u64::MAX && it.severs(from, to))
+        self.silent(from) || self.stops_every_kind(from, to)
+    }
+
+    /// [`Self::severed`], except for a link that still carries some kinds of message.
+    pub(crate) fn is_link_down(&self, from: NodeId, to: NodeId) -> bool {
+        !self.spares(from, to) && self.stops_every_kind(from, to)
+    }
+
+    fn stops_every_kind(&self, from: NodeId, to: NodeId) -> bool {
+        (self.partitions.iter()).any(|partition| partition.separates(from, to))
+            || self.rules.iter().any(|rule| rule.takes_down(from, to))
     }
 
     /// Whether no partition and no link rule tells two nodes apart.

@@ -132,10 +132,11 @@ impl LinkRule {
 
     /// The rule as observers see it.
     pub(super) fn impairment(&self) -> Impairment {
-        // A network that drops only some kinds of message everywhere still connects its nodes.
-        let is_filter = self.from.is_none() && self.to.is_none() && self.kinds != u64::MAX;
+        // A link that stops only some kinds of message still connects its nodes.
+        let is_filter = self.kinds != u64::MAX;
         let kind = match self.effect {
             LinkEffect::Cut { hold: false } if is_filter => LinkFaultKind::Lossy,
+            LinkEffect::Cut { hold: true } if is_filter => LinkFaultKind::Slow,
             LinkEffect::Cut { .. } => LinkFaultKind::Cut,
             LinkEffect::Lose(_) => LinkFaultKind::Lossy,
             LinkEffect::Garble => LinkFaultKind::Garbled,
@@ -152,6 +153,11 @@ impl LinkRule {
     /// Whether it fails this link, or drops everything on it.
     pub(super) fn severs(&self, from: NodeId, to: NodeId) -> bool {
         self.blocks_everything() && self.joins(from, to)
+    }
+
+    /// The same, for every kind of message.
+    pub(super) fn takes_down(&self, from: NodeId, to: NodeId) -> bool {
+        self.kinds == u64::MAX && self.severs(from, to)
     }
 
     /// Whether no packet passes the links that it affects.

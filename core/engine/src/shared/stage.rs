@@ -1,6 +1,5 @@
 //! Visualization helpers for the consensus systems: the ring layout and quorum connectivity.
 
-use crate::fault::names;
 use crate::model::membership::Membership;
 use crate::model::protocol::NodeId;
 use crate::model::stage::{Arrangement, Flow, Group};
@@ -26,23 +25,11 @@ pub fn ring(membership: &Membership, server: u16, client: u16) -> Arrangement {
 /// Which nodes can currently communicate.
 pub struct Connectivity<'a> {
     world: &'a dyn World,
-    /// The ends of the links that fail only for some kinds of message; `None` stands for any node.
-    /// [`World::severed`] cannot tell that from a total failure, so they count as working meanwhile.
-    selective: Vec<[Option<NodeId>; 2]>,
 }
 
 impl<'a> Connectivity<'a> {
     pub fn of(world: &'a dyn World) -> Self {
-        let mut selective = Vec::new();
-        for (_, action) in world.ongoing_faults() {
-            let args = &action.args;
-            if action.fault.name == names::CUT && !args.names("kinds").is_empty() {
-                let [from, to] = ["from", "to"].map(|end| args.node(end));
-                selective.push([from, to]);
-                selective.extend(args.flag("both").then_some([to, from]));
-            }
-        }
-        Self { world, selective }
+        Self { world }
     }
 
     /// Whether both nodes are up and can send to each other.
@@ -50,19 +37,10 @@ impl<'a> Connectivity<'a> {
         let world = self.world;
         let sends = |from, to| {
             let status = world.node_status(from);
-            let open = from == to || !world.severed(from, to) || self.is_selective(from, to);
+            let open = from == to || !world.is_link_down(from, to);
             status.up && !status.silent && !world.is_paused(from) && open
         };
         sends(one, other) && sends(other, one)
-    }
-
-    /// Whether a link that fails still carries some kinds of message. None crosses a partition.
-    fn is_selective(&self, from: NodeId, to: NodeId) -> bool {
-        let covers = |[sender, recipient]: &[Option<NodeId>; 2]| {
-            sender.is_none_or(|node| node == from) && recipient.is_none_or(|node| node == to)
-        };
-        let side = |node| self.world.node_status(node).side;
-        self.selective.iter().any(covers) && side(from) == side(to)
     }
 
     #[doc(hidden)]

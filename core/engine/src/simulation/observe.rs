@@ -138,6 +138,10 @@ impl World for Simulation {
         self.run.state.network.severed(from, to)
     }
 
+    fn is_link_down(&self, from: NodeId, to: NodeId) -> bool {
+        self.run.state.network.is_link_down(from, to)
+    }
+
     fn impairments(&self) -> Vec<Impairment> {
         self.run.state.network.impairments()
     }

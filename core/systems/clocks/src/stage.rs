@@ -233,7 +233,7 @@ fn unreachable(run: &Run<'_>) -> Option<Text> {
     let live = |nodes: Range<u16>| nodes.map(NodeId).filter(|node| world.node_status(*node).up);
     let exchanges = |a, b| {
         let silent = world.node_status(a).silent || world.node_status(b).silent;
-        !silent && !world.severed(a, b) && !world.severed(b, a)
+        !silent && !world.is_link_down(a, b) && !world.is_link_down(b, a)
     };
     let reached = |source| live(followers(run)).any(|node| exchanges(source, node));
     if mode == Mode::None {

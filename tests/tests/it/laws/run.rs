@@ -41,22 +41,10 @@ impl State {
                     && action.args.number("per_mille").is_none()
             })
         };
-        // A link that fails only for some kinds of message still carries votes.
-        let is_selective = |from: NodeId, to: NodeId| {
-            let cuts = lasting
-                .iter()
-                .filter(|begun| begun.action.fault.name == "cut");
-            let is_covered = cuts.map(|begun| &begun.action.args).any(|args| {
-                let is_end = |name, node| args.node(name).is_none_or(|end| end == node);
-                let joins = |one, other| is_end("from", one) && is_end("to", other);
-                !args.names("kinds").is_empty()
-                    && (joins(from, to) || args.flag("both") && joins(to, from))
-            });
-            is_covered && world.node_status(from).side == world.node_status(to).side
-        };
         let reaches = |from: NodeId, to: NodeId| {
             let status = world.node_status(from);
-            let is_open = !is_garbled(from) && (!world.severed(from, to) || is_selective(from, to));
+            // A link that fails only for some kinds of message still carries votes.
+            let is_open = !is_garbled(from) && !world.is_link_down(from, to);
             status.up && !status.silent && !world.is_paused(from) && (from == to || is_open)
         };
         let is_mute = |node| world.scenario().behaviour_of(node, world.now()) == Some("silent");

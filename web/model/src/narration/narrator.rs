@@ -513,7 +513,7 @@ pub fn drop_reason(reason: DropReason) -> &'static str {
     match reason {
         DropReason::Crashed => t!("The recipient has crashed."),
         DropReason::Silent => t!("The sender is silenced, or has crashed before the message left."),
-        DropReason::Partition => t!("A partition or link failure separates them."),
+        DropReason::Partition => t!("A partition or link failure blocked it."),
         DropReason::RouterQueueOverflow => t!("The router's queue overflowed."),
         DropReason::Corruption => t!("It was corrupted in transit and failed its checksum."),
         DropReason::ReceiveBufferOverflow => t!("The receive buffer overflowed."),

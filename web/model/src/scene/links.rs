@@ -343,12 +343,13 @@ mod tests {
     use quorumscope_core::engine::base::time::Time;
     use quorumscope_core::engine::scenario::Scenario;
     use quorumscope_core::export::link;
-    use serde_json::json;
+    use quorumscope_core::systems;
+    use serde_json::{Value, json};
 
     /// The nodes to which an arrow leads if the first client is slow.
     fn targets(query: &str) -> Vec<u16> {
         let mut document = link::open(query).unwrap().0.to_value();
-        let open = |document: &serde_json::Value| {
+        let open = |document: &Value| {
             let scenario = Scenario::parse(&document.to_string()).unwrap();
             at(&mut Session::open(&scenario), Time(1000))
         };
@@ -363,5 +364,42 @@ mod tests {
         assert_eq!(targets("?protocol=pbft&clients=2"), [0, 1, 2, 3]);
         assert_eq!(targets("?protocol=service"), [0], "the load balancer");
         assert_eq!(targets("?protocol=cache").len(), 1, "its own cache");
+    }
+
+    /// The first instant of a system's run with this script.
+    fn under(system: &str, script: &[&Value]) -> Present {
+        let document = json!({ "protocol": system, "script": script });
+        let scenario = Scenario::parse(&document.to_string()).expect(system);
+        at(&mut Session::open(&scenario), Time(1))
+    }
+
+    #[test]
+    fn a_link_is_down_only_if_no_kind_of_message_crosses_it() {
+        let (from, to) = (NodeId(0), NodeId(1));
+        let mut checked = 0;
+        for spec in systems::known() {
+            let [kind, _, ..] = spec.kinds else { continue };
+            let total = json!({ "do": "cut", "from": 0, "to": 1 });
+            let partition = json!({ "do": "partition", "groups": [[0, 1]] });
+            for (hold, look) in [(false, LinkFaultKind::Lossy), (true, LinkFaultKind::Slow)] {
+                let mut filter = total.clone();
+                filter["kinds"] = json!([kind.name]);
+                filter["hold"] = hold.into();
+                let alone = under(spec.name, &[&filter]);
+                assert_eq!(link_faults(&alone), [(from, to, look)], "{}", spec.name);
+
+                let both = under(spec.name, &[&filter, &total]);
+                let down = [(from, to, LinkFaultKind::Cut)];
+                assert_eq!(link_faults(&both), down, "{}", spec.name);
+
+                // Within one side of a partition, it neither blocks a direction nor splits the side.
+                let within = under(spec.name, &[&filter, &partition]);
+                assert_eq!(within.one_way, [], "{}", spec.name);
+                let side = |node: NodeId| within.actors[node.index()].status.side;
+                assert_eq!(side(from), side(to), "{}", spec.name);
+                checked += 1;
+            }
+        }
+        assert!(checked > 20, "{checked}");
     }
 }

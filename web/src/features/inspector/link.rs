@@ -48,15 +48,15 @@ fn direction(context: &PageContext, from: NodeId, to: NodeId) -> Html {
 
 /// The state of one direction in words, unless it is hidden.
 fn state(view: &View, from: NodeId, to: NodeId) -> Option<String> {
-    let (is_severed, count) = view.world_for(Fact::GlobalState, |world| {
+    let (is_down, count) = view.world_for(Fact::GlobalState, |world| {
         let mut count = 0;
         world.in_flight(&mut |it| {
             count += usize::from((it.transit.from, it.transit.to) == (from, to));
         });
-        (world.severed(from, to), count)
+        (world.is_link_down(from, to), count)
     })?;
     let mut faults: Vec<&str> = Vec::new();
-    if is_severed {
+    if is_down {
         faults.push(t!("link down"));
     }
     for rule in &view.present.impairments {

@@ -185,7 +185,7 @@ fn is_unheard(world: &dyn World, node: NodeId) -> bool {
         .filter(|other| *other != node);
     world.node_status(node).silent
         || world.is_paused(node)
-        || others.all(|other| world.severed(node, other))
+        || others.all(|other| world.is_link_down(node, other))
 }
 
 impl Watcher<'_> {
@@ -419,7 +419,7 @@ impl Watcher<'_> {
             return;
         };
         // A node that adopts the suspicion of another has neither waited nor timed out.
-        if sign == Sign::Suspects && expired.is_none() && cues[cue].says.starts_with("Timeout.") {
+        if sign == Sign::Suspects && expired.is_none() {
             return;
         }
         // A step of which nobody can hear repairs nothing.

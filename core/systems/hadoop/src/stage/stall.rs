@@ -33,7 +33,7 @@ fn stalled(cause: &str, short: &str) -> Text {
 /// Whether a request from one node gets a response from another.
 fn reaches(run: &Run<'_>, from: NodeId, to: NodeId) -> bool {
     let (world, status) = (run.world, run.world.node_status(to));
-    let cut = world.severed(from, to) || world.severed(to, from);
+    let cut = world.is_link_down(from, to) || world.is_link_down(to, from);
     status.up && !world.is_paused(to) && (from == to || !(status.silent || cut))
 }
 

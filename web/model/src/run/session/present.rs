@@ -143,7 +143,7 @@ fn one_way(world: &dyn World) -> Vec<(NodeId, NodeId)> {
     }
     for from in &nodes {
         for to in &nodes {
-            if world.severed(*from, *to) && !world.severed(*to, *from) {
+            if world.is_link_down(*from, *to) && !world.is_link_down(*to, *from) {
                 found.push((*from, *to));
             }
         }
