@@ -81,8 +81,7 @@ fn linear_cost(world: &dyn World) -> Option<Step> {
         if let EventKind::Sent {
             kind, label, to, ..
         } = &event.what
-            && label.view == FIRST_VIEW
-            && ![REQUEST, REPLY, NEW_VIEW].contains(&usize::from(*kind))
+            && is_counted(*kind, label.view)
         {
             count += to.copies();
         }
@@ -93,5 +92,15 @@ fn linear_cost(world: &dyn World) -> Option<Step> {
     let template = text!(
         "Agreeing on {request} took {count} messages, each to or from the leader. Certificates replace all-to-all voting, so that number grows only linearly with the replicas."
     );
-    is_linear.then(|| Step::new(at, say(template, &fields).text))
+    let point = Step::new(at, say(template, &fields).text);
+    is_linear.then(|| {
+        point.with_messages(world, &|transit| {
+            is_counted(transit.kind, transit.label.view)
+        })
+    })
+}
+
+/// Whether a message is part of the agreement in the first view.
+fn is_counted(kind: u8, view: u32) -> bool {
+    view == FIRST_VIEW && ![REQUEST, REPLY, NEW_VIEW].contains(&usize::from(kind))
 }

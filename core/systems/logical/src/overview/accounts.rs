@@ -27,13 +27,7 @@ const STEPS: &[WrittenStep] = &[
     WrittenStep::showing(Trigger::Where(|event, _| stamp(event).is_some()), second),
     WrittenStep::showing(Trigger::Send("message"), send),
     WrittenStep::showing(Trigger::Where(|event, _| is_receipt(event)), receipt),
-    WrittenStep::showing(Trigger::Send("message"), |Moment { at, .. }| {
-        let sentence = t!(
-            "Each message passes on all that its sender knows, so a chain of messages orders events too."
-        );
-        Some(Step::new(at, sentence))
-    })
-    .optional(),
+    WrittenStep::showing(Trigger::Send("message"), chain).optional(),
 ];
 
 fn stamp(event: &Event) -> Option<StampedEvent> {
@@ -113,12 +107,27 @@ fn receipt(
     Some(step)
 }
 
+/// A message, and those that were sent in its causal past.
+fn chain(Moment { world, event, .. }: Moment<'_>) -> Option<Step> {
+    let EventKind::Sent { label, .. } = event.what else {
+        return None;
+    };
+    let sent = vector(world, event.node, label.sequence)?;
+    let sentence = t!(
+        "Each message passes on all that its sender knows, so a chain of messages orders events too."
+    );
+    let step = Step::new(event.at, sentence);
+    Some(step.with_messages(world, &|transit| {
+        transit.label.sequence <= u64::from(sent[transit.from.index()])
+    }))
+}
+
 /// One node's last event, which precedes a second node's and is concurrent with a third's. The
 /// cards show these three vectors at the end.
 fn last_events(world: &dyn World) -> Option<Step> {
     let nodes = (0..world.scenario().cast.total()).map(NodeId);
-    let last =
-        Vec::from_iter(nodes.filter_map(|node| world.portrait(node).log.last().map(entries)));
+    let last_of = |node| world.portrait(node).log.last().map(entries);
+    let last = Vec::from_iter(nodes.clone().filter_map(last_of));
     let precedes = |one: &[u32], other: &[u32]| {
         let mut pairs = one.iter().zip(other);
         pairs.all(|(own, theirs)| own <= theirs)
@@ -133,6 +142,13 @@ fn last_events(world: &dyn World) -> Option<Step> {
             later = format_vector(later),
             concurrent = format_vector(concurrent)
         );
-        Some(Step::new(world.now(), sentence))
+        // A last event precedes another node's only by the message that it sends.
+        let sender = nodes.clone().find(|node| last_of(*node).as_ref() == Some(one))?;
+        let mut point = Step::new(world.now(), sentence).with_messages(world, &|transit| {
+            transit.from == sender && transit.label.sequence == u64::from(one[sender.index()])
+        });
+        // The concurrent event is at a third node, which must not fade.
+        point.nodes.clear();
+        Some(point)
     })
 }

@@ -19,11 +19,11 @@ pub(crate) const ACCOUNTS: &[Written] = &[Written::new(&["own-set"], &[converged
 const MERGE: Trigger = Trigger::Send("merge");
 
 const REPLICATION: &[WrittenStep] = &[
-    WrittenStep::at(Trigger::Start, |_| {
+    WrittenStep::showing(Trigger::Start, |moment| {
         let sentence = t!(
             "Every server runs the program in the editor: a replicated set. Clients add elements to it, and read it."
         );
-        Some(sentence.into())
+        Some(Step::new(moment.at, sentence))
     }),
     WrittenStep::showing(MERGE, |moment| {
         let sentence =
@@ -58,7 +58,7 @@ const fn completes_probe(event: &Event, _: &dyn World) -> bool {
 
 /// A step about the servers, and all their merge messages.
 fn about_merges(Moment { world, at, .. }: Moment<'_>, sentence: &str) -> Step {
-    let mut step = Step::new(at, sentence);
+    let mut step = about_servers(world, Step::new(at, sentence));
     for event in &world.event_log().events {
         if let EventKind::Sent { message, .. } = event.what
             && MERGE.is(event, world)
@@ -66,6 +66,10 @@ fn about_merges(Moment { world, at, .. }: Moment<'_>, sentence: &str) -> Step {
             step.messages.push(message);
         }
     }
+    step
+}
+
+fn about_servers(world: &dyn World, mut step: Step) -> Step {
     step.nodes
         .extend((0..world.scenario().servers()).map(NodeId));
     step
@@ -83,5 +87,5 @@ fn converged(world: &dyn World) -> Option<Step> {
         "Without faults, every server ends with {count:the one element|all # elements}. But the program never resends, so one lost merge would keep the sets apart forever.",
         count
     );
-    (world.ended() && is_complete).then_some(Step::new(world.now(), sentence))
+    (world.ended() && is_complete).then(|| about_servers(world, Step::new(world.now(), sentence)))
 }

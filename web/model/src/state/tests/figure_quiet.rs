@@ -1,11 +1,15 @@
 //! The stage of a live figure draws what the step on show is about.
 
 use super::{CONTROLLERS, Page};
+use crate::address;
+use crate::narration::account;
 use crate::scene::layout::Layout;
 use crate::scene::stage::draw_stage;
 use crate::scene::stage_view::StageView;
 use crate::scene::{Ink, Mark};
 use crate::state::features::figure::Illustrating;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::world;
 
 fn figure(query: &str) -> Page {
     let mut page = Page::open(query);
@@ -28,6 +32,31 @@ fn a_figure_at_rest_quiets_what_its_sentence_leaves_out() {
         draw_stage(present, &layout, &own),
         draw_stage(present, &layout, &whole)
     );
+}
+
+#[test]
+fn the_steps_of_an_opening_name_the_nodes_and_messages_of_their_sentences() {
+    // The preset, the step, and how many nodes and messages it names. No node means all.
+    let cases = [
+        ("hotstuff-phases", 5, (4, 21)),
+        ("vector-tells", 4, (3, 2)),
+        ("vector-tells", 5, (0, 1)),
+        ("own-set", 0, (0, 0)),
+        ("own-set", 3, (3, 0)),
+        ("four-slow-links", 2, (2, 1)),
+    ];
+    for (preset, index, expected) in cases {
+        let scenario = address::read(&format!("?preset={preset}"))
+            .unwrap()
+            .scenario;
+        let mut world = world::open(&scenario);
+        world.record(true);
+        world.run_until(Time::NEVER, u64::MAX);
+        let account = account::fitting(&*world).expect(preset);
+        let step = account.lead.get(index).unwrap_or(&account.point);
+        let named = (step.nodes.len(), step.messages.len());
+        assert_eq!(named, expected, "{preset}: {}", step.sentence);
+    }
 }
 
 #[test]

@@ -88,7 +88,12 @@ fn adoption(Moment { world, at, .. }: Moment<'_>) -> Option<Step> {
     let template = text!(
         "A decision needs {count} equal proposals. But 1 comes too late for {who}, which {who:falls|fall} back to 0."
     );
-    (!zeros.is_empty()).then(|| Step::naming(at, say(template, &fields)))
+    let kinds = world.scenario().spec.kinds;
+    let step = Step::naming(at, say(template, &fields)).with_messages(world, &|transit| {
+        let is_proposal = kinds[usize::from(transit.kind)].name == "propose-1";
+        is_proposal && transit.label.view == 1 && zeros.contains(&transit.to)
+    });
+    (!zeros.is_empty()).then_some(step)
 }
 
 /// Claims that no process decides, or ever begins a round with another value.
