@@ -49,6 +49,19 @@ pub const TRIANGLE_DOWN: u8 = 7;
 #[doc(hidden)]
 pub const CROSS: u8 = u8::MAX;
 
+/// What a run is about so far, and so what its verdict says while all is well.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Focus {
+    /// The gravest property that holds.
+    #[default]
+    Gravest,
+    /// The property with this name, once it has been checked.
+    Property(&'static str),
+    /// That no request has failed, once one has its response.
+    Requests,
+}
+
 /// The optional features of a system. Start from [`Extensions::NONE`].
 #[derive(Clone, Copy, Debug)]
 #[non_exhaustive]
@@ -75,6 +88,9 @@ pub struct Extensions {
     /// with duplicate work. Its violation is listed, but never leads the verdict.
     #[doc(hidden)]
     pub trade_off: fn(&Scenario) -> Option<&'static str>,
+    /// What a run is about, where the gravest property would say little.
+    #[doc(hidden)]
+    pub focus: fn(&dyn World) -> Focus,
     /// The settings that nodes get, if one follows from the script. A fork keeps its nodes, so only
     /// the actions at time zero may count.
     #[doc(hidden)]
@@ -168,6 +184,7 @@ impl Extensions {
         check_scenario: |_| Ok(()),
         assumptions: |_, _| {},
         trade_off: |_| None,
+        focus: |_| Focus::Gravest,
         node_settings: |scenario| scenario.settings.clone(),
         node_names: None,
         fifo: |_| false,
@@ -296,6 +313,7 @@ impl Extensions {
         check_scenario: fn(&Scenario) -> Result<(), Problem>,
         assumptions: fn(&dyn World, &mut FaultAssumptions),
         trade_off: fn(&Scenario) -> Option<&'static str>,
+        focus: fn(&dyn World) -> Focus,
         node_settings: fn(&Scenario) -> Args,
         fifo: fn(&Args) -> bool,
         forced_timeouts: bool,

@@ -47,6 +47,7 @@ pub const SPEC: &Spec = &Spec::bare::<Node>("broadcast")
 
 pub(super) const EXTENSIONS: &Extensions = &Extensions::NONE
     .assumptions(properties::excuse_silence)
+    .focus(properties::strongest_promise)
     .actions(&[&action::BROADCAST])
     .check_action(action::check)
     .fifo(|args| settings::read(args).algorithm == Algorithm::Lamport)

@@ -12,7 +12,7 @@ pub(crate) mod settings;
 use crate::circle::Peer;
 use crate::stage::illustration::illustrate;
 use crate::{Node, message, rules};
-use quorumscope_engine::model::extensions::Extensions;
+use quorumscope_engine::model::extensions::{Extensions, Focus};
 use quorumscope_engine::model::membership::{Membership, Role};
 use quorumscope_engine::model::spec::{Sentences, Spec, Stage, Words};
 use quorumscope_engine::{t, text};
@@ -60,6 +60,7 @@ pub(crate) const EXTENSIONS: &Extensions = &Extensions::NONE
     .default_timeout(settings::default_timeout)
     .node_names(settings::node_names)
     .assumptions(properties::amend_assumptions)
+    .focus(|_| Focus::Property("correct-lookup"))
     .illustration(Some(illustrate))
     .value_name(message::node_in)
     .mark(|stage, label| {

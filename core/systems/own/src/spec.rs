@@ -53,6 +53,7 @@ pub(crate) const EXTENSIONS: &Extensions = &Extensions::NONE
     .actions(&[&CALL])
     .check_scenario(behaviours::check_files)
     .node_settings(scripted::node_settings)
+    .focus(properties::focus)
     .summary_rows(|card| card.rows.len())
     .programmable(Some(
         &Programmable::new(settings::ECHO, quorumscope_sandbox::available)

@@ -16,7 +16,7 @@ use super::balancer::Policy;
 use super::{BALANCERS, Msg, PROVIDERS, SERVERS, Service, Settings};
 use crate::server::Procedure;
 use quorumscope_engine::declarations::opening::{Opening, Panel};
-use quorumscope_engine::model::extensions::{CROSS, DIAMOND, DOT, Extensions};
+use quorumscope_engine::model::extensions::{CROSS, DIAMOND, DOT, Extensions, Focus};
 use quorumscope_engine::model::extensions::{PENTAGON, STAR, TRIANGLE_DOWN, TRIANGLE_UP};
 use quorumscope_engine::model::protocol::{NodeId, Op};
 use quorumscope_engine::model::schematic::Schematic;
@@ -43,6 +43,10 @@ pub(super) const STAGING: Staging<Service> = Staging {
 pub(super) const EXTENSIONS: &Extensions = &Extensions::NONE
     // A second execution does harm only if the procedure is not idempotent.
     .trade_off(|run| (run.settings.name("procedure") != Some("add")).then_some("done-once"))
+    .focus(|world| match world.scenario().settings.name("procedure") {
+        Some("add") => Focus::Property("done-once"),
+        _ => Focus::Requests,
+    })
     .summary_rows(|card| card.rows.len() - usize::from(card.central))
     .schematic(Schematic::Queues(schematic::build))
     // A request keeps its colour and shape from hop to hop, and so does its response.

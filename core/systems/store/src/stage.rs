@@ -17,7 +17,7 @@ use quorumscope_engine::analysis::operations::{Operations, key_name};
 use quorumscope_engine::declarations::opening::{Opening, Panel};
 use quorumscope_engine::fault::FaultInjection;
 use quorumscope_engine::fault::names::READ;
-use quorumscope_engine::model::extensions::Extensions;
+use quorumscope_engine::model::extensions::{Extensions, Focus};
 use quorumscope_engine::model::key_value::WrittenValue;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::schematic::Schematic;
@@ -27,6 +27,7 @@ use quorumscope_engine::model::stage::{
 use quorumscope_engine::model::workload::{READS, REQUESTS};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
+use quorumscope_engine::world::issued_requests;
 use recent::Recent;
 
 type Run<'a> = Observer<'a, Store>;
@@ -48,6 +49,13 @@ pub(super) const STAGING: Staging<Store> = Staging {
 pub(super) const EXTENSIONS: &Extensions = &Extensions::NONE
     // Vector clocks keep concurrent writes instead of ordering them.
     .trade_off(|run| (run.settings.name("stamp") == Some("vector")).then_some("atomic"))
+    .focus(|world| {
+        let mut reads = issued_requests(world).filter(|request| request.op.read);
+        match reads.any(|read| read.answered.is_some_and(|(at, _)| at <= world.now())) {
+            true => Focus::Property("fresh"),
+            false => Focus::Gravest,
+        }
+    })
     .schematic(Schematic::Quorums(schematic::build))
     // Colours stand for versions, which only the labels of messages know.
     .value_hue(|_, _, _| None)

@@ -6,6 +6,7 @@ use quorumscope_core::analysis::outcome::{Grade, Outcome, OutcomeKind, Progress,
 use quorumscope_core::analysis::overview::Topic;
 use quorumscope_core::analysis::situation::Violation;
 use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::model::extensions::Focus;
 use quorumscope_core::engine::text::times::rounded;
 use quorumscope_core::systems::declared::explains_outcomes;
 use quorumscope_core::{systems, t, text};
@@ -23,6 +24,8 @@ pub struct Known<'a> {
     pub has_failed_request: bool,
     /// Whether it is a demo, whose verdict speaks of requests and not of properties.
     pub is_demo: bool,
+    /// What it is about.
+    pub focus: Focus,
 }
 
 /// The verdict on a run up to an instant.
@@ -88,6 +91,12 @@ fn without_violation(present: &Present, known: Known<'_>) -> (Grade, String) {
             .any(|it| it.promise.name == "agreement" && it.promise.is_state_based() && !it.judged);
     let has_decided =
         is_checked && (present.actors.iter()).any(|it| it.status.honest && it.summary.done > 0);
+    let tells_requests = known.focus == Focus::Requests;
+    // Many properties are checked from the first event on, before anything could violate them.
+    let has_evidence = match tells_requests {
+        true => is_checked && present.request_and_response_counts().1 > 0,
+        false => has_decided || is_checked && (present.ended || known.outcome.is_some()),
+    };
     let standing = Standing::of(Progress {
         outcome: known.outcome,
         is_unattacked: known.is_unattacked,
@@ -95,7 +104,7 @@ fn without_violation(present: &Present, known: Known<'_>) -> (Grade, String) {
         has_failed_request: known.has_failed_request,
         lacks_decision: tells_agreement && !has_decided,
         has_ended: present.ended,
-        is_checked,
+        is_checked: has_evidence,
         // Absences bound progress; only traitors endanger agreement.
         is_beyond_bound: known.is_beyond_bound
             && present.actors.iter().any(|actor| !actor.status.honest)
@@ -116,17 +125,22 @@ fn without_violation(present: &Present, known: Known<'_>) -> (Grade, String) {
         Standing::Unchecked => "",
         Standing::Unguaranteed => t!("Holds, but not guaranteed"),
         Standing::Holds if tells_agreement => t!("Agreement holds"),
-        Standing::Holds if known.is_demo => nothing_failed(present),
-        Standing::Holds => return (standing.grade(), gravest_kept(present)),
+        Standing::Holds if known.is_demo || tells_requests => nothing_failed(present),
+        Standing::Holds => return (standing.grade(), name_kept(present, known.focus)),
     };
     (standing.grade(), text.into())
 }
 
-/// Names the gravest property that was checked and holds.
-fn gravest_kept(present: &Present) -> String {
+/// Names a property that was checked and holds: that in focus, or else the gravest.
+fn name_kept(present: &Present, focus: Focus) -> String {
     let kept = (present.properties.iter().rev()).filter(|status| status.is_satisfied());
-    let gravest = kept.max_by_key(|status| status.promise.gravity);
-    gravest.map_or_else(String::new, |status| {
+    let named = kept.max_by_key(
+        |status| match focus == Focus::Property(status.promise.name) {
+            true => u8::MAX,
+            false => status.promise.gravity,
+        },
+    );
+    named.map_or_else(String::new, |status| {
         let title = present.spec.property_title(status.promise.name);
         t!("{title}: holds", title)
     })

@@ -121,6 +121,7 @@ impl View {
                     .is_some_and(|bound| !bound.holds),
             is_unattacked: false,
             is_demo: Presentation::of(&self.scenario).preset.is_some(),
+            focus: reader.with_world(present.spec.extensions().focus),
             has_failed_request: requests.is_some_and(|all| all.failed > all.degraded),
         }
     }

@@ -13,6 +13,7 @@ use quorumscope_engine::check::assumptions::{FaultAssumptions, FaultEffect};
 use quorumscope_engine::check::property::{
     Checker, ClaimFilter, Evaluation, EvaluationContext, Guarantee, Property,
 };
+use quorumscope_engine::model::extensions::Focus;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::{Scenario, is_fifo};
 use quorumscope_engine::shared::numbers::SequenceSet;
@@ -139,6 +140,24 @@ const TOTAL: Property = INTEGRITY
             || TotalOrder::new(scenario),
         )
     });
+
+/// The strongest property that the algorithm provides.
+pub(super) fn strongest_promise(world: &dyn World) -> Focus {
+    let scenario = world.scenario();
+    let Settings {
+        algorithm, relays, ..
+    } = settings::read(&scenario.settings);
+    // An order holds trivially until a node has delivered two messages.
+    let has_order = (0..scenario.total_nodes()).any(|node| world.sketch(NodeId(node)).done > 1);
+    Focus::Property(match algorithm {
+        Algorithm::Sequencer | Algorithm::Lamport if has_order => TOTAL.name,
+        Algorithm::Causal if has_order => CAUSAL.name,
+        Algorithm::Fifo if has_order => FIFO.name,
+        Algorithm::Uniform => UNIFORM.name,
+        _ if relays => AGREEMENT.name,
+        _ => VALIDITY.name,
+    })
+}
 
 /// A silent node is faulty. But unlike a crashed one it goes on delivering, so for the properties
 /// that bind all nodes its messages are lost.

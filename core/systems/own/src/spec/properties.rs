@@ -17,7 +17,9 @@ use crate::spec::workload::Workload;
 use history_checker::{CLAIMS, Clash, HistoryCheck, checker, clash};
 use quorumscope_engine::check::property::Property;
 use quorumscope_engine::declarations::facts::Violation;
+use quorumscope_engine::model::extensions::Focus;
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::world::World;
 use settling::Settling;
 
 pub(crate) use history_checker::Deadline;
@@ -61,6 +63,15 @@ pub(crate) fn applies(scenario: &Scenario, property: &Property) -> bool {
     }
 }
 
+/// The most specific property that has been checked.
+pub(crate) fn focus(world: &dyn World) -> Focus {
+    let last = world.properties().iter().rfind(|status| status.judged);
+    last.map_or(Focus::Gravest, |status| {
+        Focus::Property(status.promise.name)
+    })
+}
+
+/// Those of every workload come first.
 pub(crate) const ALL: &[&Property] = &[
     &NO_ERRORS,
     &Property::builder("validity")

@@ -2,14 +2,26 @@
 
 use super::*;
 use crate::action::{Navigation, UiAction};
+use crate::edit::setup::opening_run;
 use crate::edit::variation::Variation;
 use crate::narration::verdict::{Known, Verdict};
+use crate::run::present::Present;
 use crate::run::session::Session;
 use crate::view::totals::verdict_of;
 use quorumscope_core::analysis::outcome::Grade;
 use quorumscope_core::engine::base::time::Span;
 use quorumscope_core::engine::check::property::PropertyStatus;
+use quorumscope_core::engine::model::extensions::Focus;
 use quorumscope_core::systems;
+
+/// The verdict on a session's present instant, without an outcome.
+fn verdict_so_far(session: &Session, present: &Present) -> Verdict {
+    let known = Known {
+        focus: session.reader().with_world(present.spec.extensions().focus),
+        ..Known::default()
+    };
+    Verdict::of(present, known)
+}
 
 #[test]
 fn no_system_is_green_without_evidence() {
@@ -21,10 +33,15 @@ fn no_system_is_green_without_evidence() {
         let (mut was_checked, mut was_green) = (false, false);
         for _ in 0..400 {
             let present = session.present(Span::ZERO);
-            let Verdict { grade, text, .. } = Verdict::of(&present, Known::default());
+            let Verdict { grade, text, .. } = verdict_so_far(&session, &present);
             let case = format!("{} at {:?}: {text}", spec.name, present.now);
-            let is_checked = present.properties.iter().any(|it| it.judged);
+            let has_worked = present.actors.iter().any(|actor| actor.summary.done > 0);
+            let is_checked =
+                present.properties.iter().any(|it| it.judged) && (has_worked || present.ended);
             assert!(grade != Grade::Good || is_checked, "{case}");
+            if text == "No request failed" {
+                assert!(present.request_and_response_counts().1 > 0, "{case}");
+            }
             if text == "Agreement holds" {
                 let mut all = present.properties.iter();
                 assert!(
@@ -59,9 +76,10 @@ fn a_green_verdict_names_a_property_that_holds_in_few_letters() {
             let mut session = Session::with_budget(crate::run::memory::budget(), &scenario);
             for _ in 0..100 {
                 let present = session.present(Span::ZERO);
-                let Verdict { grade, text, .. } = Verdict::of(&present, Known::default());
+                let Verdict { grade, text, .. } = verdict_so_far(&session, &present);
                 let is_intact = present.properties.iter().all(PropertyStatus::holds);
-                if grade == Grade::Good && is_intact && text != "Agreement holds" {
+                let is_plain = ["Agreement holds", "No request failed"].contains(&&*text);
+                if grade == Grade::Good && is_intact && !is_plain {
                     let kept = present.properties.iter().filter(|status| status.judged);
                     let mut titles = kept.map(|status| spec.property_title(status.promise.name));
                     let is_named = titles.any(|title| text.starts_with(&title));
@@ -76,6 +94,57 @@ fn a_green_verdict_names_a_property_that_holds_in_few_letters() {
             }
         }
     }
+}
+
+#[test]
+fn the_green_verdict_of_every_opening_names_what_its_run_is_about() {
+    for spec in systems::known() {
+        let mut page = Page::open("?autoplay=0");
+        page.finish(Change::Watch(opening_run(spec).into()));
+        page.finish(Navigation::End);
+        let view = &page.state.view;
+        let Verdict { grade, text, .. } = view.verdict();
+        if let Focus::Property(name) = view.reader.with_world(spec.extensions().focus) {
+            let expected = format!("{}: holds", spec.property_title(name));
+            assert_eq!((grade, text), (Grade::Good, expected), "{}", spec.name);
+        }
+    }
+}
+
+#[test]
+fn a_green_verdict_follows_the_algorithm_and_the_workload() {
+    let cases = [
+        (
+            "protocol=broadcast&algorithm=best-effort",
+            "Validity: holds",
+        ),
+        (
+            "protocol=broadcast&algorithm=uniform",
+            "Uniform agreement: holds",
+        ),
+        ("preset=broadcast-eager", "Agreement: holds"),
+        ("preset=broadcast-fifo", "FIFO order: holds"),
+        ("preset=broadcast-question", "Causal order: holds"),
+        ("preset=broadcast-sequencer", "Total order: holds"),
+        ("preset=broadcast-lamport", "Total order: holds"),
+        // One message has no order.
+        (
+            "preset=broadcast-eager&algorithm=fifo&relay=true",
+            "Agreement: holds",
+        ),
+        ("preset=one-request", "No request failed"),
+        ("preset=two-doors", "No request failed"),
+        ("preset=rpc-at-most-once", "No duplicate work: holds"),
+        ("preset=write-then-read", "No stale reads: holds"),
+        ("preset=chord-lookup", "Correct lookups: holds"),
+        ("preset=own-set", "Convergence: holds"),
+    ];
+    let found = cases.map(|(query, _)| {
+        let mut page = Page::open(&format!("?{query}&autoplay=0"));
+        page.finish(Navigation::End);
+        (query, page.state.view.verdict().text)
+    });
+    assert_eq!(found, cases.map(|(query, text)| (query, text.to_owned())));
 }
 
 #[test]
