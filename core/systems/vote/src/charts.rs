@@ -29,15 +29,6 @@ pub(super) const BOTH: u8 = 2;
 /// Only the last rounds get a column.
 const MAX_ROUNDS: usize = 40;
 
-/// The note for a process: its translated phase if it has decided ("decided 0"), otherwise empty.
-fn note(phase: &str) -> &str {
-    if phase.starts_with("decided") {
-        t(phase)
-    } else {
-        ""
-    }
-}
-
 fn plot(world: &dyn World) -> Plot {
     let membership = &world.scenario().cast;
     let nodes = (0..membership.total()).map(NodeId);
@@ -57,11 +48,16 @@ fn plot(world: &dyn World) -> Plot {
     let mut rows: Vec<(Head, Vec<Option<u8>>)> = votes
         .iter()
         .map(|(node, estimates)| {
-            let phase = world.sketch(*node).phase;
+            let summary = world.sketch(*node);
+            let decision = if summary.done > 0 {
+                t(summary.phase)
+            } else {
+                ""
+            };
             let head = Head {
                 name: membership.short(*node),
                 node: Some(*node),
-                note: note(phase).into(),
+                note: decision.into(),
                 ..Head::default()
             };
             (
