@@ -29,6 +29,7 @@ pub(crate) const NAMES: DisplayNames = DisplayNames {
         ("beat", text!("heartbeat")),
         ("ship", text!("replication")),
         ("silence", text!("failover")),
+        ("entered-round", text!("epoch")),
         ("answered", text!("completed")),
         ("replicas brought up to date", text!("read repairs")),
         ("kept for others", text!("hinted writes held")),

@@ -7,7 +7,11 @@ use crate::scene::stage::legibility::{STAGES, render, seek};
 use crate::ui::Target;
 use quorumscope_core::analysis::demo;
 use quorumscope_core::analysis::opening::Opening;
-use quorumscope_core::systems::{LISTED, presets};
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::model::protocol::Claim;
+use quorumscope_core::engine::trace::EventKind;
+use quorumscope_core::engine::world;
+use quorumscope_core::systems::{LISTED, known, presets, presets_of};
 
 #[test]
 fn no_two_marks_look_the_same() {
@@ -110,4 +114,21 @@ fn every_key_has_its_mark_before_the_run_begins() {
         }
     }
     assert!(keys > 0);
+}
+
+#[test]
+#[ignore = "slow tier"]
+fn a_system_whose_nodes_enter_rounds_has_a_word_for_them() {
+    let all = known().into_iter();
+    for spec in all.filter(|spec| spec.entered_word().is_none()) {
+        for preset in presets_of(spec.name) {
+            let mut run = world::open(&preset.scenario());
+            run.record(true);
+            run.run_until(Time::NEVER, 5_000);
+            let mut events = run.event_log().events.iter();
+            let enters =
+                events.any(|event| matches!(event.what, EventKind::Claimed(Claim::Entered { .. })));
+            assert!(!enters, "{}", preset.name);
+        }
+    }
 }
