@@ -137,6 +137,17 @@ impl PresetPoint {
         }
     }
 
+    /// Two lists as one of length `N`, for a system whose points fill two files.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn joined<const N: usize>(first: &[Self], second: &[Self]) -> [Self; N] {
+        let mut all = [first[0]; N];
+        let (front, back) = all.split_at_mut(first.len());
+        front.copy_from_slice(first);
+        back.copy_from_slice(second);
+        all
+    }
+
     /// The query of its figure's link.
     #[must_use]
     pub fn link(&self) -> String {
