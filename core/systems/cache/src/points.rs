@@ -285,7 +285,8 @@ pub(crate) const ALL: &[PresetPoint] = &[
             "count(rule(name = miss, time_ms > 400, time_ms <= at_ms)) == 3 and count(sent(kind = \
              fetch, time_ms > 400, time_ms <= at_ms)) == 3 and not delivered(kind = fetched, \
              time_ms > 400, time_ms <= at_ms) and scenario(\"workload.keys\") == 1",
-        ),
+        )
+        .violating(),
     PresetPoint::of("three-coalesced", "coalesce")
         .at(
             525,

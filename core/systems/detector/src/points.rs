@@ -27,6 +27,7 @@ pub(crate) const ALL: &[PresetPoint] = &[
             "scenario(\"settings.timeout_ms\") == 150 and scenario(\"settings.beat_ms\") == 100 \
              and lost(kind = beat) and mistakes == 162 and detection_mean_ms < 150",
         )
+        .violating()
         .on(Picture::Chart("when")),
     PresetPoint::of("too-patient", "timeout_ms")
         .at(

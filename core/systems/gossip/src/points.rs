@@ -122,7 +122,8 @@ pub(crate) const ALL: &[PresetPoint] = &[
         .proved_by(
             "count(rule(name = lose-interest)) == 80 and count(rule(name = already-known, time_ms \
              <= at_ms)) == 80 and residue == 0.2",
-        ),
+        )
+        .violating(),
     PresetPoint::of("gossip-naive-set", "data_type")
         .at(
             540,

@@ -53,6 +53,7 @@ pub(crate) const ALL: &[PresetPoint] = &[
              count(reached(name = entered, time_ms <= at_ms)) == 2 and not reached(name = exited, \
              time_ms <= at_ms)",
         )
+        .violating()
         .about(&[0, 1])
         .on(Picture::Diagram),
     PresetPoint::of("mutex-ricart-agrawala", "acquire.timestamp:1..20")

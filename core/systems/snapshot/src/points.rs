@@ -52,6 +52,7 @@ pub(crate) const ALL: &[PresetPoint] = &[
              first(delivered(kind = marker, from = 0)).time_ms and recorded_total == 210 and \
              total == 200 and end_ms <= at_ms",
         )
+        .violating()
         .on(Picture::Diagram),
     PresetPoint::of("snapshot-two-initiators", "n")
         .at(
@@ -102,6 +103,7 @@ pub(crate) const ALL: &[PresetPoint] = &[
              first(reached(name = recorded, node = 0)).time_ms and recorded_in_channels == 0 and \
              recorded_total == 290 and total == 300 and end_ms <= at_ms",
         )
+        .violating()
         .on(Picture::Diagram),
     PresetPoint::of("snapshot-naive-creates", "algorithm")
         .at(

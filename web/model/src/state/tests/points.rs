@@ -15,6 +15,25 @@ use quorumscope_core::systems::{LISTED, Presentation, accounts, points, presets,
 const MAX_LENGTH: usize = 170;
 /// The fewest words that can give a mechanism, besides the title and any numbers.
 const MIN_WORDS: usize = 8;
+/// The points whose run has violated a property by then, while their sentence tells of something
+/// else, such as a remedy. The mark of the violation would distract from it.
+const BESIDE_A_VIOLATION: [&str; 15] = [
+    "a-vote-forgotten-among-four",
+    "always-broken",
+    "hedged",
+    "it-will-be-there-soon",
+    "mutex-paused-client",
+    "nobody-knows-the-time",
+    "old-is-better-than-none",
+    "one-client-budget",
+    "one-false-clock",
+    "one-slow-server",
+    "patience-that-grows",
+    "retry-budget",
+    "rpc-idempotent",
+    "short-queue",
+    "siblings-reconciled",
+];
 
 fn run_to(preset: &Preset, end: Time) -> Box<dyn World> {
     let mut world = open(&preset.scenario());
@@ -47,11 +66,6 @@ fn fault_of_claim(statement: Statement, preset: &Preset, world: &dyn World) -> O
         Ok(false) => return Some("its claim is false".into()),
         Err(error) => return Some(format!("its claim is invalid: {error:?}")),
     }
-    let is_violated = world.properties().iter().any(|status| !status.holds());
-    let claims_violation = is_violated && statement.claim.contains("violated");
-    if statement.tells_violation != claims_violation {
-        return Some("it must be `violating` exactly if it claims a violation".into());
-    }
     let proved = [numbers(statement.claim), numbers(preset.document)].concat();
     // A sentence may have seconds for milliseconds, and percent for a fraction or for thousandths.
     let is_proved = |number: f64| {
@@ -65,6 +79,27 @@ fn fault_of_claim(statement: Statement, preset: &Preset, world: &dyn World) -> O
     let mut others = presets_of(world.scenario().spec.name).iter();
     let is_refused = others.any(|other| matches!(holds(&*run_to(other, Time::NEVER)), Ok(false)));
     (!is_refused).then(|| "its claim holds for every preset".into())
+}
+
+/// What is wrong with whether a statement is `violating`, given the ended run.
+fn fault_of_violation(statement: Statement, preset: &str, world: &dyn World) -> Option<String> {
+    let witnesses = world
+        .properties()
+        .iter()
+        .flat_map(|status| &status.witnesses);
+    let first = witnesses.map(|witness| witness.at).min();
+    let is_violated_by_then = first.is_some_and(|at| at <= statement.at);
+    let is_beside = BESIDE_A_VIOLATION.contains(&preset);
+    let fault = if is_beside && (statement.tells_violation || !is_violated_by_then) {
+        "it does not belong in `BESIDE_A_VIOLATION`"
+    } else if statement.tells_violation && first.is_none() {
+        "it is `violating`, but its run violates nothing"
+    } else if !statement.tells_violation && is_violated_by_then && !is_beside {
+        "its run has a violation by then: make it `violating`, or list it in `BESIDE_A_VIOLATION`"
+    } else {
+        return None;
+    };
+    Some(fault.into())
 }
 
 /// What is wrong with a point.
@@ -100,7 +135,8 @@ pub(crate) fn fault(point: &PresetPoint) -> Option<String> {
     } else if point.messages.is_some() && step.messages.is_empty() {
         Some("no such message is in flight between its nodes".into())
     } else {
-        fault_of_claim(statement, preset, &*world)
+        fault_of_violation(statement, preset.name, &*world)
+            .or_else(|| fault_of_claim(statement, preset, &*world))
     }
 }
 
@@ -137,4 +173,17 @@ fn a_lazy_point_is_refused() {
     let title = "Why the COMMIT phase is needed";
     let counted = format!("{title}. 2 of 2 requests got a response.");
     assert!(is_title_with_count(&counted, title, ""));
+}
+
+#[test]
+fn the_run_decides_whether_a_point_is_violating() {
+    for (name, is_violated) in [("all-forget", true), ("paxos-adopt", false)] {
+        let world = run_to(presets::find(name).unwrap(), Time::NEVER);
+        let accepts = |point: PresetPoint| {
+            fault_of_violation(point.statement.unwrap(), name, &*world).is_none()
+        };
+        let point = PresetPoint::of(name, "none").at(3000, "");
+        assert_eq!(accepts(point.violating()), is_violated, "{name}");
+        assert_eq!(accepts(point), !is_violated, "{name}");
+    }
 }
