@@ -6,6 +6,8 @@ import { createRequire } from 'node:module';
 /** A wide one, and a tall one: its glyphs claim 1.36 times the font's size. */
 export const FONTS = ['dejavu-sans', 'noto-sans'];
 const WEIGHTS = ['400', '700'];
+/** The first name in `--sans`. Under another, the page would ignore the faces, and no test would notice. */
+const FAMILY = readFileSync(new URL('../../static/page.css', import.meta.url), 'utf8').match(/--sans: (\w+),/)[1];
 
 /**
  * Gives a font to a page and its frames, before they load.
@@ -15,17 +17,16 @@ const WEIGHTS = ['400', '700'];
 export async function useFont(page, font) {
   const { resolve } = createRequire(import.meta.url);
   const read = (weight) => readFileSync(resolve(`@fontsource/${font}/files/${font}-latin-${weight}-normal.woff2`), 'base64');
-  await page.addInitScript(addFaces, WEIGHTS.map((weight) => [weight, read(weight)]));
+  await page.addInitScript(addFaces, WEIGHTS.map((weight) => [FAMILY, weight, read(weight)]));
 }
 
 /**
- * Runs in the page. The faces take the first name in `--sans`. As bytes, they need no permission
- * from the page's security policy.
- * @param {[string, string][]} faces the weight and the file of each, in Base64
+ * Runs in the page. As bytes, the faces need no permission from the page's security policy.
+ * @param {[string, string, string][]} faces the family, the weight and the file of each, in Base64
  */
 function addFaces(faces) {
-  for (const [weight, file] of faces) {
+  for (const [family, weight, file] of faces) {
     const bytes = Uint8Array.from(atob(file), (byte) => byte.charCodeAt(0));
-    document.fonts.add(new FontFace('Inter', bytes, { weight }));
+    document.fonts.add(new FontFace(family, bytes, { weight }));
   }
 }

@@ -205,6 +205,7 @@ fn wildcards_are_expanded_in_a_path_with_spaces_and_brackets() {
     for (line, file) in [
         ("run", "run.yaml"),
         ("run ?protocol=own --code", "code/main.js"),
+        ("lesson test echo --code", "code/main.js"),
         ("lesson show", "lesson.md"),
         ("lesson link", "lesson.md"),
         ("lesson variants --keyword a lesson.md", "class.txt"),

@@ -219,3 +219,18 @@ fn only_the_picture_of_an_unchanged_preset_is_in_the_gallery() {
         names.push(own.name);
     }
 }
+
+/// A snippet of version 0.20.0 has no height for a phone, so the element computes it.
+#[test]
+fn the_element_gives_a_picture_the_same_height_on_a_phone() {
+    let mut snippet = Snippet::of(&Scenario::default(), "?figure").unwrap();
+    let [none, one, two, three] = ["none", "n", "n,f", "n,f,latency"].map(|settings| {
+        snippet.settings = settings.into();
+        f32::from(SIZE.1 - SENTENCE) - snippet.picture_heights()[1]
+    });
+    let (room, row) = (SIZE.1 - SENTENCE, three - two);
+    let base = two - row - row;
+    let formula = format!("=> {room} - ([{none}, {one}][settings] ?? {base} + {row} * settings);");
+    let script = include_str!("../../../../../static/embed-figure.js");
+    assert!(script.contains(&formula), "`narrowPicture` {formula}");
+}

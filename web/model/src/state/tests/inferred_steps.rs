@@ -32,39 +32,54 @@ fn steps(scenario: &Scenario) -> String {
     Vec::from_iter(lead.chain([&*found.sentence])).join("\n")
 }
 
-#[test]
-fn a_beat_claims_nothing_that_its_run_refutes() {
-    for (name, refuted) in [
-        ("corrupted-line", "are lost"),
-        ("all-forget", "is stale"),
-        ("figure-8-committed", "Server 0 has caught up"),
-        ("broadcast-eager", "1 of 3 possible"),
-        ("no-second-opinion", "and 2 hear nothing"),
-        ("two-requests", "No request is open"),
-        ("tendermint-lock", "Round 0 brings no proposal either"),
-        (
-            "hotstuff-stale-leader",
-            "The link from the leader (replica 0) fails",
-        ),
-    ] {
-        let told = beats(&preset(name));
-        assert!(
-            !told.is_empty() && !told.contains(refuted),
-            "{name}: {told}"
-        );
+/// Asserts that there is one line with this opening for each fact, and that it states that fact.
+#[track_caller]
+fn assert_states(told: &str, opening: &str, facts: &[&str]) {
+    let lines = Vec::from_iter(told.lines().filter(|line| line.starts_with(opening)));
+    assert_eq!(lines.len(), facts.len(), "{opening} in\n{told}");
+    for (line, fact) in lines.iter().zip(facts) {
+        assert!(line.contains(fact), "{fact} in\n{told}");
     }
 }
 
 #[test]
-fn a_step_claims_nothing_that_its_run_refutes() {
-    for (name, refuted) in [
-        ("without-pre-prepare", "got a quorum"),
-        ("without-pre-prepare", "backups vote for"),
-        ("withheld-proposals", "is lost"),
-    ] {
-        let told = steps(&preset(name));
-        assert!(!told.contains(refuted), "{name}: {told}");
-    }
+fn the_beats_tell_what_their_run_does() {
+    let told = |name| beats(&preset(name));
+    assert_states(&told("corrupted-line"), "Fault:", &["corrupted"]);
+    // All have forgotten as much, so no replica is stale.
+    assert_states(&told("all-forget"), "Wait:", &["Client 4"]);
+    // Server 0 goes ahead as the leader, which is not to catch up.
+    let figure_8 = told("figure-8-committed");
+    assert_states(&figure_8, "Repair:", &["Server 0 restarts"]);
+    assert_states(&figure_8, "Recovery:", &[]);
+    assert_states(&told("broadcast-eager"), "Result:", &["3 of 3"]);
+    // The other nodes only adopt the suspicion.
+    let gossip = told("no-second-opinion");
+    assert_states(&gossip, "Wait:", &["Node 0 hears nothing"]);
+    assert_states(&gossip, "Detection:", &["Node 0 suspects"]);
+    assert_states(&told("two-requests"), "Result:", &["2 of 2"]);
+    // Each timeout of round 0 is told once.
+    let lock = told("tendermint-lock");
+    assert_states(
+        &lock,
+        "Detection:",
+        &["no proposal", "no polka", "gives up round 0"],
+    );
+    assert_states(&lock, "Recovery:", &["round 1", "m1 is answered"]);
+    assert_states(
+        &told("hotstuff-stale-leader"),
+        "Fault:",
+        &["for some messages"],
+    );
+}
+
+#[test]
+fn the_steps_tell_what_their_run_does() {
+    let unordered = steps(&preset("without-pre-prepare"));
+    assert_states(&unordered, "Prepare:", &["split"]);
+    assert_states(&unordered, "Commit:", &["split"]);
+    let withheld = steps(&preset("withheld-proposals"));
+    assert_states(&withheld, "A PRE-PREPARE", &["to replica 3 is never sent"]);
 }
 
 #[test]

@@ -157,8 +157,11 @@ fn a_second_action_is_compared_with_a_run_that_lacks_only_that() {
     let says = press(&mut frame, "Crash the origin");
     assert!(says.starts_with("Failed requests: "), "{says}");
 
-    let mut frame = Frame::open("preset=delegation");
-    press(&mut frame, "Add a second provider");
+    let [_, mut frame] = ["Serve a fallback", "Add a second provider"].map(|remedy| {
+        let mut frame = Frame::open("preset=delegation");
+        assert_ne!(press(&mut frame, remedy), "", "{remedy} alone is compared");
+        frame
+    });
     // One remedy replaces another, so no run that was shown lacks only the second.
     assert_eq!(press(&mut frame, "Serve a fallback"), "");
 
