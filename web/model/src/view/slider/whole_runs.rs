@@ -96,7 +96,8 @@ fn are_opposed([now, before]: [Option<f64>; 2], [later, earlier]: [Option<f64>; 
     now > before && later < earlier || now < before && later > earlier
 }
 
-/// Whether a sentence has this value. A single digit may be there by chance.
+/// Whether a sentence has this value as its last of that unit, to which a reader refers "Before". A
+/// single digit may be there by chance.
 fn states(sentence: &str, value: &str) -> bool {
     let words = |text: &str| {
         format!(
@@ -104,7 +105,19 @@ fn states(sentence: &str, value: &str) -> bool {
             text.trim_end_matches('.').replace(['\u{a0}', ':'], " ")
         )
     };
-    value.len() > 1 && words(sentence).contains(&words(value))
+    let (sentence, stated) = (words(sentence), words(value));
+    let Some((_, rest)) = sentence.split_once(&stated).filter(|_| value.len() > 1) else {
+        return false;
+    };
+    if let Some((_, unit)) = stated.trim().split_once(' ') {
+        return !rest.split([' ', ',', '.']).any(|word| word == unit);
+    }
+    let is_digit = |letter: char| letter.is_ascii_digit();
+    // The total in "34 of 60" belongs to the value.
+    let of = t!("{some} of {all}", some = "", all = "");
+    let total = rest.strip_prefix(of.trim_start());
+    let rest = total.map_or(rest, |total| total.trim_start_matches(is_digit));
+    !rest.contains(is_digit)
 }
 
 /// A metric of an ended run. While a job is undone, the time of an earlier one would flatter the run.
@@ -135,4 +148,29 @@ fn counts_failures(metric: &Metric) -> bool {
 
 fn counts_violations(metric: &Metric) -> bool {
     metric.name == "mistakes"
+}
+
+#[cfg(test)]
+mod tests {
+    use super::worded;
+
+    #[test]
+    fn a_bare_former_value_follows_only_the_number_that_it_is_about() {
+        for (sentence, now, is_bare) in [
+            ("34 of 60 requests fail.", "34", true),
+            (
+                "34 of 60 requests fail, and 26 get a response.",
+                "34",
+                false,
+            ),
+            ("47 pairs are ordered and 58 concurrent.", "47", false),
+            ("47 pairs are ordered and 58 concurrent.", "58", true),
+            ("The job takes 5.5 s on 2 DataNodes.", "5.5 s", true),
+            ("Most take 12 ms, and the slowest 90 ms.", "12 ms", false),
+        ] {
+            let [now, before] = [now, "70"].map(|value| Some(value.to_owned()));
+            let said = worded("Metric", [&now, &before], Some(sentence));
+            assert_eq!(said == "Before: 70.", is_bare, "{sentence} {said}");
+        }
+    }
 }
