@@ -264,23 +264,29 @@ fn draw_points(scene: &mut Scene, shape: &Curves, (x_max, scale): (f64, Scale), 
 fn draw_markers(scene: &mut Scene, shape: &Curves, x_max: f64, frame: Frame) {
     // Marker labels share the line of the y axis title.
     let mut occupied = vec![(0.0, frame.left + super::text_width(t(shape.y.title)) + 11.0)];
+    // The width of a label that stands beside its line.
+    let mut beside = 0.0..0.0;
     for (index, (position, name)) in shape.marks.iter().enumerate() {
-        let x = frame.x(*position, x_max);
-        scene
-            .line(at(x, frame.top - 4.0), at(x, frame.bottom), Ink::Warn, 1.0)
-            .dashed();
+        let line = frame.x(*position, x_max);
         let half = super::text_width(name) / 2.0;
         // Among the runs' values there is no room, so the label moves along its line.
         let x = match shape.runs() {
-            Some(_) => x
+            Some(_) => line
                 .max(occupied[0].1 + half + 1.0)
                 .min(frame.outer_width - half - 1.0),
-            None => x,
+            None => line,
         };
         let is_free = occupied
             .iter()
             .all(|(left, right)| x + half < *left || x - half > *right);
-        if is_free && x + half < frame.outer_width {
+        let has_label = is_free && x + half < frame.outer_width;
+        // Another line's label would seem to name this one.
+        if !has_label && beside.contains(&line) {
+            continue;
+        }
+        let (top, bottom) = (at(line, frame.top - 4.0), at(line, frame.bottom));
+        scene.line(top, bottom, Ink::Warn, 1.0).dashed();
+        if has_label {
             scene.text(
                 at(x, frame.top - 11.0),
                 name.as_str(),
@@ -290,9 +296,11 @@ fn draw_markers(scene: &mut Scene, shape: &Curves, x_max: f64, frame: Frame) {
             );
             occupied.push((x - half - 4.0, x + half + 4.0));
         } else if index == 0 && x + 2.0 * half < frame.right {
-            // The first marker is the most important, so its label moves below the axis title.
+            // The first marker is the most important, so its label moves below the axis title,
+            // and below the curve's peak, which its halo would erase.
+            beside = x..x + 4.0 + 2.0 * half;
             scene.text(
-                at(x + 4.0, frame.top + 4.0),
+                at(x + 4.0, frame.top + 12.0),
                 name.as_str(),
                 SMALL,
                 Ink::Warn,

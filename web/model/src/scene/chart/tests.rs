@@ -307,3 +307,30 @@ fn the_column_of_a_lost_block_says_so() {
         assert_eq!(labels.count(), lost, "{preset}");
     }
 }
+
+#[test]
+fn a_label_beside_its_marker_spares_the_peak_and_names_one_line() {
+    let mut plot = plot_of("service", "latencies");
+    let Shape::Curves(shape) = &mut plot.shape else {
+        panic!("a histogram");
+    };
+    shape.curves.truncate(1);
+    shape.curves[0].points = vec![(0.0, 0.0), (2.0, 0.5), (100.0, 0.0)];
+    shape.marks = vec![(1.0, "mean".into()), (2.0, "median".into())];
+    for size in SIZES {
+        let (scene, frame) = (chart(&plot, size, None), Frame::of(&plot, size));
+        let all = texts(&scene);
+        let label = all.iter().find(|text| text.0 == "mean").expect("its label");
+        assert!(label.2.y > frame.top + 2.0, "{size:?}");
+        let is_marker = |mark: &&Mark| {
+            matches!(
+                mark,
+                Mark::Path {
+                    stroke: Some((Ink::Warn, _)),
+                    ..
+                }
+            )
+        };
+        assert_eq!(scene.marks.iter().filter(is_marker).count(), 1, "{size:?}");
+    }
+}
