@@ -4,7 +4,7 @@ use quorumscope_engine::declarations::preset::{Chapter, Expect, Preset};
 
 pub(super) const SLOWEST: Preset = Preset {
     name: "slowest-of-a-hundred",
-    title: "Tail latency: fan-out to 100 servers",
+    title: "Fan-out amplifies tail latency",
     chapter: Chapter::Timing,
     story: "Each request fans out to 100 servers and waits for all of them. Only 1 % of replies are \
         slow, but 63 % of requests wait for at least one: the servers' tail latency becomes the \

@@ -14,7 +14,7 @@ use quorumscope_core::analysis::outcome::slices::finish;
 use quorumscope_core::engine::base::time::Span;
 use quorumscope_core::engine::fault::FaultInjection;
 use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::systems::{LISTED, accounts, charts_of};
+use quorumscope_core::systems::{LISTED, accounts, charts_of, points};
 
 const PAYMENTS: &str = "?preset=votes-for-both&twin=stays-silent&figure=quorum,n&view=votes";
 
@@ -284,4 +284,17 @@ fn a_buttons_fault_strikes_both_runs() {
         Vec::from_iter(script.iter().map(|action| (action.fault.name, action.at)))
     };
     assert_eq!(instants(&second(&page).script[own..]), instants(added));
+}
+
+#[test]
+fn no_title_has_a_number_that_a_control_could_make_false() {
+    let all = LISTED.iter().flat_map(|system| points(system.name));
+    let movable =
+        Vec::from_iter(all.filter(|point| point.twin.is_some() && point.setting != "none"));
+    assert!(!movable.is_empty());
+    for point in movable {
+        for side in told(&point.link()).sides.as_deref().expect("two runs") {
+            assert!(!side.title.contains(char::is_numeric), "{}", side.title);
+        }
+    }
 }
