@@ -113,6 +113,9 @@ for (const [query, picture] of [
   ['figure=n,f,latency&n=7&f=2&attack=two-faced', '.stage canvas'],
   ['figure=fifo,bandwidth_mbit&preset=crashed-primary&view=spacetime', '.deck canvas'],
   ['figure=none&preset=availability&chart=uptime&lang=de', '.deck canvas'],
+  ['figure=ttl_ms&preset=around-the-world', '.stage canvas'],
+  ['figure=ttl_ms,edges&preset=around-the-world', '.stage canvas'],
+  ['figure=phases&preset=commit-beside-paxos', '.stage canvas'],
 ]) {
   test(`all of a figure fits from 320 px: ${query}`, inEachFont(async () => {
     const page = await openFigure(query);
@@ -125,6 +128,10 @@ for (const [query, picture] of [
         .filter((band) => band.scrollHeight > band.clientHeight + 1 || band.getBoundingClientRect().bottom > innerHeight + 1)
         .map((band) => band.className));
       assert.deepEqual(cut, [], `${width} px`);
+      const spilt = await page.locator('.number input, .phase-bar i').evaluateAll((all) => all
+        .filter((part) => part.scrollWidth > (part.closest('li') ?? part).clientWidth)
+        .map((part) => part.value ?? part.closest('li').textContent));
+      assert.deepEqual(spilt, [], `${width} px`);
     }
     await accessible(page);
   }));
