@@ -13,6 +13,7 @@ mod idle;
 pub mod intercepted;
 pub mod key_moment;
 pub mod knowledge;
+pub(crate) mod link_faults;
 pub mod marks;
 pub mod memory;
 pub mod message_details;

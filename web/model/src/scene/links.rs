@@ -8,6 +8,7 @@ use super::stage_view::StageView;
 use super::token::is_free;
 use super::{Align, Ink, Scene, Seg};
 use crate::geometry::{Point, Rect};
+use crate::run::link_faults::MAX_DRAWN_SERVERS;
 use crate::run::present::Present;
 use crate::ui::Target;
 use quorumscope_core::engine::model::protocol::NodeId;
@@ -224,7 +225,7 @@ fn are_linked(present: &Present, from: NodeId, to: NodeId) -> bool {
 /// Each faulty link with its worst fault, excluding network-wide faults.
 fn link_faults(present: &Present) -> Vec<(NodeId, NodeId, LinkFaultKind)> {
     let mut found: Vec<(NodeId, NodeId, LinkFaultKind)> = Vec::new();
-    let few = present.servers() <= MAX_MESH_NODES;
+    let few = present.servers() <= MAX_DRAWN_SERVERS;
     let all = |end: Option<NodeId>| -> Vec<NodeId> {
         end.map_or_else(
             || present.actors.iter().map(|actor| actor.id).collect(),

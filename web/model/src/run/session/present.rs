@@ -98,7 +98,7 @@ impl Session {
             properties: world.properties().into(),
             trade_off: situation::trade_off(world.scenario()),
             kinds: world.kinds(),
-            impairments: world.impairments(),
+            impairments: crate::run::link_faults::of(world),
             one_way: one_way(world),
             no_effect_actions: world.event_log().idle.clone(),
             board: Board::default(),

@@ -1,0 +1,116 @@
+//! The link faults that the page shows.
+
+use quorumscope_core::engine::fault::{FaultInjection, names};
+use quorumscope_core::engine::model::protocol::{About, Kind, NodeId};
+use quorumscope_core::engine::model::spec::Spec;
+use quorumscope_core::engine::network::Impairment;
+use quorumscope_core::engine::world::World;
+
+/// With more servers, the stage draws no fault of all links of a node.
+pub(crate) const MAX_DRAWN_SERVERS: usize = 16;
+
+/// The active link faults. One that affects only what servers tell each other is limited to the
+/// links between them.
+pub(super) fn of(world: &dyn World) -> Vec<Impairment> {
+    let servers = world.scenario().servers();
+    let mut shown = Vec::new();
+    for rule in world.impairments() {
+        let node = (rule.from.xor(rule.to)).filter(|_| usize::from(servers) <= MAX_DRAWN_SERVERS);
+        if !node.is_some_and(|node| node.0 < servers && spares_clients(world, node)) {
+            shown.push(rule);
+            continue;
+        }
+        for peer in (0..servers).map(NodeId) {
+            shown.push(Impairment {
+                from: rule.from.or(Some(peer)),
+                to: rule.to.or(Some(peer)),
+                ..rule
+            });
+        }
+    }
+    shown
+}
+
+/// Whether the faults of a server's links list only kinds of message that no client sends or gets.
+fn spares_clients(world: &dyn World, server: NodeId) -> bool {
+    let spec = world.scenario().spec;
+    let is_on_links = |action: &&FaultInjection| {
+        let is_end = |end: &&str| action.args.node(end) == Some(server);
+        matches!(
+            action.fault.name,
+            names::CUT | names::OMIT | names::SLOW | names::DUPLICATE | names::REORDER
+        ) && ["from", "to", "node", "peer"].iter().any(is_end)
+    };
+    let is_limited = |action: &FaultInjection| {
+        let listed = action.args.names("kinds");
+        let mut kinds = spec.kinds.iter().filter(|kind| listed.contains(&kind.name));
+        !listed.is_empty() && kinds.all(|kind| is_between_servers(spec, kind))
+    };
+    let ongoing = world.ongoing_faults().into_iter().map(|(_, action)| action);
+    let mut actions = ongoing.filter(is_on_links).peekable();
+    actions.peek().is_some() && actions.all(is_limited)
+}
+
+/// Where servers vote on requests, a client sends and gets only messages about its request.
+fn is_between_servers(spec: &Spec, kind: &Kind) -> bool {
+    let is_about_request = |kind: &Kind| kind.about == About::Request;
+    spec.extensions().has_votings
+        && spec.kinds.iter().any(is_about_request)
+        && !is_about_request(kind)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use quorumscope_core::engine::base::time::Time;
+    use quorumscope_core::engine::scenario::Scenario;
+    use quorumscope_core::engine::world::open;
+    use quorumscope_core::systems::{self, presets};
+    use serde_json::json;
+
+    #[test]
+    fn a_fault_of_a_server_reaches_a_client_only_if_its_kinds_do() {
+        let mut spared = 0;
+        for spec in systems::known() {
+            for kind in spec.kinds {
+                let script = json!([{ "do": "omit", "node": 0, "kinds": [kind.name] }]);
+                let document = json!({ "protocol": spec.name, "script": script });
+                let mut world = open(&Scenario::parse(&document.to_string()).expect(spec.name));
+                world.run_until(Time(1), u64::MAX);
+                let shown = of(&*world);
+                let reaches = |to| shown.iter().any(|rule| rule.joins(NodeId(0), NodeId(to)));
+                let (servers, case) = (world.scenario().servers(), (spec.name, kind.name));
+                assert!((1..servers).all(reaches), "{case:?}");
+                assert_eq!(
+                    reaches(servers),
+                    !is_between_servers(spec, kind),
+                    "{case:?}"
+                );
+                spared += usize::from(!reaches(servers));
+            }
+        }
+        assert!(spared > 20, "{spared}");
+    }
+
+    #[test]
+    fn no_client_sends_or_gets_a_message_that_is_said_to_be_between_servers() {
+        for preset in presets::known() {
+            let scenario = preset.scenario();
+            let spec = scenario.spec;
+            if !spec.kinds.iter().any(|kind| is_between_servers(spec, kind)) {
+                continue;
+            }
+            let mut world = open(&scenario);
+            for ms in (0..1_500).step_by(5) {
+                world.run_until(Time(ms * 1_000), 50);
+                world.in_flight(&mut |flight| {
+                    let transit = flight.transit;
+                    let kind = &spec.kinds[usize::from(transit.kind)];
+                    let has_client = scenario.cast.is_client(transit.from.max(transit.to));
+                    let is_wrong = has_client && is_between_servers(spec, kind);
+                    assert!(!is_wrong, "{}: {}", preset.name, kind.name);
+                });
+            }
+        }
+    }
+}
