@@ -5,9 +5,11 @@
 
 use crate::hooks;
 use crate::run::present::{Actor, Present};
+use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::check::condition::Condition;
 use quorumscope_core::engine::model::illustration::NodePanel;
 use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::engine::world::World;
 use std::any::Any;
 use std::mem::take;
@@ -73,12 +75,19 @@ pub(crate) fn chain(world: &dyn World, present: &Present, chosen: Option<NodeId>
         return None;
     };
     let mut chain = build(world, &candidates(present, chosen))?;
+    // A narrow stage has room for the chain or for the cards, and only these show who is told what.
+    chain.is_pipelined &= !has_two_faced_node(world.scenario());
     Some(Panel {
         node: chain.node,
         hub: chain.hub,
         description: take(&mut chain.description),
         data: Rc::new(chain),
     })
+}
+
+pub(crate) fn has_two_faced_node(scenario: &Scenario) -> bool {
+    let mut servers = (0..scenario.servers()).map(NodeId);
+    servers.any(|node| scenario.behaviour_of(node, Time::NEVER) == Some("two-faced"))
 }
 
 /// The servers whose panel may be shown: the chosen one, or else those that are correct and up.

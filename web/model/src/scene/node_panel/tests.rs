@@ -4,6 +4,7 @@ use super::*;
 use crate::narration::stage::describe;
 use crate::run::board::ActiveNodes;
 use crate::run::exercise::Concealment;
+use crate::run::node_panel::has_two_faced_node;
 use crate::run::session::Session;
 use crate::scene::lane::Lane;
 use crate::scene::shapes::style;
@@ -105,6 +106,29 @@ fn without_room_for_the_panel_the_nodes_are_placed_as_without_one() {
         present.board.node_panel = None;
         assert_eq!(with, Layout::of(THIRD, &present));
     }
+}
+
+#[test]
+fn on_a_phone_no_panel_displaces_the_cards_of_two_faced_nodes() {
+    // The stage of a figure of 390 by 400 pixels.
+    const PHONE: (f32, f32) = (390.0, 232.0);
+    let mut checked = Vec::new();
+    for preset in presets::known() {
+        let scenario = preset.scenario();
+        let has_panel = scenario.spec.extensions().node_panel.is_some();
+        if !has_panel || scenario.servers() > 4 || !has_two_faced_node(&scenario) {
+            continue;
+        }
+        let mut session = Session::open(&scenario);
+        for ms in [0, 45, 85] {
+            let (layout, scene) = render(&seek(&mut session, Time(ms * 1_000)), PHONE);
+            let case = format!("{} at {ms}", preset.name);
+            assert!(!layout.cards.is_empty(), "{case}");
+            assert_eq!(problems(&layout, &scene), [""; 0], "{case}");
+        }
+        checked.push(preset.name);
+    }
+    assert!(checked.contains(&"hotstuff-fork"), "{checked:?}");
 }
 
 #[test]
