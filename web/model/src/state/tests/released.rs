@@ -4,7 +4,7 @@
 
 use super::course::enrol;
 use super::*;
-use crate::address::figure::choices;
+use crate::address::figure::{button_name, choices};
 use crate::address::link_view::{LinkView, Tabs};
 use crate::edit::setup::Field;
 use crate::state::features::figure::Illustrating;
@@ -18,6 +18,7 @@ use quorumscope_core::course::{code, intake};
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::world;
 use quorumscope_core::export::link;
+use quorumscope_core::systems::{Presentation, presets};
 
 fn sample(name: &str) -> String {
     let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/compat");
@@ -107,6 +108,26 @@ fn figures_keep_their_settings_ranges_and_pictures() {
         let views = address::options::options(&pairs).views;
         assert!(views.contains(&picture), "{query}");
     }
+}
+
+/// A button's name in a link comes from its English title, so rewording that would break the link.
+#[test]
+fn every_button_keeps_its_name() {
+    let mut declared = std::collections::BTreeSet::new();
+    for preset in presets::known() {
+        let run = preset.scenario();
+        let presentation = Presentation::of(&run);
+        let owner = presentation.preset.unwrap_or(run.spec.name);
+        let buttons = (presentation.experiments().iter()).chain(presentation.recoveries());
+        declared.extend(buttons.map(|button| format!("{owner}\t{}", button_name(button))));
+    }
+    let text = sample("buttons.txt");
+    for [owner, name] in rows(&text) {
+        let is_declared = declared.remove(&format!("{owner}\t{name}"));
+        assert!(is_declared, "stored links of {owner} need figure={name}");
+    }
+    let new = Vec::from_iter(declared).join("\n");
+    assert!(new.is_empty(), "append to tests/compat/buttons.txt:\n{new}");
 }
 
 #[test]
