@@ -4,7 +4,7 @@ use crate::overview::EXPERIMENTS;
 use crate::spec::settings;
 use crate::{EDGES, ORIGIN};
 use quorumscope_engine::analysis::requests::Requests;
-use quorumscope_engine::base::time::Span;
+use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::check::condition::Struck;
 use quorumscope_engine::check::consistency;
 use quorumscope_engine::declarations::account::{Moment, Step, Trigger, Written, WrittenStep};
@@ -64,8 +64,8 @@ pub(crate) const ALL: &[Demo] = &[Demo {
             Some(t!("Once a cache has a copy, it answers by itself.").into())
         })
         .passage(500),
-        WrittenStep::at(Trigger::Send("put"), |Moment { world, .. }| {
-            has_cache(world).then(|| {
+        WrittenStep::at(Trigger::Send("put"), |Moment { world, event, .. }| {
+            (has_cache(world) && !is_origin_struck_by(world.scenario(), event.at)).then(|| {
                 t!("Writes go to the origin, while caches answer from their copies.").into()
             })
         })
@@ -82,6 +82,12 @@ pub(crate) const ALL: &[Demo] = &[Demo {
 
 fn has_cache(world: &dyn World) -> bool {
     world.scenario().cast.count(EDGES) > 0
+}
+
+/// Whether the origin has had a fault by this time, so that a write may not reach it.
+fn is_origin_struck_by(scenario: &Scenario, at: Time) -> bool {
+    let mut faults = scenario.script.iter().filter(|action| action.is_failure());
+    faults.any(|fault| fault.at <= at && fault.subjects().contains(&ORIGIN))
 }
 
 /// Gives each client a cache in its region, unless the run has a cache.

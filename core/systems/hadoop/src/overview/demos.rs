@@ -11,7 +11,8 @@ use quorumscope_engine::check::condition::Struck;
 use quorumscope_engine::declarations::account::{Moment, Step, Trigger, Written, WrittenStep};
 use quorumscope_engine::declarations::demo::{Demo, Slider, applies_rule};
 use quorumscope_engine::declarations::metric::{Metric, Unit};
-use quorumscope_engine::fault::FaultInjection;
+use quorumscope_engine::fault::{FaultInjection, names};
+use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::duration;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::scenario::resize::resized;
@@ -151,12 +152,17 @@ fn despite_fault(world: &dyn World, struck: &Struck<'_>, time: &str) -> Option<S
     let events = world.event_log().events.iter();
     let mut events = events.filter(|event| event.at >= start);
     let has_lost_task = events.clone().any(|event| applies_rule(event, "again"));
+    // A phase that ends on a slow DataNode takes that long with or without lost tasks.
+    let ends_on_straggler = ["mapped", "reduced"].iter().any(|rule| {
+        let last = events.clone().rfind(|event| applies_rule(event, rule));
+        last.is_some_and(|event| is_weakened(world.scenario(), struck, event.node))
+    });
     let is_straggler = events.any(|event| {
         (applies_rule(event, "mapped") || applies_rule(event, "reduced"))
             && struck.since(event.node).is_some_and(|at| at < event.at)
     });
     let n = struck.healthy(DATANODES);
-    if has_lost_task && (AGAIN.measure)(world)? > backups {
+    if has_lost_task && !(is_straggler && ends_on_straggler) && (AGAIN.measure)(world)? > backups {
         Some(t!("Lost tasks run again, and the job takes {time}", time))
     } else if is_straggler {
         // A speculative attempt may have overtaken it.
@@ -175,4 +181,13 @@ fn despite_fault(world: &dyn World, struck: &Struck<'_>, time: &str) -> Option<S
             )
         })
     }
+}
+
+/// Whether the fault that has struck a node is a slow CPU.
+fn is_weakened(scenario: &Scenario, struck: &Struck<'_>, node: NodeId) -> bool {
+    scenario.script.iter().any(|action| {
+        action.fault.name == names::WEAKEN
+            && Some(action.at) == struck.since(node)
+            && action.subjects().contains(&node)
+    })
 }

@@ -65,7 +65,7 @@ fn point(world: &dyn World, outcome: &str) -> Option<Step> {
 fn after_fault(world: &dyn World, struck: &Struck<'_>) -> Option<String> {
     let (requests, n) = (Requests::of(world), struck.healthy(SERVERS));
     let (asked, failed) = (requests.asked, requests.failed - requests.degraded);
-    if struck.has(BALANCERS) {
+    if struck.has(BALANCERS) && !lost_servers_first(world, struck) {
         (failed > 0 && struck.healthy(BALANCERS) == 0).then(|| {
             t!(
                 "Every request needs the load balancer: {failed} of {asked} requests {failed:fails|fail}",
@@ -116,6 +116,17 @@ fn after_fault(world: &dyn World, struck: &Struck<'_>) -> Option<String> {
             asked
         ))
     }
+}
+
+/// Whether no server was left when a load balancer was struck, so that its fault changed nothing.
+fn lost_servers_first(world: &dyn World, struck: &Struck<'_>) -> bool {
+    let cast = &world.scenario().cast;
+    let balancers = cast.nodes_of(BALANCERS).map(NodeId);
+    let since = balancers.filter_map(|node| struck.since(node)).min();
+    cast.nodes_of(SERVERS).map(NodeId).all(|server| {
+        // A server that is only slow or lossy may still answer.
+        !world.node_status(server).up && struck.since(server).is_some_and(|at| Some(at) < since)
+    })
 }
 
 /// Whether each server has a fault of its links, which leaves the server itself healthy.

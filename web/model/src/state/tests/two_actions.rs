@@ -120,3 +120,44 @@ fn an_ending_names_no_cause_that_only_an_earlier_run_or_job_had() {
     });
     assert_eq!(counts[0], counts[1]);
 }
+
+#[test]
+#[ignore = "slow tier"]
+fn of_two_faults_an_ending_names_the_one_that_decides() {
+    let ending = |preset: &str, indices: &[usize]| {
+        after(&presets::find(preset).unwrap().scenario(), indices).1
+    };
+    // A slow DataNode and a crashed one, in both orders.
+    for indices in [[1, 0], [5, 1]] {
+        let line = ending("parallelism", &indices);
+        assert!(line.contains("waits for its slowest DataNode"), "{line}");
+    }
+    // The load balancer crashes after the only server, or before it.
+    assert!(ending("scaling", &[1, 1]).contains("No healthy server is left"));
+    assert!(ending("scaling", &[2, 4]).contains("needs the load balancer"));
+}
+
+#[test]
+fn the_story_of_a_lie_tells_if_an_honest_primary_is_replaced() {
+    for n in 4..=8 {
+        let link = format!("?preset=lying-primary&n={n}");
+        let (scenario, _) = quorumscope_core::export::link::open(&link).unwrap();
+        let world = super::experiments::finished(&scenario);
+        let outcome = quorumscope_core::analysis::outcome::of(&*world).unwrap();
+        let steps = crate::narration::account::fitting(&*world).unwrap().lead;
+        let is_told = (steps.iter()).any(|step| step.sentence.contains("replica 1 is honest"));
+        assert_eq!(is_told, outcome.title() == "Honest leader replaced", "{n}");
+    }
+}
+
+#[test]
+fn no_passage_says_that_writes_go_to_an_origin_that_is_down() {
+    let run = presets::find("caching").unwrap().scenario();
+    for (indices, is_told) in [(&[0][..], true), (&[2, 0], false)] {
+        let (page, _) = after(&run, indices);
+        let world = super::experiments::finished(&page.state.view.scenario);
+        let steps = crate::narration::account::fitting(&*world).unwrap().lead;
+        let mut sentences = steps.iter().map(|step| &step.sentence);
+        assert_eq!(sentences.any(|text| text.starts_with("Writes go")), is_told);
+    }
+}

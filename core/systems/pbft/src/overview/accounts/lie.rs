@@ -2,7 +2,7 @@
 
 use super::reading::{
     Sent, fields, first_execution, honest, including, is_honest, name, request_of, senders, sent,
-    servers, step,
+    servers, settled, step,
 };
 use quorumscope_engine::declarations::account::{Moment, Step, Trigger, WrittenStep};
 use quorumscope_engine::declarations::overview::byzantine_count;
@@ -19,6 +19,7 @@ pub(super) const STEPS: &[WrittenStep] = &[
     WrittenStep::showing(Trigger::Where(is_complaint), complaint).optional(),
     WrittenStep::showing(Trigger::Where(is_complaint), |moment| next_turn(moment, 0)).optional(),
     WrittenStep::showing(Trigger::Where(is_complaint), |moment| next_turn(moment, 1)).optional(),
+    WrittenStep::showing(Trigger::Where(is_complaint), honest_replaced).optional(),
     WrittenStep::showing(Trigger::Where(is_complaint), others).optional(),
 ];
 
@@ -205,6 +206,28 @@ fn next_turn(Moment { world, at, .. }: Moment<'_>, index: usize) -> Option<Step>
     );
     let messages = messages.concat();
     Some(step(world, proposal.at, (template, &fields), &messages))
+}
+
+/// A later view change replaces an honest primary, which the verdict then names.
+fn honest_replaced(Moment { world, .. }: Moment<'_>) -> Option<Step> {
+    let openings = sent(world, "new-view", &|_| true);
+    let (old, new) = openings.iter().find_map(|old| {
+        let is_later = |new: &&Sent| new.label.view > old.label.view;
+        let new = openings.iter().find(is_later)?;
+        is_honest(world, old.from).then_some((old, *new))
+    })?;
+    let mut calls = sent(world, "view-change", &|label| label.view == new.label.view);
+    calls.retain(|call| is_honest(world, call.from) && call.at <= new.at);
+    let at = calls.first()?.at;
+    calls.push(new);
+    let fields = fields(world).node("old", old.from).node("who", new.from);
+    let template = text!(
+        "A timeout cannot tell slow from faulty: although {old} is honest, another view change makes {who} the primary."
+    );
+    // Beyond the bound, the account may end earlier, at the split.
+    let is_within = byzantine_count(world.scenario()) <= world.scenario().votes().f;
+    let is_shown = is_within && old.from != new.from && new.at <= settled(world);
+    is_shown.then(|| step(world, at, (template, &fields), &calls))
 }
 
 /// The clients have more requests than the two rivals.
