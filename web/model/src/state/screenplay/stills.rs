@@ -254,7 +254,15 @@ impl Screenplay {
             .into_iter()
             .flat_map(|part| part.chunk_by(|one, other| one.caption == other.caption))
         {
-            let shot = &shots[shots.len() / 2];
+            let is_new_phase = |shot: &Shot| {
+                (all.iter()).all(|(rank, other)| *rank != Rank::Phase || other.phase != shot.phase)
+            };
+            let later = &shots[shots.len() / 2..];
+            // Where a job's tasks take turns, the middle of a passage may be in an earlier phase.
+            let is_passage = matches!(later[0].topic, Some((PASSAGE, ..))) && self.is_job();
+            let in_own_phase = later.iter().find(|shot| is_passage && is_new_phase(shot));
+            let shot = in_own_phase.unwrap_or(&later[0]);
+            let is_new_phase = is_new_phase(shot);
             // Later steps may speak of the second proposal, so that is told too.
             if !has_rival && shot.rivals(all.iter().map(|(_, other)| other)) {
                 has_rival = true;
@@ -271,9 +279,6 @@ impl Screenplay {
             if all.iter().any(is_jump) {
                 continue;
             }
-            let is_new_phase = all
-                .iter()
-                .all(|(rank, other)| *rank != Rank::Phase || other.phase != shot.phase);
             let rank = match class {
                 // Beats and the ending tell these.
                 "action:" | "lifted:" | "violation:" => continue,

@@ -145,6 +145,18 @@ fn the_strip_of_a_job_has_whole_words_and_what_each_phase_has_produced() {
 }
 
 #[test]
+#[ignore = "slow tier"]
+fn with_any_number_of_datanodes_the_strip_of_a_job_has_its_phases_in_order() {
+    let demo = scenario("?preset=parallelism");
+    let slider = &systems::Presentation::of(&demo).sliders[0];
+    for &count in slider.values {
+        let mut all = titles(&played(&slider.with(&demo, count), false));
+        all.pop();
+        assert_eq!(all, ["Store", "Map", "Shuffle", "Reduce"], "{count}");
+    }
+}
+
+#[test]
 fn a_strip_ends_on_a_violation() {
     let all = titles(&played(&scenario("?preset=one-who-appoints-itself"), false));
     assert!(all.last().unwrap().contains("iolated"), "{all:?}");
