@@ -186,8 +186,7 @@ pub(crate) fn attacked(scenario: &Scenario, given: Given<'_, '_>) -> Result<Scen
         Problem::new("protocol", t!("is a system that is not loaded yet"))
             .lacking(Some(Absent::Whole(spec.name)))
     })?;
-    let alone = (count > 0).then(|| systems::attack::without_opening_faults(scenario));
-    let mut changed = attacks.with_traitors(alone.as_ref().unwrap_or(scenario), count, name);
+    let mut changed = attacks.with_traitors(scenario, count, name);
     if spec
         .behaviour(name)
         .is_some_and(|behaviour| behaviour.by == NodeFilter::Asking)

@@ -1,9 +1,6 @@
 //! The scenario edits behind the settings n, f and behaviour, for every system.
 
 use crate::declared::{Meaning, attacks, named};
-use crate::presets;
-use quorumscope_engine::base::time::Time;
-use quorumscope_engine::declarations::opening::Opening;
 use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::scenario::Scenario;
 
@@ -12,24 +9,6 @@ use quorumscope_engine::scenario::Scenario;
 #[must_use]
 pub fn with_traitors(scenario: &Scenario, count: usize, behaviour: &str) -> Scenario {
     attacks(scenario.spec.name).with_traitors(scenario, count, behaviour)
-}
-
-/// The scenario without the later faults of its system's opening run, if it has just that script and
-/// traitors are a main setting. Beside them, a traitor would exceed a bound that it keeps alone.
-#[doc(hidden)]
-#[must_use]
-pub fn without_opening_faults(scenario: &Scenario) -> Scenario {
-    let opening = Opening::of(scenario.spec.name);
-    let has_slider = opening.settings.contains(&"byzantine") && !scenario.script.is_empty();
-    let preset = opening
-        .preset
-        .filter(|_| has_slider)
-        .and_then(presets::find);
-    let mut changed = scenario.clone();
-    if preset.is_some_and(|preset| preset.scenario().script == scenario.script) {
-        (changed.script).retain(|action| !action.is_failure() || action.at == Time::ZERO);
-    }
-    changed
 }
 
 /// The same scenario and the same attack, with another number of nodes in the first role.

@@ -10,7 +10,6 @@ pub(crate) mod voting;
 use quorumscope_bft::overview::{crash_leader, enough_servers, lying_leader, too_many_traitors};
 use quorumscope_engine::declarations::experiment::{Experiment, has_leader, has_requests_left};
 use quorumscope_engine::declarations::overview::{Bound, Brief, Overview, Phase, Speech, Topic};
-use quorumscope_engine::fault::names;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::text;
 use quorumscope_engine::world::World;
@@ -58,9 +57,7 @@ pub(crate) const OVERVIEW: Overview = Overview {
 
 pub(crate) const EXPERIMENTS: &[Experiment] = &[
     crash_leader(text!("Crash the proposer"))
-        .when(|world| {
-            is_about_to_propose(world) && has_requests_left(world) && !awaits_restart(world)
-        })
+        .when(|world| is_about_to_propose(world) && has_requests_left(world))
         .promises(
             "down == before.down + 1 and lost(to = target, reason = crashed) \
             and (byzantine + down > 1 or max_round > 0 and all_answered)",
@@ -82,12 +79,6 @@ pub(crate) const EXPERIMENTS: &[Experiment] = &[
     })
     .promises("awaited > 0"),
 ];
-
-/// Whether a crashed validator is yet to return. Until then, another crash would stop the run.
-fn awaits_restart(world: &dyn World) -> bool {
-    let mut script = world.scenario().script.iter();
-    script.any(|action| action.fault.name == names::RESTART && action.at > world.now())
-}
 
 /// Whether the next proposer runs and has not proposed yet, so that its crash costs a round.
 fn is_about_to_propose(world: &dyn World) -> bool {

@@ -106,13 +106,14 @@ const ROTATION: Preset = Preset {
     expects: answers(5),
 };
 
-/// The silence ends and leaves no validator stale, so there is room for a user's faults. It spares
-/// the first two proposers, whom the occasions of Byzantine behaviours need.
+/// The loss costs no vote, so there is room for a user's traitor or crash. It spares the first two
+/// proposers, whom the occasions of Byzantine behaviours need, and begins early enough to strike
+/// with their two clients too.
 const TAKEOVER: Preset = Preset {
     name: "tendermint-takeover",
     title: "The next proposer takes over",
-    chapter: Chapter::Crashes,
-    story: "Tendermint has a rotating leader. Validator 2 crashes before its turn, so its round ends in \
+    chapter: Chapter::Omissions,
+    story: "Tendermint has a rotating leader. The proposal of validator 2 is lost, so its round ends in \
         votes for nil. The next round has the next proposer, and takes the same steps as any other.",
     watch: "Validator 3 proposes m3 at 1870 ms, in round 1.",
     document: r#"
@@ -120,10 +121,12 @@ const TAKEOVER: Preset = Preset {
   "protocol": "tendermint",
   "latency": { "model": "constant", "ms": 40 },
   "script": [
-    { "at_ms": 900, "do": "crash", "node": 2 },
-    { "at_ms": 2000, "do": "restart", "node": 2 }] }"#,
+    { "at_ms": 600, "do": "omit", "node": 2, "kinds": ["proposal"], "until_ms": 2000 }] }"#,
     counterpart: None,
-    expects: answers(5),
+    expects: Expect {
+        drops: &[DropReason::RouterQueueOverflow],
+        ..answers(5)
+    },
 };
 
 const DEAD_PROPOSER: Preset = Preset {

@@ -393,11 +393,31 @@ impl Reader<'_> {
         }
     }
 
-    /// Whether a leader is correct, up, and connected to a quorum of nodes that may vote.
+    /// Whether a leader is correct, up, able to propose, and connected to a quorum of nodes that
+    /// may vote.
     fn can_lead(&self, past: &dyn World, leader: NodeId) -> bool {
         let groups = (self.explainer.electorates)(past);
         let mut rolls = groups.iter().map(|group| roll(past, leader, group));
         Condition::of(past, leader).is_correct()
+            && !loses_proposals(past, leader)
             && rolls.all(|roll| roll.votes(past) >= roll.needed)
     }
+}
+
+/// Whether a fault loses every proposal of a leader: the message that follows a request. It is then
+/// replaced for that fault, and not for a short timeout.
+fn loses_proposals(past: &dyn World, leader: NodeId) -> bool {
+    let proposal = past.scenario().spec.path.get(1);
+    past.ongoing_faults().into_iter().any(|(_, action)| {
+        let args = &action.args;
+        let [sender, recipient] = match action.fault.name {
+            names::OMIT if args.name("direction") != Some("receive") => ["node", "peer"],
+            names::CUT => ["from", "to"],
+            _ => return false,
+        };
+        args.node(sender) == Some(leader)
+            && args.node(recipient).is_none()
+            && proposal.is_some_and(|kind| args.names("kinds").contains(kind))
+            && !action.is_random()
+    })
 }

@@ -1,9 +1,10 @@
-//! The account of a crashed proposer, which the next round replaces.
+//! The account of a lost proposal, after which the next round has the next proposer.
 
 use crate::kinds::{PRECOMMIT, PREVOTE, PROPOSAL};
 use crate::rules;
 use crate::stage::batch_name;
 use crate::validator::proposer;
+use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::account::{Moment, Step, Trigger, Written, WrittenStep};
 use quorumscope_engine::fault::names;
 use quorumscope_engine::model::protocol::Label;
@@ -13,7 +14,7 @@ use quorumscope_engine::trace::{Event, EventKind};
 use quorumscope_engine::world::{World, issued_requests};
 
 pub(crate) const ACCOUNTS: &[Written] = &[Written::new(&["tendermint-takeover"], &[replaced])
-    .given(has_one_outage)
+    .given(has_one_loss)
     .after(TAKEOVER)
     .concluding()];
 
@@ -29,10 +30,7 @@ const TAKEOVER: &[WrittenStep] = &[
             text!("The validators take turns as proposer, so {node} proposes {request}.");
         in_round(moment, template)
     }),
-    WrittenStep::at(Trigger::Action(names::CRASH), |moment| {
-        let template = text!("{Node} is next, but it crashes.");
-        about_crashed(moment.world, template)
-    }),
+    WrittenStep::showing(Trigger::Rule(rules::PROPOSE.name), lost),
     WrittenStep::showing(Trigger::Rule(rules::PROPOSE_TIMEOUT.name), |moment| {
         let template = text!(
             "No proposal comes. The others time out and take the usual steps, but they vote for nil: for no value."
@@ -47,25 +45,19 @@ const TAKEOVER: &[WrittenStep] = &[
     }),
 ];
 
-/// Whether the only fault is a crash with its restart, and one client uses the usual quorums.
-fn has_one_outage(world: &dyn World) -> bool {
+/// The height and the round whose proposal is lost.
+const FAILED: (u64, u32) = (3, 0);
+
+/// Whether the only fault is a loss of messages, and one client uses the usual quorums.
+fn has_one_loss(world: &dyn World) -> bool {
     let scenario = world.scenario();
     let actions = scenario.script.iter().map(|action| action.fault.name);
     let defaults = scenario.spec.defaults();
     let is_default = |name| scenario.settings.0.get(name) == defaults.0.get(name);
-    actions.eq([names::CRASH, names::RESTART])
+    actions.eq([names::OMIT])
         && scenario.clients() == 1
         && is_default("quorum")
         && is_default("broken")
-}
-
-/// A sentence about the crashed validator, if it is the third height's first proposer.
-fn about_crashed(world: &dyn World, template: &str) -> Option<String> {
-    let scenario = world.scenario();
-    let node = scenario.script.first()?.args.node("node")?;
-    let fields = Fields::new(&scenario.cast).node("node", node);
-    let is_next = node == proposer(3, 0, scenario.servers().into());
-    is_next.then(|| say(template, &fields).text)
 }
 
 /// The height and the round of a label.
@@ -81,8 +73,14 @@ const fn proposal(event: &Event) -> Option<Label> {
     }
 }
 
-/// A step about the round in which a rule applies: its proposal and its votes.
-fn in_round(
+/// A step about the round in which a rule applies: its proposal and its votes, from then on.
+fn in_round(moment: Moment<'_>, template: &str) -> Option<Step> {
+    sent_until(Time::NEVER, moment, template)
+}
+
+/// Like [`in_round`], but only about the messages that are sent until an instant.
+fn sent_until(
+    end: Time,
     Moment {
         world, event, at, ..
     }: Moment<'_>,
@@ -102,7 +100,22 @@ fn in_round(
     Some(step.with_messages(world, &|transit| {
         matches!(transit.kind, PROPOSAL | PREVOTE | PRECOMMIT)
             && position(transit.label) == position(round)
+            && (event.at..=end).contains(&transit.sent)
     }))
+}
+
+/// The step about the proposal of the [`FAILED`] round, if the network loses it.
+fn lost(moment: Moment<'_>) -> Option<Step> {
+    let mut events = moment.world.event_log().events.iter();
+    let is_lost = events.any(|event| {
+        matches!(&event.what, EventKind::Dropped(transit, _) if transit.kind == PROPOSAL
+            && position(transit.label) == FAILED
+            && transit.sent == moment.event.at)
+    });
+    let template = text!(
+        "{Node} is next. It proposes {request} and prevotes for it, but the proposal is lost."
+    );
+    sent_until(moment.event.at, moment, template).filter(|_| is_lost)
 }
 
 /// Two heights take one round each, and in the third only the proposal of round 1 arrives.
@@ -116,5 +129,8 @@ fn replaced(world: &dyn World) -> Option<Step> {
     let template = text!(
         "Replacing {node} took no election and no special message. A round without a proposal just times out, and the next round has the next proposer."
     );
-    is_replaced.then_some(Step::new(at, about_crashed(world, template)?))
+    let scenario = world.scenario();
+    let node = proposer(FAILED.0, FAILED.1, scenario.servers().into());
+    let fields = Fields::new(&scenario.cast).node("node", node);
+    is_replaced.then(|| Step::new(at, say(template, &fields).text))
 }

@@ -109,8 +109,23 @@ fn one_request_takes_50_ms_and_35_messages() {
 #[test]
 fn the_next_proposer_takes_over_in_the_next_round() {
     let world = recorded(&preset("takeover"));
-    let proposals = [(40, 0, 0), (640, 1, 0), (1870, 3, 1)];
-    assert_eq!(uses(&*world, "propose")[..3], proposals);
+    let proposals = [(40, 0, 0), (640, 1, 0), (1240, 2, 0), (1870, 3, 1)];
+    assert_eq!(uses(&*world, "propose")[..4], proposals);
+    // Only the proposer has its proposal. It prevotes for it, and precommits nil like the others.
+    assert!(uses(&*world, "prevote").contains(&(1240, 2, 0)));
+    assert_eq!(users(&*world, "propose-timeout"), [0, 1, 3]);
+    assert_eq!(users(&*world, "nil-polka"), [0, 1, 2, 3]);
+}
+
+#[test]
+fn a_proposer_whose_proposals_are_all_lost_is_replaced_for_that_fault() {
+    let omit = json!({ "do": "omit", "node": 0, "kinds": ["proposal"], "until_ms": 100 });
+    let cut = json!({ "do": "cut", "from": 0, "kinds": ["proposal"], "until_ms": 100 });
+    for fault in [omit, cut] {
+        let run = report_on(&document(json!({}), json!([fault])));
+        let says = run["outcome"]["says"].as_str().unwrap();
+        assert!(says.starts_with("Validator 1 took over"), "{says}");
+    }
 }
 
 #[test]

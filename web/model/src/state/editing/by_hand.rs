@@ -14,7 +14,6 @@ use quorumscope_core::engine::base::time::{Span, Time};
 use quorumscope_core::engine::fault::{FaultInjection, names};
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::systems::attack::without_opening_faults;
 use quorumscope_core::t;
 use serde_json::{Value, json};
 use std::rc::Rc;
@@ -213,20 +212,12 @@ fn make_traitor(state: &mut State, node: NodeId, is_traitor: bool) {
     remember_original(state);
     // To the visitor this is still the same run, so it keeps its original and its speed.
     let original = state.ui.side.original.take();
-    let mut plain = before.unannotated();
-    if may_drop_future(state) {
-        plain = without_opening_faults(&plain);
-    }
-    let has_dropped = plain.script != before.script;
-    open_chosen(state, &with_traitor_toggled(&plain, node));
+    open_chosen(state, &with_traitor_toggled(&before.unannotated(), node));
     state.ui.side.original = original;
     speed::set_baseline(state, baseline);
     if has_begun && is_traitor && state.notice.is_none() {
         let text = t!("A traitor lies from the start, so the run is replayed.");
         state.notice = Some(Notice::info(text.into()));
-    }
-    if has_dropped {
-        report_dropped(state);
     }
     state.navigate(&Navigation::Seek(Time::ZERO));
     follow(state, Cue::Run);

@@ -4,14 +4,16 @@ use super::experiments::{finished, opening, paused};
 use super::*;
 use crate::action::{Edit, Navigation, UiAction};
 use crate::edit::experiments::fitting;
-use crate::edit::setup::Field;
+use crate::edit::setup::{Field, byzantine_nodes};
 use crate::edit::sliders::Move;
 use crate::narration::account;
 use crate::state::features::stories;
+use quorumscope_core::analysis::voters::best_roll;
 use quorumscope_core::engine::base::time::Span;
-use quorumscope_core::engine::fault::names;
 use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::systems::{LISTED, Presentation, accounts, presets};
+use quorumscope_core::engine::world::open;
+use quorumscope_core::export::link::read_over;
+use quorumscope_core::systems::{LISTED, Presentation, accounts, attack, presets};
 
 fn press(page: &mut Page, title: &str) {
     let mut offered = fitting(&page.state.view.scenario).into_iter();
@@ -142,17 +144,45 @@ fn a_repair_waits_for_the_story_of_the_openings_fault() {
     assert!(repaired > 0);
 }
 
+/// A run with one traitor, by the slider and by each kind of link, with what has set it up.
+fn with_first_traitor(run: &Scenario) -> Vec<(String, Scenario)> {
+    let mut page = paused(run);
+    page.finish(Action::Edit(Edit::moving("traitors", Move::Traitors(1))));
+    let mut all = vec![("slider".into(), (*page.state.view.scenario).clone())];
+    let behaviours = attack::leading(run.spec).iter();
+    let attacks = behaviours.map(|name| format!("?f=1&attack={name}"));
+    for traitor in attacks.chain(["?f=1".into()]) {
+        for link in [format!("{traitor}&loss=1"), traitor] {
+            let (changed, _) = read_over(run, &query_of(&link));
+            all.push((link, changed));
+        }
+    }
+    all
+}
+
 #[test]
 fn the_first_traitor_is_the_only_faulty_node_of_an_opening() {
+    let mut later_faults = 0;
     for system in LISTED {
         let run = opening(system.name);
         if !Field::first(run.spec).contains(&Field::Byzantine) {
             continue;
         }
-        let mut page = paused(&run);
-        page.finish(Action::Edit(Edit::moving("traitors", Move::Traitors(1))));
-        let mut script = page.state.view.scenario.script.iter();
-        let has_crash = script.any(|action| action.fault.name == names::CRASH);
-        assert!(!has_crash, "{}", system.name);
+        for (way, changed) in with_first_traitor(&run) {
+            let case = format!("{}, {way}", system.name);
+            assert_eq!(byzantine_nodes(&changed).len(), 1, "{case}");
+            for action in run.script.iter().filter(|action| action.at > Time::ZERO) {
+                assert!(changed.script.contains(action), "{case}");
+                later_faults += 1;
+            }
+            let servers = Vec::from_iter((0..changed.servers()).map(NodeId));
+            for action in &changed.script {
+                let mut world = open(&changed);
+                world.run_until(action.at, u64::MAX);
+                let roll = best_roll(&*world, vec![(servers.clone(), 0)], None, false).unwrap();
+                assert_eq!(roll.answering(), servers.len() - 1, "{case}: {roll:?}");
+            }
+        }
     }
+    assert!(later_faults > 0);
 }
