@@ -39,6 +39,7 @@ use crate::geometry::{Point, at, rect};
 use crate::run::focus::Focus;
 use crate::run::marks::Marks;
 use crate::run::present::{Actor, Present};
+use crate::run::sorting::insertion_sort_by_key;
 use crate::run::spotlight::Spotlight;
 use crate::run::time_scale::TimeScale;
 use crate::ui::Target;
@@ -483,12 +484,28 @@ fn lifeline(scene: &mut Scene, sources: &Sources<'_>, grid: &Grid, actor: &Actor
     );
 }
 
+/// Draws the playhead, with a gap at each text that it would strike through.
 fn draw_playhead(scene: &mut Scene, sources: &Sources<'_>, grid: &Grid) {
     let x = grid.x(sources.now);
     if x >= grid.left() && x <= grid.size.0 {
-        scene.line(at(x, 4.0), at(x, grid.size.1 - FOOTER), Ink::Accent, 1.75);
-        let head = [(-5.0, -4.0), (5.0, -4.0), (0.0, 4.0)];
-        scene.polygon(at(x, 5.0), 1.0, &head, Some(Ink::Accent), None);
+        let texts = scene.marks.iter().filter_map(Mark::text_bounds);
+        let mut gaps = Vec::from_iter(texts.filter(|text| (text.x..text.right()).contains(&x)));
+        insertion_sort_by_key(&mut gaps, |gap| gap.y);
+        let bottom = grid.size.1 - FOOTER;
+        gaps.push(rect(x, bottom, 0.0, 0.0));
+        let has_room_for_head = gaps[0].y > 9.0;
+        let mut from = 4.0;
+        for gap in gaps {
+            let to = gap.y.min(bottom);
+            if from < to {
+                scene.line(at(x, from), at(x, to), Ink::Accent, 1.75);
+            }
+            from = gap.bottom().max(from);
+        }
+        if has_room_for_head {
+            let head = [(-5.0, -4.0), (5.0, -4.0), (0.0, 4.0)];
+            scene.polygon(at(x, 5.0), 1.0, &head, Some(Ink::Accent), None);
+        }
     }
 }
 

@@ -77,6 +77,23 @@ pub(super) fn draw(
     let max_duplicates = if is_tight { 1 } else { MAX_DUPLICATES };
     let radius = if is_small && notable > 4 { 6.0 } else { RADIUS };
     let conflict = conflict::shown(present, view);
+    let hue = |index: usize| {
+        let own = label(index).and_then(|label| label.hue);
+        let own = own.filter(|_| !conflict.is_some_and(Conflict::has_values));
+        own.map_or_else(|| flight_hue(present, index), |hue| colour(hue.0))
+    };
+    // Two small nodes that tell each other different things have room for one label, which would
+    // hide the other message.
+    let is_contradicted = |index: usize| {
+        let own = &flights[index].transit;
+        is_small
+            && shown.iter().any(|&other| {
+                let back = &flights[other].transit;
+                (back.to, back.from, back.sent) == (own.from, own.to, own.sent)
+                    && !is_faint(other)
+                    && hue(other) != hue(index)
+            })
+    };
     let size = if notable > max_glyphs {
         notable.max(all / 2)
     } else {
@@ -88,10 +105,8 @@ pub(super) fn draw(
     for (faint, count, max_labels) in [(false, notable, MAX_LABELS), (true, all, MAX_FAINT_LABELS)]
     {
         for &index in shown.iter().filter(|it| is_faint(**it) == faint) {
-            let hue = label(index).and_then(|it| it.hue);
-            let hue = hue.filter(|_| !conflict.is_some_and(Conflict::has_values));
-            let hue = hue.map_or_else(|| flight_hue(present, index), |it| colour(it.0));
-            let Some(mut token) = Token::new(&flights[index], hue, present, (layout, view)) else {
+            let Some(mut token) = Token::new(&flights[index], hue(index), present, (layout, view))
+            else {
                 continue;
             };
             token.faint = faint;
@@ -104,8 +119,13 @@ pub(super) fn draw(
                 }
                 continue;
             }
+            let has_rival = count <= max_labels && is_contradicted(index);
+            if has_rival && view.is_resting && !token.flight.waits {
+                // At rest both would lie in the middle, so each stays in its sender's half.
+                token.fraction *= 0.6;
+            }
             token.fraction = token.lane.inset(token.fraction, radius / 2.0);
-            if let Some(label) = label(index).filter(|_| count <= max_labels) {
+            if let Some(label) = label(index).filter(|_| count <= max_labels && !has_rival) {
                 let text = label.text.full.as_str();
                 if said.iter().filter(|it| **it == text).count() < max_duplicates {
                     token.place_label(label, layout, taken);

@@ -9,6 +9,7 @@ use quorumscope_engine::fault::names;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::duration;
 use quorumscope_engine::text::template::{Fields, say};
+use quorumscope_engine::trace::EventKind;
 use quorumscope_engine::world::World;
 use quorumscope_engine::{t, text};
 
@@ -65,13 +66,15 @@ fn crash_or_delay([crashed, slow]: [&dyn World; 2]) -> Option<Twins> {
             ),
         ),
     };
+    // A delay cannot be seen before a heartbeat is on its way.
+    let held_up = first_send(slow, fault).filter(|at| *at < turn.at);
     let lead = vec![
         step(
             Time::ZERO,
             text!("{Node} sends {who} a heartbeat every {beat}."),
         ),
         step(
-            fault,
+            held_up.unwrap_or(fault),
             text!(
                 "In one run, {node} crashes. In the other, its heartbeats are correct, but the network makes them late: a timing failure."
             ),
@@ -105,6 +108,14 @@ fn monitored([crashed, slow]: [&dyn World; 2]) -> Option<(NodeId, Time)> {
         && (crash.at, crash.until) == (delay.at, None);
     let monitor = settings(own).central_monitor()?;
     (are_alike && has_heartbeats(crashed)).then_some((monitor, crash.at))
+}
+
+/// When the first heartbeat after an instant is sent.
+fn first_send(world: &dyn World, since: Time) -> Option<Time> {
+    let mut events = world.event_log().events.iter();
+    let send =
+        events.find(|event| event.at >= since && matches!(event.what, EventKind::Sent { .. }));
+    send.map(|event| event.at)
 }
 
 /// When heartbeats reach the monitor.

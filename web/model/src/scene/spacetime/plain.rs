@@ -36,7 +36,7 @@ const FEW_MESSAGES: usize = 40;
 /// messages, or because it is about timestamps or critical sections.
 pub(crate) fn draw(sources: &Sources<'_>, replay: Range<Time>, size: (f32, f32)) -> Option<Scene> {
     let axis = (range(sources, &replay), names_width(sources, size));
-    draw_on(sources, &replay, axis, size)
+    draw_on(sources, &replay, replay.end, axis, size)
 }
 
 /// Draws two runs with one linear time axis.
@@ -52,14 +52,18 @@ pub(crate) fn draw_twins(
         TimeScale::default(),
     );
     let left = names_width(&both[0], size).max(names_width(&both[1], size));
-    let draw = |sources| draw_on(sources, replay, (shared.clone(), left), size);
+    // A timeout that only one run lets expire would set them apart before their nodes can.
+    let draw =
+        |sources: &Sources<'_>| draw_on(sources, replay, sources.now, (shared.clone(), left), size);
     Some([draw(&both[0])?, draw(&both[1])?])
 }
 
-/// The time axis has a [`range`], and begins at `left`.
+/// The time axis has a [`range`], and begins at `left`. A timeout that expires by `horizon` is
+/// drawn while it runs.
 fn draw_on(
     sources: &Sources<'_>,
     replay: &Range<Time>,
+    horizon: Time,
     (range, left): ((Time, Time, TimeScale), f32),
     size: (f32, f32),
 ) -> Option<Scene> {
@@ -91,7 +95,7 @@ fn draw_on(
     let router = Router::of(&sketch);
     let loss = router.and_then(|router| router.draw(&mut scene, &mut placing, &mut sketch));
     let names = messages::draw(&mut scene, &mut placing, &mut sketch, has_phases);
-    let remarks = events::draw(&mut scene, &mut placing, &sketch);
+    let remarks = events::draw(&mut scene, &mut placing, &sketch, horizon);
     for label in loss.iter().chain(&remarks).chain(&names) {
         placing.write(&mut scene, label);
     }

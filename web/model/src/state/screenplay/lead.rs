@@ -17,6 +17,7 @@ use crate::view::figure::LeadStep;
 use quorumscope_core::analysis::account::{Account, Step};
 use quorumscope_core::analysis::outcome::slices::pause;
 use quorumscope_core::analysis::outcome::story::Part;
+use quorumscope_core::analysis::space_time::Arrow;
 use quorumscope_core::engine::base::time::{Span, Time};
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::engine::text::times::with_rounded_times;
@@ -90,6 +91,18 @@ fn clearest(step: &Step, world: &dyn World) -> Time {
     match sent.is_empty() {
         true => step.at,
         false => Time(step.at.0.midpoint(arrival.0)),
+    }
+}
+
+/// The instant that shows a demo's first passage, which follows a request until it is `over`. That
+/// is its middle, unless no message travels then: in that case, halfway along the last one before.
+fn under_way(over: Time, world: &dyn World) -> Time {
+    let middle = Time(over.0 / 2);
+    let mut arrows = world.event_log().events.iter().filter_map(Arrow::of);
+    let last = arrows.rfind(|arrow| arrow.transit.sent < middle);
+    match last {
+        Some(arrow) if arrow.ended <= middle => Time(arrow.transit.sent.0.midpoint(arrow.ended.0)),
+        _ => middle,
     }
 }
 
@@ -326,6 +339,9 @@ impl Screenplay {
             let over = caption.during.end.clamp(now + Span(1), during.end);
             if !caption.is_sequel && caption.topic != LULL {
                 let at = match caption.topic.0 {
+                    PASSAGE if now == Time::ZERO => {
+                        (self.state.view.reader).with_world(|world| under_way(over, world))
+                    }
                     PASSAGE => Time(now.0.midpoint(over.0)),
                     _ => caption.clearest.clamp(now, over),
                 };

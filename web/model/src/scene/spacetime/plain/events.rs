@@ -18,9 +18,18 @@ use quorumscope_core::t;
 const SHOWN: [&str; 3] = [names::CRASH, names::RESTART, names::SLOW];
 
 /// Draws the marks, and returns their labels, the most important first.
-pub(super) fn draw(scene: &mut Scene, placing: &mut Placing, sketch: &Sketch<'_>) -> Vec<Label> {
+pub(super) fn draw(
+    scene: &mut Scene,
+    placing: &mut Placing,
+    sketch: &Sketch<'_>,
+    horizon: Time,
+) -> Vec<Label> {
     let mut labels = Vec::new();
     let suspicions = draw_history(scene, placing, sketch, &mut labels);
+    let history = sketch.sources.event_log.history.iter();
+    for coming in history.filter(|own| sketch.sources.now < own.at && own.at <= horizon) {
+        labels.extend(draw_timeout(scene, sketch, coming));
+    }
     let mut named: Vec<String> = Vec::new();
     for item in &sketch.markers {
         let marker = &item.marker;
@@ -110,6 +119,7 @@ fn draw_history(
 }
 
 /// Draws the silence before a suspicion as a bar beside the lane, if it is as long as the timeout.
+/// The bar grows with the playhead.
 fn draw_timeout(scene: &mut Scene, sketch: &Sketch<'_>, past: &TimedAnnotation) -> Option<Label> {
     const HEIGHT: f32 = 6.0;
     let (grid, sources) = (&sketch.grid, sketch.sources);
@@ -119,11 +129,12 @@ fn draw_timeout(scene: &mut Scene, sketch: &Sketch<'_>, past: &TimedAnnotation) 
     let heard = sketch.arrows.iter().filter(|arrow| {
         (arrow.transit.from, arrow.transit.to) == (peer, past.node) && arrow.arrival < past.at
     });
-    let last = heard.map(|arrow| arrow.arrival).max()?;
+    let last = heard.map(|arrow| arrow.arrival).max();
+    let last = last.filter(|last| *last < sources.now)?;
     let scenario = sources.scenario;
     declared::named(scenario.spec.name, Meaning::Timeout)
         .find(|name| scenario.settings.span(name) == Some(past.at.since(last)))?;
-    let end = grid.point(past.at, past.node);
+    let end = grid.point(past.at.min(sources.now), past.node);
     let left = grid.x(last).max(grid.left());
     let y = end.y + outward(end, grid) * HEIGHT;
     let bar = rect(left, y - HEIGHT / 2.0, end.x - left, HEIGHT);

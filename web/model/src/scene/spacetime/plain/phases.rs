@@ -37,6 +37,13 @@ pub(super) fn draw(scene: &mut Scene, sketch: &Sketch<'_>) -> bool {
         // A title that is wider than its column moves up a row, past its neighbour's.
         let text = t(title);
         let extent = (width(text, size, false), size);
+        // A column that still grows has its title from the start, where there will be room for it.
+        let growing = sources.marks.phases.current(sources.present);
+        let growing = growing.filter(|stretch| (from..to).contains(&stretch.from));
+        let right = growing.map_or(right, |stretch| {
+            let end = grid.x(stretch.to.min(grid.end())) - 2.0;
+            end.min(left + 2.0 * extent.0).max(right)
+        });
         let row = |y: f32| Rect::from_center(at(left.midpoint(right), y), extent);
         let is_free = |area: &Rect| {
             let is_over_column = area.w <= 2.0 * (right - left) && area.right() <= grid.size.0;

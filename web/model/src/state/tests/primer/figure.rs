@@ -7,7 +7,9 @@ use crate::action::{Action, Change, Edit, StepChoice, UiAction};
 use crate::address::figure::choices;
 use crate::edit::setup::Field;
 use crate::edit::sliders::Move;
+use crate::scene::Scene;
 use crate::scene::stage_view::StageView;
+use crate::state::features::diagram;
 use crate::state::features::figure::Illustrating;
 use crate::state::features::twin::Twinning;
 use crate::view::View;
@@ -171,6 +173,11 @@ impl Figure {
     /// How the page draws its stage.
     pub(super) fn stage_view(&self) -> StageView<'_> {
         self.page.state.stage_view()
+    }
+
+    /// Its space-time diagram.
+    pub(super) fn diagram(&self, size: (f32, f32)) -> Scene {
+        diagram::scene(&self.page.state, size)
     }
 
     pub(super) fn scenario(&self) -> &Scenario {

@@ -1,10 +1,11 @@
 //! A picture shows what its sentence tells and nothing else, also on a phone.
 
 use super::Figure;
+use crate::geometry::Point;
 use crate::run::session::Session;
 use crate::scene::layout::Layout;
 use crate::scene::stage::draw_stage;
-use crate::scene::{Mark, Scene};
+use crate::scene::{Ink, Mark, Scene, Seg};
 use quorumscope_core::analysis::experiment::Plan;
 use quorumscope_core::engine::base::time::{Span, Time};
 use quorumscope_core::systems::{Presentation, presets};
@@ -23,6 +24,8 @@ fn count(scene: &Scene, words: &str) -> usize {
 fn a_written_step_rests_while_its_messages_travel() {
     for (anchor, steps) in [
         ("network", 0..2),
+        ("availability", 0..1),
+        ("delegation", 0..1),
         ("timing", 0..1),
         ("split-brain", 1..3),
         ("byzantine", 0..2),
@@ -39,6 +42,69 @@ fn a_written_step_rests_while_its_messages_travel() {
 }
 
 #[test]
+fn the_playhead_strikes_through_no_text() {
+    for anchor in ["network", "fail-stop", "omission", "pbft-phases"] {
+        let mut figure = Figure::of(anchor);
+        for step in 0..figure.lead().len() {
+            figure.show_step(step);
+            for width in [638.0, 356.0] {
+                let scene = figure.diagram((width, 294.0));
+                let pieces = playhead(&scene);
+                assert!(!pieces.is_empty(), "{anchor}, step {step}");
+                for text in scene.marks.iter().filter_map(Mark::text_bounds) {
+                    let strikes = |[top, bottom]: &[Point; 2]| {
+                        (text.x..text.right()).contains(&top.x)
+                            && (top.y..bottom.y).contains(&text.center().y)
+                    };
+                    assert!(!pieces.iter().any(strikes), "{anchor}, step {step}");
+                }
+            }
+        }
+    }
+}
+
+/// The ends of the lines that make up a diagram's playhead.
+fn playhead(scene: &Scene) -> Vec<[Point; 2]> {
+    let ends = |mark: &Mark| match mark {
+        Mark::Path {
+            segs,
+            stroke: Some((Ink::Accent, _)),
+            ..
+        } => match segs[..] {
+            [Seg::Move(top), Seg::Line(bottom)] => Some([top, bottom]),
+            _ => None,
+        },
+        _ => None,
+    };
+    scene.marks.iter().filter_map(ends).collect()
+}
+
+#[test]
+fn a_timeout_is_drawn_while_it_runs() {
+    for mut figure in Figure::at_ends("fail-stop") {
+        let lead = figure.lead();
+        let waiting = lead.iter().position(|step| step.contains("timeout runs"));
+        for (step, bars) in [(0, 0), (waiting.unwrap(), 1)] {
+            figure.show_step(step);
+            let scene = figure.diagram((638.0, 294.0));
+            let counts = ["timeout", "suspects"].map(|words| count(&scene, words));
+            assert_eq!(counts, [bars, 0], "step {step}");
+        }
+    }
+}
+
+#[test]
+fn a_late_heartbeat_is_on_its_way_when_a_step_tells_of_it() {
+    // The delay begins at 260 ms, between two heartbeats.
+    const FIRST_LATE: Time = Time(300_000);
+    for mut figure in Figure::at_ends("timing") {
+        assert!(figure.lead()[1].contains("makes them late"));
+        figure.show_step(1);
+        assert!(figure.now() > FIRST_LATE);
+    }
+}
+
+#[test]
 fn the_labels_of_a_twin_on_a_phone_stay_above_its_verdict() {
     const HALF: (f32, f32) = (356.0, 130.0);
     for (generals, least) in [(3, 1), (4, 3)] {
@@ -46,6 +112,27 @@ fn the_labels_of_a_twin_on_a_phone_stay_above_its_verdict() {
         assert!(count(&scene, "attack") >= least, "{generals}");
         for bounds in scene.marks.iter().filter_map(Mark::text_bounds) {
             assert!(bounds.bottom() <= HALF.1, "{generals}: {bounds:?}");
+        }
+    }
+}
+
+#[test]
+fn both_relayed_orders_can_be_read_on_a_phone() {
+    let mut figure = Figure::of("byzantine");
+    figure.show_step(1);
+    let scene = stage(&figure, (356.0, 130.0));
+    assert_eq!(["A", "R"].map(|letter| count(&scene, letter)), [1, 1]);
+}
+
+#[test]
+fn a_phase_has_its_title_at_its_own_step() {
+    let mut figure = Figure::of("pbft-phases");
+    let titles = ["Request", "Pre-prepare", "Prepare", "Commit", "Reply"];
+    for (step, title) in titles.into_iter().enumerate() {
+        figure.show_step(step);
+        for width in [638.0, 356.0] {
+            let scene = figure.diagram((width, 268.0));
+            assert_eq!(count(&scene, title), 1, "{title} at a width of {width}");
         }
     }
 }
