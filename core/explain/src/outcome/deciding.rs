@@ -248,12 +248,33 @@ async fn instant(
             .await
         }
         (_, Some(turn)) => served(Time::ZERO, turn),
-        _ if explainer.is_consensus => served(from, from),
+        _ if explainer.is_consensus => {
+            // The reason tells of the defence against an attack, which a later fault is no part of.
+            let first = served(since, since).filter(|at| *at < from && seen.own.is_some());
+            match first {
+                Some(at) if is_attacked_by(world, at).await => first,
+                _ => served(from, from),
+            }
+        }
         _ if changes.is_empty() || scenario.spec.is_programmable() => None,
         _ => reaction::end(world, &changes, since)
             .await
             .or_else(|| served(from, from)),
     }
+}
+
+/// Whether a traitor has deviated from the protocol by an instant.
+async fn is_attacked_by(world: &dyn World, at: Time) -> bool {
+    let mut is_attacked = false;
+    replay(world, &mut |past, _| {
+        let is_there = past.now() >= at;
+        is_attacked = is_there
+            && (past.begun_actions().iter())
+                .any(|begun| begun.has_acted && begun.action.fault.family == Family::Byzantine);
+        until(is_there)
+    })
+    .await;
+    is_attacked
 }
 
 /// When a timer that signals trouble first expires at a correct node, from an instant on.

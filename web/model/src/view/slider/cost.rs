@@ -58,7 +58,8 @@ pub(super) async fn until(
         return (is_over || ends.is_some()).then(|| answered.says(cause));
     }
     // A story measures its delay against a run without any fault, and a second delay would rival that.
-    let is_only_fault = plain.script.iter().all(FaultInjection::is_in_baseline);
+    let mut begun = (plain.script.iter()).filter(|action| is_over || action.at <= now);
+    let is_only_fault = begun.all(FaultInjection::is_in_baseline);
     if so_far.failed > 0 || !is_only_fault && !Presentation::of(faulty).plays_whole() {
         return None;
     }
