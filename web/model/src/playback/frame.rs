@@ -12,7 +12,7 @@ pub struct Limits {
 
     /// The user cannot choose a Byzantine node's messages, so playback does not wait.
     pub read_only: bool,
-    /// A figure moves the run itself, at the pace of its steps.
+    /// Playback leaves the run alone: a figure moves it itself, or its story is not known yet.
     pub is_steered: bool,
     /// From here on there are only periodic messages, so playback ends.
     pub steady_from: Option<Time>,

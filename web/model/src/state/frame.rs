@@ -64,7 +64,8 @@ impl State {
         // The note on show limits this frame, and the frame may reach the next one.
         notes::sync_notes(self);
         self.narration.notes.cursor.read_for(elapsed);
-        let limits = self.limits();
+        let mut limits = self.limits();
+        limits.is_steered |= stories::waits_at_fault(self, elapsed);
         let session = &mut self.track.session;
         let pause = self
             .playback

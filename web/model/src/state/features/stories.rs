@@ -11,6 +11,9 @@ use quorumscope_core::engine::scenario::Scenario;
 use std::rc::Rc;
 use std::task::Poll;
 
+/// The longest that playback waits for the story of a visitor's fault, in milliseconds.
+const MAX_WAIT_MS: f64 = 2_000.0;
+
 /// The stories of one run.
 #[derive(Default)]
 pub(crate) struct Stories {
@@ -19,6 +22,8 @@ pub(crate) struct Stories {
     all: Option<Rc<[Story]>>,
     /// Whether `all` has arrived since the view was last refreshed.
     is_new: bool,
+    /// How long playback has waited for them, in milliseconds.
+    waited_ms: f64,
 }
 
 impl Stories {
@@ -73,6 +78,20 @@ pub(crate) fn told(state: &State) -> &[Story] {
     let all = state.track.features.stories.all.as_deref();
     all.filter(|_| state.ui.allows(Fact::Outcome))
         .unwrap_or_default()
+}
+
+/// Whether playback waits at the visitor's fault in this frame of `elapsed` milliseconds. A slow
+/// device would otherwise play past the first beats before it knows them.
+pub(crate) fn waits_at_fault(state: &mut State, elapsed: f64) -> bool {
+    let now = state.track.session.now();
+    let is_at_fault = state.edits.injected_at.is_some_and(|at| at <= now);
+    let features = &mut state.track.features;
+    let is_unknown = features.stories.is_working() || features.account.is_working();
+    if !is_at_fault || !is_unknown {
+        return false;
+    }
+    features.stories.waited_ms += elapsed;
+    features.stories.waited_ms < MAX_WAIT_MS
 }
 
 /// When the last beat of the run begins, which may be after its last event. A lesson's run ends

@@ -356,3 +356,31 @@ fn a_node_that_has_caught_up_is_no_longer_stale() {
         assert!(!page.state.view.present.actors[2].is_stale(), "{system}");
     }
 }
+
+#[test]
+fn a_slow_device_plays_on_from_a_visitors_fault_once_it_knows_the_story() {
+    let mut waits = 0;
+    for spec in systems::known() {
+        let mut page = Page::open_in(&Browser::slow(), "?autoplay=0&motion=0");
+        page.finish(Change::OpenAt(Rc::new(opening(spec.name)), Time::ZERO));
+        let middle = Time(page.state.timeline().end().0 / 2);
+        page.finish(Navigation::PauseAt(middle));
+        page.state.playback.apply(Command::Play);
+        page.act(crash(1));
+        let now = |page: &Page| page.state.track.session.now();
+        let fault = page.state.edits.injected_at.expect(spec.name);
+        // Each frame takes at least 100 ms.
+        for _ in 0..10 {
+            if page.state.track.features.stories.is_working() {
+                page.frame();
+                assert!(now(&page) <= fault, "{}", spec.name);
+                waits += 1;
+            }
+        }
+        for _ in 0..100 {
+            page.frame();
+        }
+        assert!(now(&page) > fault, "{}", spec.name);
+    }
+    assert!(waits > 10, "{waits}");
+}
