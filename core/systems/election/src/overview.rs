@@ -91,17 +91,17 @@ pub(super) const EXPERIMENTS: &[Experiment] = &[
     .promises("delivered(kind = pong)"),
 ];
 
-/// Whether all live nodes know a live leader, and no crash is about to happen.
+/// Whether all live nodes know a live leader, and no crash or restart is about to happen.
 fn has_settled(world: &dyn World) -> bool {
     let scenario = world.scenario();
     let is_up = |node: NodeId| world.node_status(node).up;
     let mut live = (0..scenario.servers()).map(NodeId).filter(|it| is_up(*it));
-    let mut crashes = scenario
+    let mut changes = scenario
         .script
         .iter()
-        .filter(|action| action.fault.name == names::CRASH);
+        .filter(|action| matches!(action.fault.name, names::CRASH | names::RESTART));
     live.all(|node| world.sketch(node).leader.is_some_and(is_up))
-        && crashes.all(|it| it.at < world.now() || it.at > world.now() + Span(1))
+        && changes.all(|action| action.at < world.now() || action.at > world.now() + Span(1))
 }
 
 /// Without probes, no node notices that its leader has become unreachable.
