@@ -456,7 +456,8 @@ impl Watcher<'_> {
         };
         (is_new && Condition::of(past, leader).is_correct()).then_some(())?;
         self.seeks_leader = false;
-        Some((round, leader))
+        // Where each slot begins with round 0, that round's leader replaces nobody.
+        (round > 0).then_some((round, leader))
     }
 
     /// The node of an event, and the servers of its role whose same timeout has run about as long.

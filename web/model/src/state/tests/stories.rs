@@ -48,6 +48,22 @@ fn a_missing_beat_is_told_and_not_invented() {
 }
 
 #[test]
+fn the_leader_of_a_first_round_takes_over_from_nobody() {
+    let attacked = with_traitors(&opening("tendermint"), 1, "two-faced");
+    let mut leaders = Vec::new();
+    for run in [opening("tendermint"), attacked] {
+        let all = finish(story::of(&run));
+        let captions = all.iter().flat_map(|story| &story.beats);
+        let captions = captions.map(story::Beat::caption);
+        leaders.extend(captions.filter(|caption| caption.contains("takes over")));
+    }
+    assert!(!leaders.is_empty());
+    for caption in leaders {
+        assert!(caption.ends_with("of round 1."), "{caption}");
+    }
+}
+
+#[test]
 fn a_deceived_minority_complains_in_vain_and_catches_up() {
     let attack = |nodes: u16, traitors| {
         let mut document = pbft(&json!([]));
