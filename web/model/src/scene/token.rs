@@ -56,13 +56,8 @@ pub(super) fn draw(
     (layout, view): (&Layout, &StageView<'_>),
     taken: &mut Vec<Rect>,
 ) -> Scene {
-    let (flights, board) = (&present.flights, &present.board);
-    let label = |index: usize| {
-        board
-            .labels
-            .get(index)
-            .filter(|_| board.labels.len() == flights.len())
-    };
+    let flights = &present.flights;
+    let label = |index: usize| label_of(present, index);
     let is_faint = |index: usize| {
         let is_routine = label(index).is_some_and(|label| label.faint);
         let is_aside = conflict::is_aside(present, view, index);
@@ -77,22 +72,14 @@ pub(super) fn draw(
     let max_duplicates = if is_tight { 1 } else { MAX_DUPLICATES };
     let radius = if is_small && notable > 4 { 6.0 } else { RADIUS };
     let conflict = conflict::shown(present, view);
-    let hue = |index: usize| {
-        let own = label(index).and_then(|label| label.hue);
-        let own = own.filter(|_| !conflict.is_some_and(Conflict::has_values));
-        own.map_or_else(|| flight_hue(present, index), |hue| colour(hue.0))
-    };
+    let hue = |index: usize| token_hue(present, conflict, index);
     // Two small nodes that tell each other different things have room for one label, which would
     // hide the other message.
     let is_contradicted = |index: usize| {
-        let own = &flights[index].transit;
-        is_small
-            && shown.iter().any(|&other| {
-                let back = &flights[other].transit;
-                (back.to, back.from, back.sent) == (own.from, own.to, own.sent)
-                    && !is_faint(other)
-                    && hue(other) != hue(index)
-            })
+        let mut others = shown
+            .iter()
+            .filter(|other| cross(&flights[index], &flights[**other]));
+        is_small && others.any(|&other| !is_faint(other) && hue(other) != hue(index))
     };
     let size = if notable > max_glyphs {
         notable.max(all / 2)
@@ -141,6 +128,27 @@ pub(super) fn draw(
     place_letters(&mut tokens, radius, (present, layout), taken);
     draw_tokens(&mut layer, &tokens, (present, view), radius);
     layer
+}
+
+/// The system's label for the message at an index, if it labels them all.
+fn label_of(present: &Present, index: usize) -> Option<&MessageLabel> {
+    let labels = &present.board.labels;
+    labels
+        .get(index)
+        .filter(|_| labels.len() == present.flights.len())
+}
+
+/// The colour of the message at an index. The values of a conflict come before its label's colour.
+fn token_hue(present: &Present, conflict: Option<&Conflict>, index: usize) -> u8 {
+    let own = label_of(present, index).and_then(|label| label.hue);
+    let own = own.filter(|_| !conflict.is_some_and(Conflict::has_values));
+    own.map_or_else(|| flight_hue(present, index), |hue| colour(hue.0))
+}
+
+/// Whether two nodes have sent each other these messages at one instant.
+fn cross(one: &InFlight, other: &InFlight) -> bool {
+    let (own, back) = (&one.transit, &other.transit);
+    (back.to, back.from, back.sent) == (own.from, own.to, own.sent)
 }
 
 /// The indices of the messages to draw, and how many messages each stands for.
