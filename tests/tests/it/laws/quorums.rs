@@ -76,13 +76,12 @@ pub(super) const LAWS: &[Law] = &[
             .map(|event| event.at)
             .filter(|at| said.is_time("time", *at));
         instants.any(|at| {
+            let mut states = said.run.states().iter();
+            let old = said.node("old");
             took_office(at)
-                && said.node("old") == predecessor(said, at)
-                && said
-                    .run
-                    .states()
-                    .iter()
-                    .any(|state| state.at <= at && !all_can_lead(said.run, state))
+                && old == predecessor(said, at)
+                && (states.any(|state| state.at <= at && !all_can_lead(said.run, state))
+                    || has_lost_a_proposal(said.run, old, at))
         })
     }),
     law(&["while cut off, and so made"], |said| {
@@ -405,4 +404,21 @@ fn a_timer_expired_on_a_working_leader(said: &Statement<'_>) -> bool {
 pub(super) fn is_replaced_while_up(run: &Run, old: NodeId) -> bool {
     let mut offices = run.offices().into_iter().filter(|(round, ..)| *round > 0);
     offices.any(|(_, at, _)| run.state(at).nodes[old.index()].up)
+}
+
+/// Whether a proposal that a leader sent before an instant has reached no other node.
+fn has_lost_a_proposal(run: &Run, leader: NodeId, at: Time) -> bool {
+    let spec = run.scenario().spec;
+    run.during(..at).any(|event| {
+        let EventKind::Dropped(lost, _) = &event.what else {
+            return false;
+        };
+        let kind = run.world.kinds()[usize::from(lost.kind)].name;
+        let mut copies = run.delivered().filter(|(_, other)| {
+            (other.from, other.kind, other.sent) == (lost.from, lost.kind, lost.sent)
+        });
+        lost.from == leader
+            && spec.path.get(1) == Some(&kind)
+            && copies.all(|(_, copy)| copy.to == leader)
+    })
 }
