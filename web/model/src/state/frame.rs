@@ -65,7 +65,7 @@ impl State {
         notes::sync_notes(self);
         self.narration.notes.cursor.read_for(elapsed);
         let mut limits = self.limits();
-        limits.is_steered |= stories::waits_at_fault(self, elapsed);
+        limits.is_steered |= stories::is_awaited(self, elapsed);
         let session = &mut self.track.session;
         let pause = self
             .playback

@@ -80,14 +80,12 @@ pub(crate) fn told(state: &State) -> &[Story] {
         .unwrap_or_default()
 }
 
-/// Whether playback waits at the visitor's fault in this frame of `elapsed` milliseconds. A slow
-/// device would otherwise play past the first beats before it knows them.
-pub(crate) fn waits_at_fault(state: &mut State, elapsed: f64) -> bool {
-    let now = state.track.session.now();
-    let is_at_fault = state.edits.injected_at.is_some_and(|at| at <= now);
+/// Whether playback waits for the story of a visitor's fault in this frame of `elapsed`
+/// milliseconds. A slow device would otherwise play past the first beats before it knows them.
+pub(crate) fn is_awaited(state: &mut State, elapsed: f64) -> bool {
     let features = &mut state.track.features;
     let is_unknown = features.stories.is_working() || features.account.is_working();
-    if !is_at_fault || !is_unknown {
+    if state.edits.injected_at.is_none() || !is_unknown {
         return false;
     }
     features.stories.waited_ms += elapsed;

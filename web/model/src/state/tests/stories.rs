@@ -374,29 +374,35 @@ fn a_node_that_has_caught_up_is_no_longer_stale() {
 }
 
 #[test]
-fn a_slow_device_plays_on_from_a_visitors_fault_once_it_knows_the_story() {
-    let mut waits = 0;
+fn after_a_visitors_fault_a_slow_device_plays_on_once_it_knows_the_story() {
+    let now = |page: &Page| page.state.track.session.now();
+    // The frames of waiting before the fault, and at it.
+    let mut waits = [0, 0];
     for spec in systems::known() {
-        let mut page = Page::open_in(&Browser::slow(), "?autoplay=0&motion=0");
-        page.finish(Change::OpenAt(Rc::new(opening(spec.name)), Time::ZERO));
-        let middle = Time(page.state.timeline().end().0 / 2);
-        page.finish(Navigation::PauseAt(middle));
-        page.state.playback.apply(Command::Play);
-        page.act(crash(1));
-        let now = |page: &Page| page.state.track.session.now();
-        let fault = page.state.edits.injected_at.expect(spec.name);
-        // Each frame takes at least 100 ms.
-        for _ in 0..10 {
-            if page.state.track.features.stories.is_working() {
-                page.frame();
-                assert!(now(&page) <= fault, "{}", spec.name);
-                waits += 1;
+        let run = Rc::new(opening(spec.name));
+        let buttons = fitting(&run).into_iter().map(Change::Experiment);
+        for change in buttons.chain([crash(1)]) {
+            let mut page = Page::open_in(&Browser::slow(), "?autoplay=0&motion=0");
+            page.finish(Change::OpenAt(Rc::clone(&run), Time::ZERO));
+            page.state.playback.apply(Command::Play);
+            page.act(change);
+            let Some(fault) = page.state.edits.injected_at else {
+                continue;
+            };
+            let pressed = page.state.track.session.destination();
+            // Each frame takes at least 100 ms.
+            for _ in 0..10 {
+                if page.state.track.features.stories.is_working() {
+                    page.frame();
+                    assert!(now(&page) <= pressed, "{}", spec.name);
+                    waits[usize::from(fault <= pressed)] += 1;
+                }
             }
+            for _ in 0..30 {
+                page.frame();
+            }
+            assert!(now(&page) > pressed, "{}", spec.name);
         }
-        for _ in 0..100 {
-            page.frame();
-        }
-        assert!(now(&page) > fault, "{}", spec.name);
     }
-    assert!(waits > 10, "{waits}");
+    assert!(waits.iter().all(|count| *count > 0), "{waits:?}");
 }
