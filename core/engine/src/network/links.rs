@@ -61,6 +61,10 @@ pub struct Impairment {
     /// The kind of fault.
     #[doc(alias = "kind")]
     pub ill: LinkFaultKind,
+    /// Bit mask of the message kinds affected.
+    pub kinds: u64,
+    /// Whether it loses or holds every message of those kinds.
+    pub blocks: bool,
 }
 
 /// The kinds of link fault.
@@ -147,6 +151,9 @@ impl LinkRule {
             from: self.from,
             to: self.to,
             ill: kind,
+            kinds: self.kinds,
+            blocks: matches!(self.effect, LinkEffect::Cut { .. } | LinkEffect::Lose(_))
+                && self.per_mille >= 1000,
         }
     }
 

@@ -27,7 +27,7 @@ use quorumscope_engine::model::stage::{
 use quorumscope_engine::model::workload::{READS, REQUESTS};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
-use quorumscope_engine::world::issued_requests;
+use quorumscope_engine::world::World;
 use recent::Recent;
 
 type Run<'a> = Observer<'a, Store>;
@@ -49,17 +49,20 @@ pub(super) const STAGING: Staging<Store> = Staging {
 pub(super) const EXTENSIONS: &Extensions = &Extensions::NONE
     // Vector clocks keep concurrent writes instead of ordering them.
     .trade_off(|run| (run.settings.name("stamp") == Some("vector")).then_some("atomic"))
-    .focus(|world| {
-        let mut reads = issued_requests(world).filter(|request| request.op.read);
-        match reads.any(|read| read.answered.is_some_and(|(at, _)| at <= world.now())) {
-            true => Focus::Property("fresh"),
-            false => Focus::Gravest,
-        }
-    })
+    .focus(focus)
     .schematic(Schematic::Quorums(schematic::build))
     // Colours stand for versions, which only the labels of messages know.
     .value_hue(|_, _, _| None)
     .summary_rows(|card| card.rows.len());
+
+/// Freshness, once a read has been answered.
+fn focus(world: &dyn World) -> Focus {
+    let has_read = |node: &Store| matches!(node, Store::Client(client) if client.has_read());
+    match Run::of(world).is_some_and(|run| run.nodes.iter().any(has_read)) {
+        true => Focus::Property("fresh"),
+        false => Focus::Gravest,
+    }
+}
 
 pub(crate) const OPENING: Opening = Opening {
     preset: Some("write-then-read"),

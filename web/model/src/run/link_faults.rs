@@ -1,6 +1,5 @@
 //! The link faults that the page shows.
 
-use quorumscope_core::engine::fault::{FaultInjection, names};
 use quorumscope_core::engine::model::protocol::{About, Kind, NodeId};
 use quorumscope_core::engine::model::spec::Spec;
 use quorumscope_core::engine::network::Impairment;
@@ -12,11 +11,15 @@ pub(crate) const MAX_DRAWN_SERVERS: usize = 16;
 /// The active link faults. One that affects only what servers tell each other is limited to the
 /// links between them.
 pub(super) fn of(world: &dyn World) -> Vec<Impairment> {
-    let servers = world.scenario().servers();
+    let (spec, servers) = (world.scenario().spec, world.scenario().servers());
     let mut shown = Vec::new();
     for rule in world.impairments() {
         let node = (rule.from.xor(rule.to)).filter(|_| usize::from(servers) <= MAX_DRAWN_SERVERS);
-        if !node.is_some_and(|node| node.0 < servers && spares_clients(world, node)) {
+        let mut kinds = spec.kinds.iter().enumerate();
+        let is_among_servers = node.is_some_and(|node| node.0 < servers)
+            && kinds
+                .all(|(bit, kind)| rule.kinds >> bit & 1 == 0 || is_between_servers(spec, kind));
+        if !is_among_servers {
             shown.push(rule);
             continue;
         }
@@ -31,26 +34,6 @@ pub(super) fn of(world: &dyn World) -> Vec<Impairment> {
     shown
 }
 
-/// Whether the faults of a server's links list only kinds of message that no client sends or gets.
-fn spares_clients(world: &dyn World, server: NodeId) -> bool {
-    let spec = world.scenario().spec;
-    let is_on_links = |action: &&FaultInjection| {
-        let is_end = |end: &&str| action.args.node(end) == Some(server);
-        matches!(
-            action.fault.name,
-            names::CUT | names::OMIT | names::SLOW | names::DUPLICATE | names::REORDER
-        ) && ["from", "to", "node", "peer"].iter().any(is_end)
-    };
-    let is_limited = |action: &FaultInjection| {
-        let listed = action.args.names("kinds");
-        let mut kinds = spec.kinds.iter().filter(|kind| listed.contains(&kind.name));
-        !listed.is_empty() && kinds.all(|kind| is_between_servers(spec, kind))
-    };
-    let ongoing = world.ongoing_faults().into_iter().map(|(_, action)| action);
-    let mut actions = ongoing.filter(is_on_links).peekable();
-    actions.peek().is_some() && actions.all(is_limited)
-}
-
 /// Where servers vote on requests, a client sends and gets only messages about its request.
 fn is_between_servers(spec: &Spec, kind: &Kind) -> bool {
     let is_about_request = |kind: &Kind| kind.about == About::Request;
@@ -63,6 +46,7 @@ fn is_between_servers(spec: &Spec, kind: &Kind) -> bool {
 mod tests {
     use super::*;
     use quorumscope_core::engine::base::time::Time;
+    use quorumscope_core::engine::network::LinkFaultKind;
     use quorumscope_core::engine::scenario::Scenario;
     use quorumscope_core::engine::world::open;
     use quorumscope_core::systems::{self, presets};
@@ -90,6 +74,22 @@ mod tests {
             }
         }
         assert!(spared > 20, "{spared}");
+    }
+
+    #[test]
+    fn each_fault_of_a_server_has_its_own_links() {
+        let script = json!([
+            { "do": "omit", "node": 0, "kinds": ["prepare"] },
+            { "do": "slow", "from": 0, "by_ms": 50 },
+        ]);
+        let document = json!({ "protocol": "pbft", "script": script });
+        let mut world = open(&Scenario::parse(&document.to_string()).unwrap());
+        world.run_until(Time(1), u64::MAX);
+        let client = NodeId(world.scenario().servers());
+        let shown = of(&*world).into_iter();
+        let to_client = shown.filter(|rule| rule.joins(NodeId(0), client));
+        let faults = Vec::from_iter(to_client.map(|rule| rule.ill));
+        assert_eq!(faults, [LinkFaultKind::Slow]);
     }
 
     #[test]

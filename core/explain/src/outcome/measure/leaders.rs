@@ -407,17 +407,9 @@ impl Reader<'_> {
 /// Whether a fault loses every proposal of a leader: the message that follows a request. It is then
 /// replaced for that fault, and not for a short timeout.
 fn loses_proposals(past: &dyn World, leader: NodeId) -> bool {
-    let proposal = past.scenario().spec.path.get(1);
-    past.ongoing_faults().into_iter().any(|(_, action)| {
-        let args = &action.args;
-        let [sender, recipient] = match action.fault.name {
-            names::OMIT if args.name("direction") != Some("receive") => ["node", "peer"],
-            names::CUT => ["from", "to"],
-            _ => return false,
-        };
-        args.node(sender) == Some(leader)
-            && args.node(recipient).is_none()
-            && proposal.is_some_and(|kind| args.names("kinds").contains(kind))
-            && !action.is_random()
+    let spec = past.scenario().spec;
+    let proposal = spec.mask_of(spec.path.get(1..2).unwrap_or_default());
+    past.impairments().iter().any(|rule| {
+        rule.blocks && rule.from == Some(leader) && rule.to.is_none() && rule.kinds & proposal != 0
     })
 }
