@@ -52,7 +52,7 @@
 
   /** The page says what was done: all of it, and the last thing. */
   globalThis.quorumscopeLearnt = (text) => {
-    const { code, shorter, chapters, last, unreadable } = JSON.parse(text);
+    const { code, shorter, chapters, last, unreadable, typing } = JSON.parse(text);
     if (!unreadable) globalThis.quorumscopeKept = code;
     if (review) return;
     lms.problem = 'refused';
@@ -60,7 +60,8 @@
     const scored = report(...chapters.reduce(([a, b], [c, d]) => [a + c, b + d], [0, 0]));
     if (last) interaction(last);
     const problem = unreadable ? 'unreadable' : store([code, ...shorter]);
-    if (commit() && scored) lms.problem = problem;
+    // A commit is a request to the system. One follows when the field or the page is left.
+    if ((typing || commit()) && scored) lms.problem = problem;
   };
 
   // A window may be closed at any time: what was said is said for good, and the end once.

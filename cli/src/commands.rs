@@ -10,6 +10,7 @@ mod chapters;
 mod check;
 mod compare;
 mod describe;
+mod encoding;
 mod export;
 mod failures;
 mod figures;
@@ -144,7 +145,7 @@ impl Command {
 /// The definition of every command and argument, from which `docs/reference/cli.md` is generated.
 #[must_use]
 pub fn definition() -> clap::Command {
-    output::with_flag(Cli::command())
+    output::with_flag(encoding::with_flag(Cli::command()))
 }
 
 /// Parses the process's arguments and runs the command that they name.
@@ -154,11 +155,18 @@ pub fn definition() -> clap::Command {
 pub fn run(allocated: fn() -> usize) -> ExitCode {
     quorumscope_core::on_memory_shortage(limits::exit_without_memory);
     let outcome = match definition().try_get_matches() {
-        Ok(matches) => output::redirect(&matches, || {
-            let cli = Cli::from_arg_matches(&matches);
-            let cli = cli.map_err(|error| in_one_line(&error.to_string()))?;
-            cli.command.perform(allocated)
-        }),
+        Ok(matches) => {
+            let (mut name, mut arguments) = ("", &matches);
+            while let Some(inner) = arguments.subcommand() {
+                (name, arguments) = inner;
+            }
+            // A starter file is what its author then edits, so it never takes the place of one.
+            output::redirect(arguments, name != "new", || {
+                let cli = Cli::from_arg_matches(&matches);
+                let cli = cli.map_err(|error| in_one_line(&error.to_string()))?;
+                encoding::apply(arguments, || cli.command.perform(allocated))
+            })
+        }
         Err(error) => match error.kind() {
             ErrorKind::DisplayHelp
             | ErrorKind::DisplayVersion

@@ -99,7 +99,7 @@ test('three culprits are accused by keyboard', async () => {
 });
 
 test('a withheld variant reveals nothing, and its code is marked natively and in the page', async () => {
-  const { path, answer } = variant('--withhold');
+  const { path, answer } = variant();
   const page = await openPage({ path, calm: true });
   await button(page, 'Start the assignment').click();
   await logs(page);
@@ -108,7 +108,7 @@ test('a withheld variant reveals nothing, and its code is marked natively and in
   const code = await page.locator('.code textarea[readonly]').inputValue();
   const marks = quorumscope(['check', '-', '--csv', '--keyword', 'ds27', '--lesson', LESSON], code);
   assert.match(marks.stdout, /audit\.votes,reproduced,,yes,/);
-  const original = variant().path;
+  const original = variant('--practice').path;
   const checker = await openPage({ path: `?checker${original.slice(original.indexOf('#'))}`, calm: true });
   await checker.getByLabel('Or paste result codes').fill(code);
   await button(checker, 'Check codes').click();
@@ -116,7 +116,7 @@ test('a withheld variant reveals nothing, and its code is marked natively and in
 });
 
 test('the explanation quotes the audit of the student\'s own case', async () => {
-  const { path, answer } = variant();
+  const { path, answer } = variant('--practice');
   const page = await openPage({ path, calm: true });
   await button(page, 'Start the assignment').click();
   await logs(page);

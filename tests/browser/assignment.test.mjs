@@ -106,7 +106,6 @@ test('students who share a browser keep their own work, and a new tab asks who i
   assert.equal(await page.getByLabel('Your student ID').inputValue(), 's1002');
   assert.equal(await page.getByLabel('Your name').isEditable(), false);
   await button(page, 'Start the assignment').click();
-  await button(page, 'No, start afresh').click();
   await step(page, 'open');
   await reach(page);
   assertCounts(await code(page), 'Student 2 [s1002]');
@@ -115,7 +114,7 @@ test('students who share a browser keep their own work, and a new tab asks who i
   await start(tab, 'Student 1', 's1001');
   await step(tab, 'done');
   assert.equal(await code(tab), first);
-  await tab.getByText('Work of Student 2 [s1002]: one step.').waitFor({ state: 'attached' });
+  assert.doesNotMatch(await tab.locator('.lesson').textContent(), /Student 2/);
 });
 
 test('a lesson in a link is assigned in a frame, whose link out keeps the assignment', async () => {

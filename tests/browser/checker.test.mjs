@@ -34,7 +34,7 @@ function code(who, right) {
     'week3.elect': { right: true, tries: 2, run },
     'week3.words': { first: 0, right: false, tries: 1 },
   };
-  return `#r=${pack({ version: 1, engine: ENGINE, who, course: '', steps, words: { 'week3.words': `<b>${who}</b>` } })}`;
+  return `#r=${pack({ version: 1, engine: ENGINE, who, course: '', steps, words: { 'week3.count': right[1] ? '5' : '4', 'week3.words': `<b>${who}</b>` } })}`;
 }
 
 const CODES = [code('Student B', [true, false]), code('Student Ä', [true, true]), code('Student C', [false, false])];

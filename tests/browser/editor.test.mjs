@@ -198,6 +198,7 @@ test('files open in any usual encoding, and one with an error opens in the edito
   ];
   for (const [index, [name, bytes]] of files.entries()) {
     await pick(page, name, bytes);
+    if (name === 'b.txt') await page.locator('.encodings button').click();
     assert.equal((await scenarioOf(page, ({ seed }) => seed === index + 2)).title, 'Café');
   }
   await pick(page, 'long.yml', Buffer.from(`seed: 9\r\n${'# 🙂\r\n'.repeat(80)}nodse: 7\r\n`));

@@ -64,12 +64,15 @@ test('two tabs share their answers and times, and deleted progress stays deleted
   await becomes(async () => Object.keys((await stored(tab, 'progress')).steps).join(), 'week3.words');
 });
 
-test('texts that two tabs type at once are both kept', async () => {
+test('a text is not lost to a tab that has missed it', async () => {
   const page = await open(4);
+  await page.addInitScript(() => addEventListener('storage', (event) => globalThis.isAwake || event.stopImmediatePropagation()));
+  await page.reload();
   const tab = await otherTab(page, 4);
-  await field(page).fill('Here.');
   await write(tab, 'There.');
+  await field(page).fill('Here.');
   for (const it of [page, tab]) await becomes(() => field(it).inputValue(), 'There.\n\nHere.');
+  await page.evaluate(() => { globalThis.isAwake = true; });
   await write(tab, 'Short.');
   await becomes(() => field(page).inputValue(), 'Short.');
 });

@@ -15,7 +15,7 @@ const quorumscope = native('--bin', 'quorumscope');
  */
 function answerKey() {
   const list = Array.from({ length: 10 }, (_, index) => `Ada Brook s10${index}`).join('\n');
-  const { status, stdout, stderr } = quorumscope(['lesson', 'variants', 'cli/tests/variants.md', '-', '--keyword', 'ds27'], list);
+  const { status, stdout, stderr } = quorumscope(['lesson', 'variants', 'cli/tests/variants.md', '-', '--keyword', 'ds27', '--practice'], list);
   assert.equal(status, 0, stderr);
   return stdout.trim().split('\r\n').slice(1).map((row) => {
     const [id, name, link, when, , , option] = row.split(',');
@@ -57,7 +57,7 @@ test('the page accepts the answers of the key, and not those of a friend', async
 });
 
 test('a personal link leads to a code that is marked right, and another id reopens the question', async () => {
-  const { stdout } = quorumscope(['lesson', 'variants', 'cli/tests/variants.md', '-', '--keyword', 'ds27'], 'ID,Name\ns101,Student One\n');
+  const { stdout } = quorumscope(['lesson', 'variants', 'cli/tests/variants.md', '-', '--keyword', 'ds27', '--practice'], 'ID,Name\ns101,Student One\n');
   const [, , link, answer] = stdout.split('\r\n')[1].split(',');
   const page = await openPage({ path: link.slice(link.indexOf('?')).replace('?', '?step=1&'), calm: true });
   const press = (name) => page.getByRole('button', { name, exact: true }).click();
@@ -74,7 +74,10 @@ test('a personal link leads to a code that is marked right, and another id reope
   await checker.getByRole('button', { name: 'Check codes' }).click();
   assert.equal(await checker.locator('.checker-steps .right').innerText(), 'Right answer');
   // The same lesson without the student's name in the link, and a corrected id.
-  await page.goto(new URL(`?step=1&keyword=ds27${link.slice(link.indexOf('#'))}`, page.url()).href);
+  await page.goto(new URL(`?step=1&keyword=ds27${link.slice(link.indexOf('#'), link.indexOf('&student'))}`, page.url()).href);
+  await page.getByLabel('Your name').fill('Student One');
+  await page.getByLabel('Your student ID').fill('s101');
+  await press('Start the assignment');
   await page.locator('.code > summary').click();
   await press('Change name or student');
   await page.getByLabel('Your student ID').fill('s110');

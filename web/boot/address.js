@@ -18,8 +18,11 @@ export const isLesson = query.has('chapter') || ['course', 'route', 'tour'].some
 /** Whether the address names the front page of the course, its short route or the labs. */
 export const isFrontPage = query.has('chapter') ? parameter('chapter') === 'labs' : ['course', 'route'].some((name) => flag(name));
 
+/** A mistyped `reveal` hides too. */
+export const isExercise = !/^(|1|true|yes|on)$/i.test(parameter('reveal') ?? '');
+
 /** An exercise or a lesson is no figure. */
-export const isFigure = flag('figure') === true && flag('reveal') !== false && !isLesson;
+export const isFigure = flag('figure') === true && !isExercise && !isLesson;
 
 /** Whether the page shows the run and nothing else. */
 export const isEmbedded = flag('embed') === true || flag('figure') === true;

@@ -13,8 +13,9 @@ const PLAYER = {
   ],
 };
 
-/** The program ignores an invalid origin too. */
-const allowedOrigin = /^(https?:\/\/[^/?@ ]+)\/*$/.exec(parameter('origin')?.toLowerCase() ?? '')?.[1] ?? '*';
+const namedOrigin = parameter('origin');
+/** Undefined for an invalid origin, which closes the channel. */
+const allowedOrigin = namedOrigin === undefined ? '*' : /^(https?:\/\/[^/?@ ]+)\/*$/.exec(namedOrigin.toLowerCase())?.[1];
 /** @type {MessageEvent[]} */
 const heldCalls = [];
 const holding = new AbortController();
@@ -102,7 +103,7 @@ function callOf(event) {
 /** @param {unknown} message */
 function post(message) {
   try {
-    if (isFramed) parent.postMessage(message, allowedOrigin);
+    if (isFramed && allowedOrigin) parent.postMessage(message, allowedOrigin);
   } catch {
     // The address names an impossible origin.
   }

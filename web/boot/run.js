@@ -1,6 +1,6 @@
 // Finds the system and the title of the run in the address, without the program.
 
-import { address, flag, isLesson, parameter } from './address.js';
+import { address, isExercise, isLesson, parameter } from './address.js';
 import { build } from './build.js';
 import { chapter, chapterTitle } from './chapter.js';
 import { root } from './dom.js';
@@ -39,7 +39,7 @@ export async function runTitles(loadFile) {
   if (!system) return [];
   const listed = (await loadSystems(loadFile)).find(({ name }) => name === system);
   // An exercise hides the run's title, which may give away its fault.
-  return [...(title && flag('reveal') !== false ? [title] : []), listed?.title ?? system];
+  return [...(title && !isExercise ? [title] : []), listed?.title ?? system];
 }
 
 /**

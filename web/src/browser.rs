@@ -7,6 +7,7 @@ pub(crate) mod archive;
 pub mod canvas;
 pub(crate) mod chapters;
 pub(crate) mod download;
+pub(crate) mod drafts;
 pub(crate) mod environment;
 pub(crate) mod film;
 pub(crate) mod folders;

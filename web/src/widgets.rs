@@ -8,6 +8,7 @@ mod context;
 pub(crate) mod counterexample;
 pub(crate) mod dialog;
 pub(crate) mod dropdown;
+pub(crate) mod encoding;
 pub(crate) mod fields;
 pub(crate) mod figures_folder;
 pub(crate) mod glossed;

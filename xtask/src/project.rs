@@ -31,19 +31,24 @@ pub fn release_tools<'a>(arguments: impl IntoIterator<Item = &'a str>) -> Result
 }
 
 /// Writes the chapter files into a folder that has the catalogues; see `xtask/course/`.
-pub fn write_chapters(folder: &Path) -> Result<()> {
-    course_tool(&[folder])
+pub fn write_chapters(folder: &Path, is_published: bool) -> Result<()> {
+    if is_published {
+        return course_tool(&[folder]);
+    }
+    // The gate draws no stills, so the tests' build of the core and the model spares another.
+    Ok(shell()?
+        .cmd(test_build("xtask-course")?)
+        .arg(folder)
+        .run()?)
 }
 
-/// Runs `xtask/course` with these folders.
+/// Runs an optimized `xtask/course` with these folders.
 pub(crate) fn course_tool(folders: &[&Path]) -> Result<()> {
     let shell = shell()?;
-    // The tests' build of the core and the model spares another. Without it, `dev` is the quickest.
-    let program = if target().join("debug/examples/report.d").is_file() {
-        shell.cmd(test_build("xtask-course")?)
-    } else {
-        cmd!(shell, "cargo run --locked --package xtask-course --")
-    };
+    let program = cmd!(
+        shell,
+        "cargo run --locked --profile drawing --package xtask-course --"
+    );
     Ok(program.args(folders).run()?)
 }
 

@@ -6,10 +6,11 @@ mod replays;
 mod table;
 
 use super::workers::Threads;
-use super::{Outcome, interrupt, lesson, limits, print, style, wildcards};
-use quorumscope_core::course::code::Finding;
+use super::{Outcome, interrupt, lesson, limits, output, print, style, wildcards};
+use quorumscope_core::course::code::{Finding, Marker};
 use quorumscope_core::course::curriculum::Bundle;
 use quorumscope_core::course::gradebook::{Flag, Gradebook, Lms, Mark, Marking};
+use quorumscope_core::course::intake::{Content, Submission};
 use std::path::PathBuf;
 use std::process::ExitCode;
 
@@ -21,7 +22,7 @@ pub(crate) struct Args {
     /// A lesson or course file of your own that the codes are for; may be repeated
     #[arg(long, value_name = "FILE")]
     lesson: Vec<String>,
-    /// What to mark, such as raft,paxos,lab-echo or labs; by default your lessons, or else everything
+    /// What to mark, such as raft,paxos,lab-echo or labs; by default your lessons, or else all work in the codes, which for a gradebook must be in one chapter
     #[arg(long, value_name = "NAMES")]
     only: Vec<String>,
     /// Your course keyword: flag codes with another or none, and check all seeds against it
@@ -54,19 +55,23 @@ impl Args {
     pub(super) fn perform(self) -> Outcome {
         let (marking, bundles) = self.marking()?;
         let mut found = inputs::read(&wildcards::all(&self.files));
-        if found.submissions.is_empty() {
+        let is_code = |entry: &Submission| matches!(entry.content, Content::Code(..));
+        if found.submissions.is_empty() || self.gradebook && !found.submissions.iter().any(is_code)
+        {
             return Ok(ExitCode::from(2));
         }
         found.identify(self.id_column.as_deref())?;
         interrupt::watch();
         let folder = self.programs.as_deref();
         folder.map_or(Ok(()), programs::prepare)?;
+        let mut marker = Marker::default();
+        marking.curricula().iter().for_each(|own| marker.add(own));
         let mut book = replays::mark(marking, bundles, found.submissions, self.threads.count());
         if self.import_other_versions {
             book.import_other_versions();
         }
         let is_written = folder.is_none_or(|folder| programs::write(&book, folder));
-        self.report(&book)?;
+        self.report(&book, &mut marker)?;
         let students = book.students.iter();
         let unmarked = students.filter(|it| it.flags.contains(&Flag::NotMarked));
         if let unmarked @ 1.. = unmarked.count() {
@@ -111,21 +116,33 @@ impl Args {
     }
 
     /// Prints the marks, and warns of what they leave out.
-    fn report(&self, book: &Gradebook) -> Result<(), String> {
+    fn report(&self, book: &Gradebook, marker: &mut Marker) -> Result<(), String> {
         let lms = self.lms.as_deref().and_then(Lms::named);
         let lms = lms.unwrap_or_else(|| book.lms());
         if lms == Lms::MoodleWorksheet && !book.has_worksheet() {
             return Err("no input is a grading worksheet: download it from the Moodle assignment, with the online text".into());
         }
+        let mut warnings = book.setup_warnings();
+        if book.is_mixed() {
+            warnings.push("Use --only NAMES.".into());
+        }
         if self.gradebook {
+            if !warnings.is_empty() {
+                return Err(warnings.join(" "));
+            }
+            if book.imported(lms).is_empty() {
+                output::mark_partial();
+            }
             self.warn_of_import(book, lms);
         }
         print(|out| match (self.gradebook, self.csv) {
             (true, _) => out.write_all(book.students_csv(lms).as_bytes()),
             (_, true) => out.write_all(book.steps_csv().as_bytes()),
-            _ => table::write(book, out),
+            _ => table::write(book, marker, out),
         })?;
-        book.setup_warnings().iter().for_each(|it| style::warn(it));
+        if !warnings.is_empty() {
+            style::warn(&warnings.join(" "));
+        }
         if !book.lacks_key() && marks(book).any(|mark| mark.finding == Finding::Unknown) {
             style::warn(
                 "some steps are unknown: name the lesson that they belong to with --lesson FILE",
@@ -140,9 +157,6 @@ impl Args {
             style::warn(
                 "to import them without a point for that step, add --import-other-versions",
             );
-        }
-        if self.only.is_empty() && self.lesson.is_empty() && book.chapters.len() > 1 {
-            style::warn("the total adds up all work in the codes: name what you set with --only");
         }
         if self.lms.is_none() && book.has_worksheet() {
             style::warn("to upload the marks as a grading worksheet, add --lms moodle-worksheet");

@@ -3,7 +3,7 @@
 mod snippet;
 mod still;
 
-use super::input::Input;
+use super::input::{Input, refuse_exercise};
 use super::limits::Limits;
 use super::run::warnings;
 use super::runner::Runner;
@@ -106,25 +106,20 @@ impl Target {
         }
     }
 
-    /// The variant that hides the faults; without one, warns that the file shows them.
-    fn for_exercise(self) -> Self {
+    /// The variant that hides the faults, if a link is an exercise.
+    fn for_link(self, link: Option<&str>) -> Result<Self, String> {
         let (name, variant) = match self {
-            Self::Still(Still::Stage) => return Self::Still(Still::Exercise),
-            Self::Still(Still::Story(_)) => return Self::Still(Still::Story(true)),
+            _ if !link.is_some_and(exercise::is_requested) => return Ok(self),
+            Self::Still(Still::Stage) => return Ok(Self::Still(Still::Exercise)),
+            Self::Still(Still::Story(_)) => return Ok(Self::Still(Still::Story(true))),
             Self::Still(still) => (still.name(), None),
-            // It refuses the link itself.
-            Self::Snippet => return self,
+            Self::Snippet => (snippet::NAME, None),
             Self::Range(format) => (format.name, exercise::variant_of(format.name)),
         };
-        variant.and_then(export::find).map_or_else(
-            || {
-                style::warn(&format!(
-                    "reveal=0 has no effect on the format {name}, which may give the faults away"
-                ));
-                self
-            },
-            Self::Range,
-        )
+        match variant.and_then(export::find) {
+            Some(format) => Ok(Self::Range(format)),
+            None => refuse_exercise(link, &format!("the format {name}")).map(|()| self),
+        }
     }
 }
 
@@ -166,8 +161,10 @@ fn instant(text: &str) -> Result<Time, String> {
 }
 
 /// Warns of actions without effect up to the end of the range, and of a range after the run.
-fn warn(world: &dyn World, Stretch { from, to }: Stretch) {
-    warnings::warn(world, to);
+fn warn(world: &dyn World, format: &Format, Stretch { from, to }: Stretch) {
+    if !format.is_exercise() {
+        warnings::warn(world, to);
+    }
     let end = world.now();
     if from > end {
         style::warn(&format!(
@@ -185,10 +182,7 @@ impl Args {
         let (scenario, link) = self.input.read_with_link()?;
         let runner = Runner::new(self.limits, allocated);
         self.warn_of_idle_flags();
-        let target = match link.as_deref().is_some_and(exercise::is_requested) {
-            true => self.format.for_exercise(),
-            false => self.format,
-        };
+        let target = self.format.for_link(link.as_deref())?;
         let requested = link.as_deref().and_then(|link| address::read(link).ok());
         let mut view = requested.map(|it| it.view).unwrap_or_default();
         self.format.warn_of_unshown(&view);
@@ -242,7 +236,7 @@ impl Args {
         };
         let file = export::export_at(format, world.as_ref(), stretch, self.size)
             .map_err(|refusal| advice(&refusal))?;
-        warn(world.as_ref(), stretch);
+        warn(world.as_ref(), format, stretch);
         for warning in &file.warnings {
             style::warn(warning);
         }
@@ -266,7 +260,7 @@ fn stream(
         Writing::new(scenario, format, stretch).map_err(|problem| problem.to_string())?;
     let (header, events) = match runner.run(scenario) {
         Ok(world) => {
-            warn(world.as_ref(), stretch);
+            warn(world.as_ref(), format, stretch);
             (head(world.as_ref()), world.events())
         }
         Err(exceeded) => return Ok(exceeded.exit()),

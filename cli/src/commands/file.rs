@@ -6,6 +6,12 @@ use std::path::{Path, PathBuf};
 
 /// One path for all the ways to a file, which need not exist.
 pub(super) fn identity(path: &Path) -> PathBuf {
+    // A link whose target does not exist yet. A cycle of links has another error.
+    if fs::metadata(path).is_err_and(|error| error.kind() == io::ErrorKind::NotFound)
+        && let Ok(target) = fs::read_link(path)
+    {
+        return identity(&path.with_file_name(target));
+    }
     fs::canonicalize(path).unwrap_or_else(|_| match (path.parent(), path.file_name()) {
         (Some(folder), Some(name)) if folder.as_os_str().is_empty() => {
             identity(Path::new(".")).join(name)

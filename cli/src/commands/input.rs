@@ -11,6 +11,7 @@ use clap::builder::{PossibleValuesParser, TypedValueParser};
 use quorumscope_core::analysis::preset::Preset;
 use quorumscope_core::engine::base::json::MAX_TEXT;
 use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::export::exercise;
 use quorumscope_core::export::link::{self, is_link};
 use quorumscope_core::export::recorded::MAX_BYTES;
 use quorumscope_core::export::source::{self, SourceError};
@@ -56,17 +57,20 @@ impl Input {
 
     /// The scenario that the arguments name.
     pub(super) fn read(&self) -> Result<Scenario, String> {
-        Ok(self.read_with_link()?.0)
+        Ok(self.read_with_main()?.0)
     }
 
-    /// The same, and the link that it was read from, if any.
+    /// The same, and the link that it was read from, if any. That may be an exercise, whose faults
+    /// the caller must hide.
     pub(super) fn read_with_link(&self) -> Result<(Scenario, Option<String>), String> {
         self.read_all().map(|(scenario, link, _)| (scenario, link))
     }
 
     /// The scenario, and where its program's main file is.
     pub(super) fn read_with_main(&self) -> Result<(Scenario, MainFile), String> {
-        self.read_all().map(|(scenario, _, main)| (scenario, main))
+        let (scenario, link, main) = self.read_all()?;
+        refuse_exercise(link.as_deref(), "this command")?;
+        Ok((scenario, main))
     }
 
     /// The scenario with the view of its link, for a command that uses that view. As in the page, a
@@ -79,6 +83,7 @@ impl Input {
                 })
         };
         let opened = |link: &str| {
+            refuse_exercise(Some(link), "this command")?;
             let run = address::read(link).map_err(|problem| problem.to_string())?;
             if run.view.comparison.is_none() && has_comparison(link) {
                 style::warn(
@@ -144,6 +149,16 @@ impl Input {
     }
 }
 
+/// Fails for the link of an exercise, whose answer the output of `what` would give away.
+pub(super) fn refuse_exercise(link: Option<&str>, what: &str) -> Result<(), String> {
+    match link.is_some_and(exercise::is_requested) {
+        true => Err(format!(
+            "the link is an exercise, and {what} would show what it hides: for that, remove its parameter reveal"
+        )),
+        false => Ok(()),
+    }
+}
+
 fn has_comparison(text: &str) -> bool {
     let packed = link::open(text).ok().and_then(|(_, extras)| extras.view);
     packed.is_some_and(|view| view.get("beside").is_some())
@@ -201,7 +216,10 @@ fn text_of(name: &str, file: impl Read) -> Result<String, String> {
         let last_line = bytes.iter().rposition(|byte| *byte == b'\n');
         bytes.truncate(last_line.unwrap_or(MAX_BYTES));
     }
-    source::decode(&bytes).map_err(|problem| problem.to_string())
+    source::decode(&bytes).map_err(|problem| match source::is_binary(&bytes) {
+        true => problem.to_string(),
+        false => format!("{name}: {problem}"),
+    })
 }
 
 /// An error as compilers print it: `FILE:LINE:COLUMN: reason`, then the line with a caret.

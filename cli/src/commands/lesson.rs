@@ -12,6 +12,7 @@ use quorumscope_core::course::curriculum::{Bundle, Curriculum};
 use quorumscope_core::course::lesson::{self, TEMPLATE};
 use quorumscope_core::course::library;
 use quorumscope_model::address::share::is_long_lesson_link;
+use quorumscope_model::study::work::Assignment;
 use std::process::ExitCode;
 
 #[derive(clap::Subcommand)]
@@ -35,12 +36,28 @@ pub(crate) enum Command {
         file: String,
         #[command(flatten)]
         page: Page,
-        /// Leave the key and the explanations out of the link: `check` grades the answers
-        #[arg(long)]
-        withhold: bool,
+        #[command(flatten)]
+        key: Key,
     },
     /// Print CSV with a personal link and the answer key for each student of a class list
     Variants(variants::Args),
+}
+
+/// Whether a link holds a lesson's key.
+#[derive(clap::Args)]
+pub(crate) struct Key {
+    /// Leave out the key and the explanations even without a keyword: `check` grades the answers
+    #[arg(long)]
+    withhold: bool,
+    /// Keep the key and the explanations despite a keyword, for practice with feedback
+    #[arg(long, conflicts_with = "withhold")]
+    practice: bool,
+}
+
+impl Key {
+    const fn is_withheld(&self, has_keyword: bool) -> bool {
+        self.withhold || has_keyword && !self.practice
+    }
 }
 
 impl Command {
@@ -50,13 +67,10 @@ impl Command {
             Self::Show(args) => return args.perform(),
             Self::Test(args) => return args.perform(),
             Self::Variants(args) => return args.perform(),
-            Self::New { from: None } => TEMPLATE.to_owned(),
-            Self::New { from: Some(name) } => copy(&name)?,
-            Self::Link {
-                file,
-                page,
-                withhold,
-            } => {
+            Self::New { from: None } => with_own_id(TEMPLATE)?,
+            Self::New { from: Some(name) } => with_own_id(&copy(&name)?)?,
+            Self::Link { file, page, key } => {
+                let withhold = key.is_withheld(Assignment::of(&page.address)?.is_some());
                 let bundle = files::bundle(&file)?;
                 warn_of_errors(&files::parse(&file, &bundle)?);
                 let link = format!("{}{}", page.address, fragment(&file, bundle, withhold)?);
@@ -69,6 +83,11 @@ impl Command {
         print(|out| out.write_all(text.as_bytes()))?;
         Ok(ExitCode::SUCCESS)
     }
+}
+
+fn with_own_id(text: &str) -> Result<String, String> {
+    let random = getrandom::u32().map_err(|error| error.to_string())?;
+    Ok(lesson::with_own_id(text, random))
 }
 
 fn advise_hosting(length: usize, withhold: bool) {
@@ -94,8 +113,17 @@ fn fragment(file: &str, mut bundle: Bundle, withhold: bool) -> Result<String, St
     if withhold {
         bundle = bundle.without_key().map_err(|error| error.to_string())?;
         for entry in files::parse(file, &bundle)?.lessons {
-            let warnings = entry.file.map(|_| entry.lesson.withholding_warnings());
-            warnings.iter().flatten().for_each(|it| style::warn(it));
+            match entry.file {
+                Some(_) => entry
+                    .lesson
+                    .withholding_warnings()
+                    .iter()
+                    .for_each(|text| style::warn(text)),
+                None => style::warn(&format!(
+                    "the built-in chapter {} is public, and so are its answers",
+                    entry.lesson.id
+                )),
+            }
         }
     }
     let failures = files::add_images(file, &mut bundle);

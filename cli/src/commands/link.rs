@@ -6,9 +6,11 @@ use super::run::warnings;
 use super::runner::Runner;
 use super::{Outcome, print, style};
 use clap::builder::{StringValueParser, TypedValueParser};
+use quorumscope_core::course::variants::with_parameter;
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::engine::world::World;
+use quorumscope_core::export::exercise;
 use quorumscope_core::export::link::{ENGINE, LinkExtras, fragment, page_parameters};
 use std::process::ExitCode;
 
@@ -67,8 +69,12 @@ impl Page {
 }
 
 impl Args {
-    pub(super) fn perform(self, allocated: fn() -> usize) -> Outcome {
-        let scenario = self.input.read()?;
+    pub(super) fn perform(mut self, allocated: fn() -> usize) -> Outcome {
+        let (scenario, given) = self.input.read_with_link()?;
+        let is_exercise = given.as_deref().is_some_and(exercise::is_requested);
+        if is_exercise && !exercise::is_requested(&self.page.address) {
+            self.page.address = with_parameter(&self.page.address, "reveal", "0");
+        }
         let mut dropped = self.input.page_parameters();
         let kept = page_parameters(&self.page.address);
         dropped.retain(|name| !kept.contains(name));
@@ -81,6 +87,8 @@ impl Args {
         let run = Runner::new(self.limits, allocated).run(&scenario);
         let link = self.page.link(&scenario, run.as_deref().ok())?;
         match run {
+            // The warnings name the faults.
+            Ok(_) if is_exercise => {}
             Ok(world) => warnings::warn(world.as_ref(), Time::NEVER),
             // Only the hash needs the run: the link works without it.
             Err(exceeded) => {

@@ -11,6 +11,7 @@ use std::io::{self, BufWriter, IsTerminal, Seek, Write};
 use std::path::{self, Path, PathBuf};
 use std::process::ExitCode;
 use std::sync::OnceLock;
+use std::sync::atomic::{AtomicBool, Ordering};
 
 /// The identifier of the argument.
 const ID: &str = "redirect";
@@ -19,6 +20,26 @@ const ID: &str = "redirect";
 static RESERVED: OnceLock<PathBuf> = OnceLock::new();
 /// What takes the place of standard output.
 static REDIRECTED: OnceLock<Destination> = OnceLock::new();
+
+/// Whether a part of the result could not be written.
+static HAS_FAILED: AtomicBool = AtomicBool::new(false);
+/// See [`mark_partial`].
+static IS_PARTIAL: AtomicBool = AtomicBool::new(false);
+
+/// How much of its result a command has printed.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Extent {
+    Whole,
+    /// It is valid, but lacks something. It makes a new file, and replaces none.
+    Partial,
+    /// Nothing, or a text that ends anywhere.
+    Missing,
+}
+
+/// Declares that the result lacks something, although the exit status does not say so.
+pub(super) fn mark_partial() {
+    IS_PARTIAL.store(true, Ordering::Relaxed);
+}
 
 /// Adds `--output` to a command, or to each of its subcommands.
 pub(super) fn with_flag(command: Command) -> Command {
@@ -40,31 +61,41 @@ pub(super) fn with_flag(command: Command) -> Command {
 }
 
 /// Performs a command, and saves what it prints if its arguments ask for that.
-pub(super) fn redirect(matches: &ArgMatches, perform: impl FnOnce() -> Outcome) -> Outcome {
-    if let Some((_, inner)) = matches.subcommand() {
-        return redirect(inner, perform);
-    }
+pub(super) fn redirect(
+    matches: &ArgMatches,
+    may_replace: bool,
+    perform: impl FnOnce() -> Outcome,
+) -> Outcome {
     let path = matches.try_get_one::<PathBuf>(ID).ok().flatten();
     let Some(path) = path.filter(|path| path.as_os_str() != "-") else {
         return perform();
     };
     let reserved = Destination::reserve(path)?;
-    let destination = REDIRECTED.get_or_init(|| reserved);
-    let status = perform()?;
-    // A limit cuts the output off anywhere, but an interrupted command completes its result so far.
-    let is_cut_off = status == ExitCode::from(limits::STATUS) && !interrupt::requested();
-    match status == ExitCode::SUCCESS || !is_cut_off && !destination.is_empty() {
-        true => destination.commit()?,
-        false => style::warn(&format!("{} was not written", path.display())),
+    if !may_replace && reserved.replaces() {
+        return Err(failure(path, &"it exists already: name another file"));
     }
-    Ok(status)
+    let destination = REDIRECTED.get_or_init(|| reserved);
+    let outcome = perform();
+    let extent = match outcome {
+        _ if HAS_FAILED.load(Ordering::Relaxed) => Extent::Missing,
+        Err(_) if !destination.replaces() => return outcome,
+        Err(_) => Extent::Missing,
+        // An interrupted command completes its result so far, but a limit cuts it off.
+        Ok(_) if interrupt::requested() => Extent::Partial,
+        Ok(status) if status == ExitCode::from(limits::STATUS) => Extent::Missing,
+        Ok(status) if status == ExitCode::from(2) => Extent::Partial,
+        Ok(_) if IS_PARTIAL.load(Ordering::Relaxed) => Extent::Partial,
+        Ok(_) => Extent::Whole,
+    };
+    destination.finish(extent)?;
+    outcome
 }
 
 /// The file of `--output`, which does not change until it is committed.
 pub(super) struct Destination {
     path: PathBuf,
     /// The contents so far, in a file without a name, so that a killed process leaves nothing.
-    /// A device or a pipe cannot be replaced, and is written directly.
+    /// A device, a pipe or a file that the shell has opened is written directly.
     sink: File,
     is_device: bool,
 }
@@ -72,9 +103,11 @@ pub(super) struct Destination {
 impl Destination {
     /// Checks that the file can be written, and makes [`open_input`] refuse it from now on.
     pub(super) fn reserve(path: &Path) -> Result<Self, String> {
-        let is_device = fs::metadata(path).is_ok_and(|old| !old.is_file() && !old.is_dir());
+        let is_open = ["/dev/stdout", "/dev/stderr", "/dev/fd", "/proc/self/fd"];
+        let is_device = is_open.iter().any(|name| path.starts_with(name))
+            || fs::metadata(path).is_ok_and(|old| !old.is_file() && !old.is_dir());
         let sink = match is_device {
-            true => File::options().write(true).open(path),
+            true => File::options().append(true).open(path),
             false => spool_for(path),
         };
         let sink = sink.map_err(|error| failure(path, &error))?;
@@ -93,21 +126,41 @@ impl Destination {
         &self.path
     }
 
-    /// Writes the whole file.
-    pub(super) fn save(&self, text: &str) -> Result<(), String> {
+    /// Adds a text to the contents.
+    pub(super) fn write(&self, text: &str) -> Result<(), String> {
         let written = (&self.sink).write_all(text.as_bytes());
-        written.map_err(|error| failure(&self.path, &error))?;
-        self.commit()
+        written.map_err(|error| failure(&self.path, &error))
     }
 
-    fn is_empty(&self) -> bool {
-        !self.is_device && self.sink.metadata().is_ok_and(|spool| spool.len() == 0)
+    fn replaces(&self) -> bool {
+        !self.is_device && self.path.exists()
+    }
+
+    /// Saves the contents, or says why not. Returns whether they are saved.
+    pub(super) fn finish(&self, extent: Extent) -> Result<bool, String> {
+        if self.is_device {
+            return Ok(true);
+        }
+        let name = self.path.display();
+        let is_empty = self.sink.metadata().is_ok_and(|spool| spool.len() == 0);
+        if is_empty || extent == Extent::Missing {
+            style::warn(&format!("{name} was not written"));
+            return Ok(false);
+        }
+        if extent == Extent::Partial && self.replaces() {
+            style::warn(&format!(
+                "{name} was not written, because the result is incomplete: to save that, name a new file"
+            ));
+            return Ok(false);
+        }
+        self.commit()?;
+        if extent == Extent::Partial {
+            style::warn(&format!("{name} is incomplete"));
+        }
+        Ok(true)
     }
 
     fn commit(&self) -> Result<(), String> {
-        if self.is_device {
-            return Ok(());
-        }
         let rewound = (&self.sink).rewind();
         let replaced = rewound.and_then(|()| file::replace(&self.path, &self.sink));
         replaced.map_err(|error| failure(&self.path, &error))
@@ -182,7 +235,10 @@ pub(super) fn print(write: impl FnOnce(&mut dyn Write) -> io::Result<()>) -> Res
     let mut out = stream();
     match write(&mut out).and_then(|()| out.flush()) {
         Err(error) if error.kind() != io::ErrorKind::BrokenPipe => Err(match REDIRECTED.get() {
-            Some(destination) => failure(&destination.path, &error),
+            Some(destination) => {
+                HAS_FAILED.store(true, Ordering::Relaxed);
+                failure(&destination.path, &error)
+            }
             None => format!("standard output: {error}"),
         }),
         _ => Ok(()),

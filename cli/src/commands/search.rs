@@ -5,7 +5,7 @@ use super::link::Page;
 use super::progress::{Progress, speed};
 use super::run::warnings::warn_of_ignored;
 use super::workers::Workers;
-use super::{Outcome, interrupt, limits, print, style};
+use super::{Outcome, interrupt, limits, output, print, style};
 use crate::parallel::in_order;
 use crate::reference;
 use quorumscope_core::analysis::search::{
@@ -119,8 +119,8 @@ impl Args {
         }
         let mut lines = vec![format!("Counterexamples: none in {runs} runs.")];
         lines.extend(coverage.describe(&search));
-        // The outputs of shards are concatenated, so they hold counterexamples only.
-        match self.workers.shard.is_some() || self.all {
+        // The outputs of shards are concatenated, and a file is run, so they hold counterexamples only.
+        match self.workers.shard.is_some() || self.all || output::is_redirected() {
             true => eprintln!("{}", lines.join("\n")),
             false => print(|out| writeln!(out, "{}", lines.join("\n")))?,
         }

@@ -149,7 +149,7 @@ fn the_link_of_an_exercise_hides_the_traitors_or_gets_a_warning() {
     }
     for format in ["scenario", "reason-svg"] {
         let (status, _, error) = export(&[format, "?preset=hotstuff-fork&reveal=0"]);
-        assert!(status == Some(0) && error.contains("reveal=0 has no effect"));
+        assert!(status == Some(2) && error.contains("is an exercise"));
     }
 }
 

@@ -90,10 +90,8 @@ fn a_new_lesson_passes_and_each_mistake_is_reported_by_file_and_line() {
 fn a_copy_of_a_chapter_has_an_identifier_of_its_own() {
     let folder = folder("lesson-copy");
     let (_, copy) = run(&folder, &["lesson", "new", "--from", "1"]);
-    assert_eq!(
-        Bundle::new("a.md", &copy).open().unwrap().id,
-        "my-one-service"
-    );
+    let id = Bundle::new("a.md", &copy).open().unwrap().id;
+    assert!(id.starts_with("my-one-service-"), "{id}");
     assert_eq!(run(&folder, &["lesson", "new", "--from", "nothing"]).0, 2);
 }
 
@@ -135,7 +133,7 @@ fn a_link_holds_a_course_with_its_images() {
 #[test]
 fn codes_are_marked_against_a_lesson_file_or_its_link() {
     let folder = folder("lesson-marks");
-    let (_, template) = run(&folder, &["lesson", "new"]);
+    let template = quorumscope_core::course::lesson::TEMPLATE.to_owned();
     fs::write(folder.join("a.md"), &template).unwrap();
     let (_, link) = run(&folder, &["lesson", "link", "a.md"]);
     let solution = Bundle::new("a.md", &template)

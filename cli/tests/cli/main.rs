@@ -4,6 +4,7 @@ mod check;
 mod commands;
 mod compatibility;
 mod costs;
+mod defaults;
 mod describe;
 mod failures;
 mod figures;

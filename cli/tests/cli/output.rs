@@ -113,11 +113,17 @@ fn every_command_writes_what_it_prints_in_a_pipe_with_the_same_status() {
         let line = format!("{name} {arguments}");
         let piped = run(&root, &line);
         assert!(!piped.stdout.is_empty(), "{line}: {}", errors(&piped));
+        // A starter file or a partial result replaces no file.
+        if name.ends_with("new") || piped.status.code() == Some(2) {
+            fs::remove_file(root.join("old.txt")).unwrap();
+        }
         let saved = run(&root, &format!("{line} --output old.txt"));
         assert_eq!(saved.status, piped.status, "{line}: {}", errors(&saved));
         assert!(saved.stdout.is_empty(), "{line}");
         let written = fs::read(root.join("old.txt")).unwrap();
-        assert!(written == piped.stdout, "{line}");
+        // Each new lesson draws its id.
+        let is_drawn = name == "lesson new" && written.len() == piped.stdout.len();
+        assert!(is_drawn || written == piped.stdout, "{line}");
         assert_eq!(contents(&root).len(), files, "{line}");
     }
     assert_eq!(
@@ -187,8 +193,8 @@ fn a_symbolic_link_stays_and_a_pipe_is_written_directly() {
     std::os::unix::fs::symlink("run.yaml", root.join("link")).unwrap();
     assert_fails(&root, "run run.yaml --output link", 2, "would replace");
     assert_fails(&root, "run link --output run.yaml", 2, "would replace");
-    let starter = run(&root, "new raft --output /dev/fd/1").stdout;
-    assert!(run(&root, "new raft --output link").status.success());
+    let starter = run(&root, "chapters --output /dev/fd/1").stdout;
+    assert!(run(&root, "chapters --output link").status.success());
     assert!(root.join("link").is_symlink());
     assert_eq!(fs::read(root.join("run.yaml")).unwrap(), starter);
 }

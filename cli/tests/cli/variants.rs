@@ -59,7 +59,7 @@ fn opened(link: &str) -> Progress {
         pair.map_or("", |(_, value)| value.as_str())
     };
     Progress {
-        who: Learner::new(value("student"), value("student_id")).who(),
+        who: Learner::in_link(link).unwrap_or_default().who(),
         course: value("keyword").into(),
         ..Progress::default()
     }
@@ -157,10 +157,10 @@ fn links_lead_to_a_hosted_file_or_a_chapter_and_can_come_without_the_key() {
     assert_eq!(
         run("links", LESSON, "Ada Brook s101", &hosted).out,
         "id,name,link\r\ns101,Ada Brook,https://q.example/?lang=de&lesson=a%2Fweek5%2Emd\
-         &keyword=ds27&student=Ada%20Brook&student_id=s101\r\n"
+         &keyword=ds27#student=Ada%20Brook&student_id=s101\r\n"
     );
     let chapter = run("links", "", "s101", &VARIANTS.replace("week5.md", "raft"));
-    let link = "https://q.example/?chapter=raft&keyword=ds27&student_id=s101";
+    let link = "https://q.example/?chapter=raft&keyword=ds27#student_id=s101";
     assert_eq!(chapter.column("link"), [link]);
     assert!(chapter.column("raft.repair")[0].contains("time_ms = "));
 }

@@ -1,6 +1,7 @@
 //! Assignment links: the instructor's keyword and, in a personal link, the student that it is for.
 
 use super::progress::Progress;
+use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use quorumscope_export::link;
 
 /// The link parameter with the course keyword.
@@ -52,6 +53,35 @@ impl Learner {
         }
     }
 
+    /// The student whom a personal link names: after its `#`, or in its query.
+    #[must_use]
+    pub fn in_link(address: &str) -> Option<Self> {
+        let mut pairs = link::query_of(&format!("?{}", link::student_in(address).unwrap_or("")));
+        pairs.extend(link::query_of(address));
+        let value = |wanted: &str| {
+            let found = pairs
+                .iter()
+                .find(|(name, _)| name.eq_ignore_ascii_case(wanted));
+            found.map_or("", |(_, value)| value)
+        };
+        Some(Self::new(value(NAME), value(ID))).filter(|student| *student != Self::default())
+    }
+
+    /// Makes a link personal. Nothing after `#` reaches a server, or its logs.
+    #[must_use]
+    pub fn add_to_link(&self, link: &str) -> String {
+        let mut link = link.to_owned();
+        for (name, value) in [(NAME, &self.name), (ID, &self.id)] {
+            if !value.is_empty() {
+                link.push(if link.contains('#') { '&' } else { '#' });
+                // Mail programs take punctuation for the end of a link.
+                link.extend([name, "="]);
+                link.extend(utf8_percent_encode(value, NON_ALPHANUMERIC));
+            }
+        }
+        link
+    }
+
     pub(super) fn parts(who: &str) -> (&str, &str) {
         let parts = who.strip_suffix(']').and_then(|it| it.rsplit_once('['));
         let (name, id) = parts.unwrap_or((who, ""));
@@ -72,7 +102,8 @@ impl Learner {
 
 /// Normalizes a student id for comparison: lowercase, and without leading zeros, which spreadsheets
 /// drop.
-pub(crate) fn folded_id(id: &str) -> String {
+#[must_use]
+pub fn folded_id(id: &str) -> String {
     let id = Learner::new("", id).id;
     id.trim_start_matches('0').to_lowercase()
 }

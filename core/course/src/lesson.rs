@@ -63,6 +63,17 @@ pub const MAX_BYTES: usize = 500_000;
 /// A commented lesson with one step of each common type, to start from.
 pub const TEMPLATE: &str = include_str!("lesson/template.md");
 
+/// Gives the text of a new lesson or course an `id` of its own, since students' work is stored
+/// under it. The core has no randomness, so the caller draws `random`.
+#[must_use]
+pub fn with_own_id(text: &str, random: u32) -> String {
+    let line = text.lines().find(|line| line.starts_with("id: "));
+    line.map_or_else(
+        || text.into(),
+        |line| text.replacen(line, &format!("{line}-{random:08x}"), 1),
+    )
+}
+
 /// A parsed lesson.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[non_exhaustive]

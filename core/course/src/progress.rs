@@ -2,7 +2,7 @@
 
 use super::assignment::{Learner, folded_id};
 use super::chapters::{self, LISTED};
-use super::lesson::{Accusation, Lesson};
+use super::lesson::{Accusation, Lesson, fingerprint};
 use super::library;
 use litemap::LiteMap;
 use quorumscope_engine::base::json::{Field, MAX_WHOLE};
@@ -127,6 +127,18 @@ impl Progress {
         }
     }
 
+    /// Gives a record and its typed text another name.
+    pub(crate) fn move_answer(&mut self, from: &str, to: &str) {
+        let Some(record) = self.steps.remove(from) else {
+            return;
+        };
+        self.steps.insert(to.into(), record);
+        match self.words.remove(from) {
+            Some(typed) => self.words.insert(to.into(), typed),
+            None => self.words.remove(to),
+        };
+    }
+
     /// What was typed in the step with this name.
     #[must_use]
     pub fn typed(&self, step: &str) -> Option<&str> {
@@ -157,6 +169,7 @@ impl Progress {
         let own = |name: &str| {
             name.strip_prefix(&lesson.id)
                 .is_some_and(|rest| rest.starts_with('.'))
+                && fingerprint::step_of(name).is_none()
         };
         let names = self.steps.iter().map(|(name, _)| name.as_str());
         names

@@ -1,6 +1,6 @@
 //! A variant of a lesson for each student of a class: the personal links and the answer key.
 
-use super::assignment::{ID, KEYWORD, Learner, NAME};
+use super::assignment::{KEYWORD, Learner};
 use super::curriculum::Entry;
 use super::gradebook::sheets;
 use super::intake::Listed;
@@ -64,8 +64,7 @@ impl Variants {
     /// A student's personal link.
     #[must_use]
     pub fn link(&self, learner: &Learner) -> String {
-        let link = with_parameter(&self.link, KEYWORD, &self.keyword);
-        with_parameter(&with_parameter(&link, NAME, &learner.name), ID, &learner.id)
+        learner.add_to_link(&with_parameter(&self.link, KEYWORD, &self.keyword))
     }
 
     /// Adds a student and computes their answers. Returns each step that has none, with the cause.

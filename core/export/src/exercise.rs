@@ -34,12 +34,18 @@ pub fn variant_of(format: &str) -> Option<&'static str> {
     NAMES.iter().find(|it| it.0 == format).map(|it| it.1)
 }
 
+/// Whether a value of the parameter `reveal` hides the faults. A mistyped one does.
+#[must_use]
+pub fn is_hiding(reveal: &str) -> bool {
+    !["", "1", "true", "yes", "on"].contains(&&*reveal.to_ascii_lowercase())
+}
+
 /// Whether a link asks for an exercise.
 #[must_use]
 pub fn is_requested(link: &str) -> bool {
-    let mut query = query_of(&link.to_ascii_lowercase()).into_iter();
-    let reveal = query.rfind(|(name, _)| name == "reveal");
-    reveal.is_some_and(|(_, value)| ["0", "false", "no", "off"].contains(&&*value))
+    let mut query = query_of(link).into_iter();
+    let reveal = query.rfind(|(name, _)| name.eq_ignore_ascii_case("reveal"));
+    reveal.is_some_and(|(_, value)| is_hiding(&value))
 }
 
 /// Whether an event would reveal a fault or a violation.
@@ -58,7 +64,9 @@ pub const fn reveals_fault(event: &Event) -> bool {
 }
 
 impl Format {
-    pub(crate) fn is_exercise(&self) -> bool {
+    /// Whether it is a variant that hides faults.
+    #[must_use]
+    pub fn is_exercise(&self) -> bool {
         NAMES.iter().any(|it| it.1 == self.name)
     }
 }

@@ -32,6 +32,8 @@ pub(crate) mod query;
 mod repair;
 pub(crate) mod sizes;
 
+#[doc(hidden)]
+pub use address::student_in;
 pub use address::{find_in, is_link, query_of};
 #[doc(hidden)]
 pub use differences::differences;

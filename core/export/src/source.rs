@@ -37,6 +37,8 @@ mod yaml;
 
 pub use encoding::decode;
 #[doc(hidden)]
+pub use encoding::{NamedEncoding, is_binary, with_encoding};
+#[doc(hidden)]
 pub use fragment::Fragment;
 pub(crate) use node_numbers::name_confusable_nodes;
 pub use warnings::{warnings, yaml_warnings};

@@ -87,8 +87,7 @@ fn a_table_is_read_with_any_separator_encoding_header_and_line_end() {
                 let text = text.replace(',', separator).replace('\n', end);
                 let marked = format!("\u{feff}{text}");
                 let utf16 = marked.encode_utf16().flat_map(u16::to_le_bytes).collect();
-                let latin = text.replace('…', "").chars().map(|c| c as u8).collect();
-                for bytes in [text.clone().into_bytes(), marked.into_bytes(), utf16, latin] {
+                for bytes in [text.clone().into_bytes(), marked.into_bytes(), utf16] {
                     assert_eq!(found("a.csv", bytes), CLASS, "{text}");
                 }
             }
@@ -179,9 +178,16 @@ fn other_faults_are_named_by_their_cause() {
 }
 
 #[test]
-fn an_invalid_byte_affects_no_other_row() {
-    let bytes = [b"\xef\xbb\xbfWeek \xff\n", class().as_bytes()].concat();
-    assert_eq!(found("a.csv", bytes), CLASS);
+fn a_file_with_an_invalid_byte_names_nobody_and_says_where_it_is() {
+    let latin: Vec<u8> = class().chars().map(|letter| letter as u8).collect();
+    let marked = [b"\xef\xbb\xbf", &latin[..]].concat();
+    for bytes in [latin, marked] {
+        let found = found("a.csv", bytes);
+        assert!(
+            found.len() == 1 && found[0].contains("line 2 "),
+            "{found:?}"
+        );
+    }
 }
 
 #[test]

@@ -99,22 +99,23 @@ fn every_usual_form_gives_the_same_scenario() {
 }
 
 #[test]
-fn every_usual_encoding_is_decoded() {
+fn only_utf_8_and_what_a_byte_order_mark_says_are_decoded() {
     let marked = format!("\u{feff}{YAML}");
-    for text in [YAML, &marked] {
-        let units = || text.encode_utf16();
-        let little: Vec<u8> = units().flat_map(u16::to_le_bytes).collect();
-        let big: Vec<u8> = units().flat_map(u16::to_be_bytes).collect();
-        for bytes in [text.as_bytes(), &little, &big] {
-            assert_eq!(source::decode(bytes).unwrap(), YAML);
-        }
+    let little: Vec<u8> = marked.encode_utf16().flat_map(u16::to_le_bytes).collect();
+    let big: Vec<u8> = marked.encode_utf16().flat_map(u16::to_be_bytes).collect();
+    for bytes in [YAML.as_bytes(), marked.as_bytes(), &little, &big] {
+        assert_eq!(source::decode(bytes).unwrap(), YAML);
     }
-    let western = source::decode(b"title: M\xfcller\x92s \x80");
-    assert_eq!(western.unwrap(), "title: Müller’s €");
     for (bytes, words) in [
+        (&b"a\0:\0 \0b\0"[..], "line 1 is not UTF-8"),
+        (&little[..9], "not valid UTF-16"),
+        (b"a: 1\r\ntitle: M\xfcller", "line 2 is not UTF-8"),
         (&b"\x89PNG\r\n\x1a\n\0\0"[..], "a PNG image"),
         (b"\xff\xfe\0\0a\0\0\0", "UTF-32"),
-        (b"a: \xc3\xa4\xc3\xb6\nb: \xfc", "(line 2 column 4)"),
+        (
+            b"\xef\xbb\xbfa: \xc3\xa4\xc3\xb6\nb: \xfc",
+            "(line 2 column 4)",
+        ),
     ] {
         let problem = source::decode(bytes).unwrap_err();
         assert!(problem.message.contains(words), "{problem}");

@@ -3,6 +3,7 @@
 //! This layer may depend on `run` and `edit`. It neither draws nor modifies a run.
 
 pub(crate) mod account;
+pub mod answer;
 pub mod comparison;
 pub mod conclusion;
 pub mod critical_path;

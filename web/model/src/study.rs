@@ -7,8 +7,8 @@ pub mod work;
 
 use crate::ui::{BottomPanel, Level};
 use quorumscope_core::course::curriculum::{Bundle, Curriculum};
-use quorumscope_core::course::lesson::{Exhibit, Outcome, Step};
-use quorumscope_core::course::progress::{Progress, Record};
+use quorumscope_core::course::lesson::{Exhibit, Outcome, Step, Task, fingerprint};
+use quorumscope_core::course::progress::Progress;
 use quorumscope_core::course::{labs, library};
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::scenario::Scenario;
@@ -38,8 +38,6 @@ pub struct Study {
     pub link: Rc<str>,
     /// The fragment with the lessons, which is empty if the site has them; `None` if it is too long.
     pub fragment: Option<Rc<str>>,
-    /// The records of the steps that have been edited since they were answered, by name.
-    pub edited: Rc<[(String, Record)]>,
     /// Whether the step asks the learner to predict the run's outcome.
     pub predicts: bool,
     /// The lessons. Of the built-in ones, only those that were opened have their text and runs.
@@ -267,6 +265,8 @@ pub enum CourseAction {
     EditCopy(Rc<str>),
     /// Opens the lesson editor on an instructor's own lessons, with the images beside their files.
     EditOwn(Rc<OwnLessons>),
+    /// Tells with which draft the lesson editor was closed.
+    Edited(Rc<Bundle>),
     /// Opens the lessons that an address contains (`#l=`) or names (`?lesson=`).
     OpenLink(Rc<str>),
     /// Opens the lesson or course among these files.
@@ -297,8 +297,10 @@ pub enum CourseAction {
     StopTests,
     /// Tells whether the lab's editor holds another program than the stage.
     SetEdited(bool),
-    /// Saves a free-text answer to the step with this index in the open lesson.
-    Write(usize, Rc<str>),
+    /// Saves the answer to the open step in the learner's own words, as it is typed.
+    Write(Rc<str>),
+    /// Reports that answer to a host page or a learning management system.
+    FinishWriting,
     /// Sets the learner's name.
     SetName(Rc<str>),
     /// Sets the keyword with which the instructor identifies the assignment.
@@ -361,7 +363,6 @@ impl Study {
             page_query: "".into(),
             link: "".into(),
             fragment: Some("".into()),
-            edited: [].into(),
             predicts: false,
             curriculum,
             own: None,
@@ -438,24 +439,16 @@ impl Study {
 
     /// Whether a step has been edited since it was answered, and is therefore asked again.
     #[must_use]
-    pub fn asks_again(&self, step: &str) -> bool {
-        let record = self.progress.steps.get(step);
-        self.edited
-            .iter()
-            .any(|(name, then)| name == step && record == Some(then))
+    pub fn asks_again(&self, step: &Step) -> bool {
+        !matches!(step.task, Task::Read)
+            && !self.progress.is_done(&step.name)
+            && !fingerprint::kept_apart(&self.progress, &step.name).is_empty()
     }
 
-    /// The progress without the steps that are asked again. Their answers stay in the result code
-    /// until new ones replace them.
+    /// Whether the student of the progress has given their name since the link was opened.
     #[must_use]
-    pub fn answers(&self) -> Rc<Progress> {
-        let mut progress = Rc::clone(&self.progress);
-        for (name, _) in self.edited.iter().filter(|it| self.asks_again(&it.0)) {
-            let progress = Rc::make_mut(&mut progress);
-            progress.steps.remove(name);
-            progress.words.remove(name);
-        }
-        progress
+    pub fn is_confirmed(&self) -> bool {
+        self.ownership.confirmed.as_deref() == Some(&work::identity(&self.progress))
     }
 
     /// Whether the learner works on an assignment.

@@ -342,6 +342,8 @@ pub struct Notice {
     pub offer_default: bool,
     /// Whether to offer a reload, because a part of the page did not arrive.
     pub offer_reload: bool,
+    /// Whether to offer encodings for the file that it is about.
+    pub offers_encodings: bool,
     /// Whether it reports that a lesson did not arrive, so that the next attempt closes it.
     pub is_lesson_failure: bool,
     /// Whether it says what an experiment has changed, and so belongs with their buttons.

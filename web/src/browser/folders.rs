@@ -11,6 +11,7 @@ use web_sys::{DataTransfer, File, FileList};
 const MAX_ENTRIES: usize = 20_000;
 
 /// A file or folder that a user has given to the page.
+#[derive(Clone)]
 pub(crate) enum FileSource {
     File(File),
     /// A dropped folder, as a `FileSystemDirectoryEntry`.

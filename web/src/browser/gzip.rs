@@ -2,7 +2,6 @@
 
 use js_sys::{Array, Function, Reflect, Uint8Array};
 use quorumscope_core::export::recorded::MAX_BYTES;
-use quorumscope_core::export::source;
 use quorumscope_core::t;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
@@ -22,8 +21,8 @@ pub(crate) async fn compress(file: &Blob) -> Result<Blob, JsValue> {
     JsFuture::from(compressed.blob()?).await?.dyn_into()
 }
 
-/// The text of a file, in any usual encoding and optionally compressed with gzip.
-pub(crate) async fn text_of(file: Blob) -> Result<String, JsValue> {
+/// The bytes of a file that may be compressed with gzip.
+pub(crate) async fn bytes_of(file: Blob) -> Result<Vec<u8>, JsValue> {
     let too_long = || JsValue::from(t!("is longer than 64 MB: record a shorter time range"));
     let limit = MAX_BYTES as f64;
     if file.size() > limit {
@@ -34,8 +33,7 @@ pub(crate) async fn text_of(file: Blob) -> Result<String, JsValue> {
         [0x1f, 0x8b] => gunzip(&file, limit).await?.ok_or_else(too_long)?,
         _ => file,
     };
-    let bytes = Uint8Array::new(&JsFuture::from(plain.array_buffer()).await?).to_vec();
-    source::decode(&bytes).map_err(|problem| problem.to_string().into())
+    Ok(Uint8Array::new(&JsFuture::from(plain.array_buffer()).await?).to_vec())
 }
 
 /// Decompresses a file; `None` as soon as the output exceeds `limit` bytes.

@@ -7,7 +7,8 @@ use relative_path::{RelativePath, RelativePathBuf};
 use xshell::Shell;
 
 /// The pages that are not in `docs/`, and their places.
-pub(crate) const OUTSIDE_DOCS: [(&str, &str); 2] = [
+pub(crate) const OUTSIDE_DOCS: [(&str, &str); 3] = [
+    ("CHANGELOG.md", "guides/changelog.md"),
     ("ARCHITECTURE.md", "maintainers/architecture.md"),
     ("CONTRIBUTING.md", "maintainers/contributing.md"),
 ];

@@ -39,7 +39,7 @@ pub(crate) fn build(purpose: Purpose) -> Result<()> {
             module::bind(&built.worker, Glue::Module, "worker", &parts, profile)?;
             lab::build(&parts)?;
             site::save(&words::catalogues()?, &parts)?;
-            project::write_chapters(&parts)
+            project::write_chapters(&parts, matches!(purpose, Purpose::Publishing))
         },
     );
     let shell = project::shell()?;

@@ -2,13 +2,15 @@
 
 use crate::commands::style::plain;
 use console::{Alignment, measure_text_width, pad_str};
+use quorumscope_core::course::code::{Finding, Marker};
 use quorumscope_core::course::gradebook::{Gradebook, Student, place};
+use quorumscope_model::narration::answer;
 use std::io::{self, Write};
 
 /// A longer cell does not widen its column.
 const WIDEST: usize = 40;
 
-pub(super) fn write(book: &Gradebook, out: &mut dyn Write) -> io::Result<()> {
+pub(super) fn write(book: &Gradebook, marker: &mut Marker, out: &mut dyn Write) -> io::Result<()> {
     let head = ["who", "step", "result", "stars", "right", "tries", "id"];
     let mut steps = vec![head.map(String::from)];
     let mut totals = vec![["student", "id", "total", "from"].map(String::from)];
@@ -35,7 +37,8 @@ pub(super) fn write(book: &Gradebook, out: &mut dyn Write) -> io::Result<()> {
     });
     paragraph(shared, out)?;
     paragraph(book.students.iter().flat_map(flags), out)?;
-    paragraph(book.students.iter().flat_map(answers), out)
+    let students = book.students.iter();
+    paragraph(students.flat_map(|student| answers(student, marker)), out)
 }
 
 fn flags(student: &Student) -> impl Iterator<Item = String> {
@@ -43,9 +46,18 @@ fn flags(student: &Student) -> impl Iterator<Item = String> {
     flags.map(|flag| format!("flag for {}: {flag}", student.label()))
 }
 
-fn answers(student: &Student) -> impl Iterator<Item = String> {
+fn answers(student: &Student, marker: &mut Marker) -> Vec<String> {
     let typed = student.marks.iter().filter(|mark| !mark.typed.is_empty());
-    typed.map(|mark| format!("{} on {}: {}", student.label(), mark.step, mark.typed))
+    let lines = typed.map(|mark| {
+        // The run of another version is not known.
+        let step = marker
+            .step(&mark.step)
+            .filter(|_| mark.finding != Finding::OtherVersion);
+        let words = step.and_then(|step| answer::in_words(&step, student.progress()?));
+        let answer = words.as_ref().unwrap_or(&mark.typed);
+        format!("{} on {}: {answer}", student.label(), mark.step)
+    });
+    lines.collect()
 }
 
 /// Writes lines after an empty one, if there are any.

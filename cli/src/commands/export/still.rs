@@ -53,23 +53,26 @@ impl Still {
             Err(exceeded) => return Ok(exceeded.exit()),
         };
         let (end, chosen, size) = (world.now(), size, size.unwrap_or(Size::Slide));
+        match self {
+            Self::Stage => warnings::warn(world.as_ref(), shown.moment.unwrap_or(Time::NEVER)),
+            Self::Reason | Self::Story(false) => warnings::warn(world.as_ref(), Time::NEVER),
+            // The warnings name the faults.
+            Self::Exercise | Self::Story(true) => {}
+        }
         let svg = match self {
             Self::Stage | Self::Exercise => {
                 let at = shown.moment;
                 shown.moment = Some(at.unwrap_or(end).min(end));
-                warnings::warn(world.as_ref(), at.unwrap_or(Time::NEVER));
                 if let Some(at) = at.filter(|at| *at > end) {
                     style::warn(&format!("the instant is {at}, but the run ends at {end}"));
                 }
                 stage(scenario, &shown, size, matches!(self, Self::Exercise))
             }
             Self::Story(is_exercise) => {
-                warnings::warn(world.as_ref(), Time::NEVER);
                 let play = finish(Screenplay::of(scenario, &shown, None, is_exercise));
                 finish(play.strip(&title(scenario, is_exercise), chosen))
             }
             Self::Reason => {
-                warnings::warn(world.as_ref(), Time::NEVER);
                 let outcome = outcome::of(world.as_ref()).ok_or("the run has not ended")?;
                 let arrangement = world.visuals().arrangement();
                 reason_figure::named_svg(&outcome, Names::of(scenario, &arrangement), size)?

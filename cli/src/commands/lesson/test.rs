@@ -3,7 +3,7 @@
 mod attempt;
 mod lab;
 
-use crate::commands::output::Destination;
+use crate::commands::output::{Destination, Extent};
 use crate::commands::progress::Progress;
 use crate::commands::{Outcome, interrupt, print, style, wildcards};
 use quorumscope_core::course::lesson::lab_task::{self, FEEDBACK, Program, Report};
@@ -33,6 +33,14 @@ pub(crate) struct Args {
 impl Args {
     pub(super) fn perform(self) -> Outcome {
         let output = self.reserve_output()?;
+        let outcome = self.judge(output.as_ref());
+        if let Some(output) = output {
+            save(&output, outcome.is_ok())?;
+        }
+        outcome
+    }
+
+    fn judge(&self, output: Option<&Destination>) -> Outcome {
         let step = lab::find(&self.lab, self.step.as_deref())?;
         let (attempt, main) = attempt::read(&step, &wildcards::all(&self.code))?;
         interrupt::watch();
@@ -56,8 +64,10 @@ impl Args {
         for (_, clue) in &outcome.clues {
             print(|out| writeln!(out, "- {}", style::plain(&main.with_path(clue))))?;
         }
-        match (&outcome.verdict, &output) {
-            (Some(Verdict::FailedTest(run)), Some(output)) => save(run, output)?,
+        match (&outcome.verdict, output) {
+            (Some(Verdict::FailedTest(run)), Some(output)) => {
+                output.write(&format!("{:#}\n", run.canonical()))?;
+            }
             (Some(_), None) => eprintln!("To save the failing scenario, add --output FILE."),
             _ => {}
         }
@@ -106,8 +116,15 @@ fn test(step: &Rc<Step>, attempt: &Scenario) -> Result<Report, String> {
     Ok(report)
 }
 
-fn save(run: &Scenario, output: &Destination) -> Result<(), String> {
-    output.save(&format!("{:#}\n", run.canonical()))?;
+fn save(output: &Destination, has_verdict: bool) -> Result<(), String> {
+    let extent = match has_verdict {
+        false => Extent::Missing,
+        true if interrupt::requested() => Extent::Partial,
+        true => Extent::Whole,
+    };
+    if !output.finish(extent)? {
+        return Ok(());
+    }
     let name = style::plain(&output.path().display().to_string());
     let quote = if name.contains(' ') { "\"" } else { "" };
     eprintln!(

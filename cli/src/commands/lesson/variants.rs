@@ -1,6 +1,6 @@
 //! `quorumscope lesson variants`: each student's personal link, and the answer key.
 
-use super::{files, fragment, warn_of_errors};
+use super::{Key, files, fragment, warn_of_errors};
 use crate::commands::check::inputs::limited;
 use crate::commands::progress::Progress;
 use crate::commands::{Outcome, output, print, style, wildcards};
@@ -30,14 +30,13 @@ pub(crate) struct Args {
     #[arg(long, alias = "site", value_name = "ADDRESS")]
     page: Option<String>,
     /// The path of your file from that page: the links then name it, and do not contain it
-    #[arg(long, value_name = "PATH")]
+    #[arg(long, value_name = "PATH", conflicts_with = "withhold")]
     hosted: Option<String>,
-    /// Leave out the answers, for a mail merge
+    /// Leave out the columns of the answer key, for a mail merge
     #[arg(long)]
     links_only: bool,
-    /// Leave the key and the explanations out of the links: `check` grades the answers
-    #[arg(long, conflicts_with = "hosted")]
-    withhold: bool,
+    #[command(flatten)]
+    key: Key,
 }
 
 impl Args {
@@ -90,8 +89,16 @@ impl Args {
         let course = files::parse(name, &bundle)?;
         warn_of_errors(&course);
         let link = match self.hosted.as_deref() {
-            None => format!("{page}{}", fragment(name, bundle, self.withhold)?),
-            Some(path) if is_hosted_file(path) => with_parameter(page, "lesson", path),
+            None => format!(
+                "{page}{}",
+                fragment(name, bundle, self.key.is_withheld(true))?
+            ),
+            Some(path) if is_hosted_file(path) => {
+                style::warn(
+                    "a hosted file is public: host a copy without the answers (Hand out, in the lesson editor)",
+                );
+                with_parameter(page, "lesson", path)
+            }
             Some(_) => {
                 return Err(
                     "--hosted must be a path in the page's folder, such as week3.md".into(),
@@ -127,10 +134,13 @@ impl Args {
         };
         match self.hosted {
             Some(_) => Err("--hosted is for a file of your own, not for a built-in chapter".into()),
-            None if self.withhold => Err(
+            None if self.key.withhold => Err(
                 "--withhold is for a file of your own: `lesson new --from` copies a chapter".into(),
             ),
-            None => Ok(found),
+            None => {
+                style::warn("built-in chapters are public, and so are their answers");
+                Ok(found)
+            }
         }
     }
 

@@ -80,16 +80,17 @@ fn only_what_was_set_is_marked_and_counted() {
     let failing = saved_by(ENGINE, "Lab", "lab-echo.program", &Code::single(SILENT));
     let codes = format!("{CLASS}{failing}");
     let flag = "the code has no step of what is marked";
+    let last = &format!("{flag} | the code has no keyword");
     for name in ["4", "always-breaking", "4, always-breaking"] {
         let book = check_codes("only", &codes, &["--gradebook", "--only", name]);
         assert_eq!(book.column("Total"), ["3", "2", "2", "0"]);
-        assert_eq!(book.column("Flags"), ["", "", "", flag]);
+        assert_eq!(book.column("Flags"), ["", "", "", last]);
         assert!(!book.out.contains("Echo") && book.status == 0, "{name}");
         assert!(book.errors.contains("what is marked: Lab."));
     }
     let book = check_lab("only", &codes, &["--gradebook"]);
     assert_eq!(book.column("Total"), ["0"; 4]);
-    assert_eq!(book.column("Flags"), [flag; 4]);
+    assert_eq!(book.column("Flags"), [flag, flag, flag, last]);
     let book = check_lab("only", &codes, &["--gradebook", "--only", "quick,4,labs"]);
     assert_eq!(book.column("Total"), ["3", "2", "2", "0"]);
     assert_eq!(book.column("Quick (out of 1)"), ["0"; 4]);

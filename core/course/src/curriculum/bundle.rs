@@ -142,18 +142,19 @@ impl Bundle {
         )
     }
 
-    /// The text of a lesson or course file in any usual encoding.
+    /// The text of a lesson or course file.
     ///
     /// # Errors
-    /// Rejects a file that is no text, such as a word processor's.
+    /// Fails as [`source::decode`] does, and for a word processor's file.
     pub fn decode_file(bytes: &[u8]) -> Result<String, Problem> {
         let refusal = t!(
             "this is not a Markdown file: save the lesson as plain text, with the extension .md"
         );
-        let text = source::decode(bytes)
-            .ok()
-            .filter(|text| !text.starts_with("{\\rtf") && !text.contains('\0'));
-        text.ok_or_else(|| Problem::new("", refusal))
+        match source::decode(bytes) {
+            Ok(text) if !text.starts_with("{\\rtf") => Ok(text),
+            Err(problem) if !source::is_binary(bytes) => Err(problem),
+            _ => Err(Problem::new("", refusal)),
+        }
     }
 
     /// Parses all its lessons.

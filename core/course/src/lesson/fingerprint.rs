@@ -3,6 +3,9 @@
 //! A record of an instructor's own step holds the fingerprint that the step had when it was
 //! answered, so that an edit of the lesson is noticed. The built-in course needs none: a changed
 //! question gets a new identifier there, and its options are translated.
+//!
+//! Two lessons may use one name for different questions. So an answer that does not [`fit`] is
+//! kept under the name `STEP@FINGERPRINT`, where no other answer replaces it.
 
 use super::{Figures, Node, Step, Tag, Task};
 use crate::progress::{Progress, Record, hash};
@@ -14,6 +17,8 @@ use serde_json::{Value, json};
 const PREFIX: &str = "q2.";
 /// What one begins with that does not cover the question's text.
 const SETUP_PREFIX: &str = "q1.";
+/// What joins a step's name and a fingerprint. No name has it.
+const JOINT: char = '@';
 /// The key of the fingerprint in the view of a goal's run.
 pub const KEY: &str = "asked";
 
@@ -81,7 +86,8 @@ pub fn is_one(run: &str) -> bool {
 }
 
 /// The fingerprint in a record; older records have none.
-fn recorded(record: &Record) -> Option<String> {
+#[must_use]
+pub fn recorded(record: &Record) -> Option<String> {
     let run = record.run.as_ref()?;
     match is_one(run) {
         true => Some(run.clone()),
@@ -94,9 +100,53 @@ fn recorded(record: &Record) -> Option<String> {
 /// # Errors
 /// Fails as [`Step::scenarios`] does.
 pub fn has_changed(step: &Step, progress: &Progress) -> Result<bool, SourceError> {
-    match progress.steps.get(&step.name).and_then(recorded) {
-        Some(then) if then.starts_with(SETUP_PREFIX) => Ok(then != of_setup(step, progress)?),
-        Some(then) => Ok(then != of(step, progress)?),
-        None => Ok(false),
+    let then = progress.steps.get(&step.name).and_then(recorded);
+    then.map_or(Ok(false), |then| Ok(!matches(step, progress, &then)?))
+}
+
+fn matches(step: &Step, progress: &Progress, fingerprint: &str) -> Result<bool, SourceError> {
+    Ok(fingerprint
+        == match fingerprint.starts_with(SETUP_PREFIX) {
+            true => of_setup(step, progress)?,
+            false => of(step, progress)?,
+        })
+}
+
+/// The step of an answer that is kept apart under this name.
+#[must_use]
+pub fn step_of(name: &str) -> Option<&str> {
+    Some(name.split_once(JOINT)?.0)
+}
+
+/// The names of the answers to other questions that a step's name has stood for.
+#[must_use]
+pub fn kept_apart(progress: &Progress, step: &str) -> Vec<String> {
+    let names = progress.steps.iter().map(|(name, _)| name);
+    names
+        .filter(|name| step_of(name) == Some(step))
+        .cloned()
+        .collect()
+}
+
+/// Keeps a step's answer apart, if it has a fingerprint.
+pub fn set_apart(progress: &mut Progress, step: &str) {
+    if let Some(asked) = progress.steps.get(step).and_then(recorded) {
+        progress.move_answer(step, &format!("{step}{JOINT}{asked}"));
     }
+}
+
+/// Leaves under a step's name only an answer to what it asks now, and keeps any other apart.
+///
+/// # Errors
+/// Fails as [`Step::scenarios`] does.
+pub fn fit(step: &Step, progress: &mut Progress) -> Result<(), SourceError> {
+    if has_changed(step, progress)? {
+        set_apart(progress, &step.name);
+    }
+    for name in kept_apart(progress, &step.name) {
+        if !progress.is_done(&step.name) && matches(step, progress, &name[step.name.len() + 1..])? {
+            progress.move_answer(&name, &step.name);
+        }
+    }
+    Ok(())
 }

@@ -208,9 +208,9 @@ impl Marker {
     /// `progress` lacks the answer, or if [`Self::check`] grades it.
     pub(crate) fn regrade(&mut self, progress: &Progress, name: &str) -> Option<bool> {
         let step = self.step(name).filter(|it| !it.withheld)?;
-        let first = progress.steps.get(name)?.first?;
+        let first = progress.steps.get(name)?.first.map(usize::from);
         let typed = match &step.task {
-            Task::Choice(_) => return Some(step.correct_option(None)? == usize::from(first)),
+            Task::Choice(_) => return Some(Some(step.correct_option(None)?) == first),
             Task::Number(_) | Task::Accusation(_) if step.varies => return None,
             Task::Number(_) | Task::Point(_) => progress.typed(name)?,
             // Without the accused, a claim to be right counts for nothing.

@@ -7,6 +7,8 @@ mod copies;
 mod flag;
 mod identity;
 mod imports;
+mod judging;
+mod keywords;
 mod names;
 mod programs;
 mod replays;
@@ -27,10 +29,11 @@ use crate::assignment::Learner;
 use crate::code::{Finding, Marker, ReplayKey};
 use crate::curriculum::Curriculum;
 use crate::intake::{Content, Submission};
-use crate::lesson::{Evaluation, Lesson, Task, fingerprint};
+use crate::lesson::{Evaluation, Lesson, Task};
 use crate::library;
 use crate::progress::{Progress, Record};
 use quorumscope_engine::t;
+use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
@@ -48,6 +51,10 @@ pub struct Gradebook {
     imports_other_versions: bool,
     /// The title of a marked lesson that is the students' copy, without its key.
     keyless: Option<String>,
+    /// Whether the instructor gave a keyword that no code of a class has.
+    lacks_keyword: bool,
+    /// Whether no lesson was named, and the codes have work in several.
+    is_mixed: bool,
 }
 
 /// A lesson as a column of a gradebook.
@@ -146,7 +153,11 @@ impl Marking {
         submission: &Submission,
         mut drive: impl AsyncFnMut(&mut Evaluation),
     ) {
-        for (name, record) in progress_of(submission).into_iter().flat_map(|it| &it.steps) {
+        let submission = self.fitted(submission);
+        for (name, record) in progress_of(&submission)
+            .into_iter()
+            .flat_map(|it| &it.steps)
+        {
             if self.is_selected(name) {
                 self.marker.test_program(name, record, &mut drive).await;
             }
@@ -154,7 +165,10 @@ impl Marking {
     }
 
     /// Marks one submission, and replays its runs.
-    pub fn add(&mut self, submission: Submission) {
+    pub fn add(&mut self, mut submission: Submission) {
+        if let Cow::Owned(fitted) = self.fitted(&submission) {
+            submission = fitted;
+        }
         let (marks, flags) = match &submission.content {
             Content::Code(progress, engine) => self.mark(progress, engine),
             Content::Missing => (Vec::new(), vec![Flag::NoCode]),
@@ -218,8 +232,16 @@ impl Marking {
         copies::flag_codes(&mut students);
         identity::flag_shared_ids(&mut students);
         let shared_runs = copies::flag_runs(&mut students, &mut self.marker);
+        let is_other = |flag: &Flag| matches!(flag, Flag::NoKeyword | Flag::OtherKeyword(_));
+        let marked = || students.iter().filter(|student| student.is_marked());
+        let lacks_keyword =
+            marked().count() > 1 && marked().all(|student| student.flags.iter().any(is_other));
+        if self.keyword.is_none() {
+            keywords::flag_differing(&mut students);
+        }
+        let is_unnamed = self.selected.is_empty();
         let mut lessons = self.selected;
-        if lessons.is_empty() {
+        if is_unnamed {
             lessons = selection::worked_on(&students);
         }
         let is_keyless = |it: &&Rc<Lesson>| it.steps.iter().any(|step| step.withheld);
@@ -229,90 +251,9 @@ impl Marking {
             students,
             shared_runs,
             imports_other_versions: false,
+            lacks_keyword,
+            is_mixed: is_unnamed && lessons.len() > 1,
         }
-    }
-
-    fn mark(&mut self, progress: &Progress, engine: &str) -> (Vec<Mark>, Vec<Flag>) {
-        let mut flags = Vec::new();
-        let mut held = progress.clone();
-        let typed = progress.course.trim();
-        // The right keyword in another letter case stays as typed, because the seeds come from it.
-        let differs = |keyword: &&String| keyword.to_lowercase() != typed.to_lowercase();
-        if let Some(keyword) = self.keyword.as_ref().filter(differs) {
-            held.course.clone_from(keyword);
-            flags.push(match typed {
-                "" => Flag::NoKeyword,
-                _ => Flag::OtherKeyword(typed.into()),
-            });
-        }
-        let mut steps = progress.steps.iter();
-        if !progress.steps.is_empty() && !steps.any(|(name, _)| self.is_selected(name)) {
-            flags.push(Flag::OtherWork);
-        }
-        let mut marks = Vec::new();
-        for (name, record) in progress.steps.iter() {
-            if !self.is_listed(name) {
-                continue;
-            }
-            let finding = self.marker.check(&held, name, record, engine);
-            let (finding, right) = match self.is_outdated(progress, name, finding) {
-                true => {
-                    flags.push(Flag::LessonChanged(name.clone()));
-                    (Finding::OtherVersion, None)
-                }
-                false => (
-                    finding,
-                    self.judge(&held, (name, record), finding, &mut flags),
-                ),
-            };
-            marks.push(Mark {
-                step: name.clone(),
-                finding,
-                right,
-                tries: record.tries,
-                typed: progress.typed(name).unwrap_or_default().into(),
-            });
-        }
-        (marks, flags)
-    }
-
-    /// Whether a step has been edited since it was answered. A run that still reaches its goal counts.
-    fn is_outdated(&mut self, progress: &Progress, name: &str, finding: Finding) -> bool {
-        self.marker.step(name).is_some_and(|step| {
-            let is_reached = step.goal().is_some()
-                && matches!(finding, Finding::Reproduced(_) | Finding::OtherSeed);
-            let is_open = !is_reached && finding != Finding::Unknown;
-            is_open && fingerprint::has_changed(&step, progress).unwrap_or(false)
-        })
-    }
-
-    /// Whether a step earns its point; adds its flags.
-    fn judge(
-        &mut self,
-        progress: &Progress,
-        (name, record): (&str, &Record),
-        finding: Finding,
-        flags: &mut Vec<Flag>,
-    ) -> Option<bool> {
-        let step = self.marker.step(name);
-        let task = step.as_ref().map(|step| &step.task);
-        let lacks_number = step.as_ref().is_some_and(|step| step.varies)
-            && matches!((task, finding), (Some(Task::Number(_)), Finding::Claimed))
-            && record.right;
-        let is_given = self.curricula.iter().any(|it| it.step(name).is_some());
-        let has_key = is_given || matches!(task, Some(Task::Accusation(_)));
-        let by_key = has_key
-            .then(|| self.marker.regrade(progress, name))
-            .flatten();
-        flags.extend((record.right && by_key == Some(false)).then(|| Flag::Regraded(name.into())));
-        let is_goal = matches!(task, Some(Task::Goal(_)));
-        flags.extend(match finding {
-            Finding::Reproduced(_) => None,
-            Finding::Claimed if lacks_number => Some(Flag::NoNumber(name.into())),
-            Finding::Claimed => (is_goal && record.right).then(|| Flag::NoRun(name.into())),
-            _ => Some(Flag::Unconfirmed(name.into(), finding)),
-        });
-        by_key.or(grade(task, record, finding).filter(|_| !lacks_number))
     }
 }
 
@@ -480,11 +421,12 @@ impl Student {
 }
 
 impl Gradebook {
-    /// A student's points in all chapters; `None` unless the student [is marked](Student::is_marked).
+    /// A student's points in all chapters; `None` unless the student [is marked](Student::is_marked)
+    /// and it is known which chapters were set.
     #[must_use]
     pub fn total(&self, student: &Student) -> Option<usize> {
         let points = self.chapters.iter().filter_map(|it| student.points(it));
-        student.is_marked().then(|| points.sum())
+        (student.is_marked() && !self.is_mixed).then(|| points.sum())
     }
 
     /// The number of graded steps in all chapters.

@@ -176,29 +176,14 @@ fn too_large() -> String {
     )
 }
 
-/// Reads a text in any encoding; an invalid byte spoils only the entry that has it.
 fn encoded_text(finder: Finder, file: &str, bytes: &[u8]) -> Result<Vec<Submission>, String> {
-    let problem = match source::decode(bytes) {
-        Ok(decoded) => return text(finder, file, &decoded),
-        Err(problem) => problem,
-    };
-    let utf16 = |body: &[u8], unit: fn([u8; 2]) -> u16| {
-        let units: Vec<u16> = body.as_chunks().0.iter().copied().map(unit).collect();
-        String::from_utf16_lossy(&units)
-    };
-    let lossy = match bytes {
-        [0xff, 0xfe, 0, 0, ..] | [0, 0, 0xfe, 0xff, ..] => return Err(problem.to_string()),
-        [0xff, 0xfe, body @ ..] => utf16(body, u16::from_le_bytes),
-        [0xfe, 0xff, body @ ..] => utf16(body, u16::from_be_bytes),
-        _ => String::from_utf8_lossy(bytes).into(),
-    };
-    let found = text(finder, file, &lossy)?;
-    match found.is_empty() {
-        true => Err(t!(
+    match source::decode(bytes) {
+        Ok(decoded) => text(finder, file, &decoded),
+        Err(_) if source::is_binary(bytes) => Err(t!(
             "the file is not a text, a workbook or a zip archive, so no code can be read from it"
         )
         .to_owned()),
-        false => Ok(found),
+        Err(problem) => Err(problem.to_string()),
     }
 }
 

@@ -29,6 +29,17 @@ pub fn is_link(text: &str) -> bool {
     whole && code.chars().all(letters) && (address || !code.is_empty())
 }
 
+/// The parameters of a personal link that name its student. They end its fragment, which no server
+/// gets.
+#[must_use]
+pub fn student_in(address: &str) -> Option<&str> {
+    let fragment = address.split('#').nth(1)?;
+    match fragment.starts_with("student") {
+        true => Some(fragment),
+        false => Some(&fragment[fragment.find("&student")? + 1..]),
+    }
+}
+
 /// The decoded names and values of a URL's query string; a bare name has an empty value.
 #[must_use]
 pub fn query_of(address: &str) -> Vec<(String, String)> {

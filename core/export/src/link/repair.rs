@@ -1,7 +1,7 @@
 //! Restores a link that mail, chat or Markdown has changed, or surrounded with other text.
 
 use super::payload::{Stream, after_gap, is_code_character, pieces};
-use super::{find_in, is_parameter, names, query_of, read_packed};
+use super::{find_in, is_parameter, names, query_of, read_packed, student_in};
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::t;
 
@@ -21,6 +21,8 @@ const FREE_TEXTS: [&str; 7] = [
     "student_id",
     "instance",
 ];
+/// The beginning of a personal link's fragment, after a mail program has encoded it.
+const ENCODED_STUDENT: &str = "%23student";
 const CAPTION: &str = "caption";
 /// The signs with which Markdown and HTML open and close a link.
 const ENCLOSURES: [(&str, char); 4] = [("](", ')'), ("<", '>'), ("=\"", '"'), ("`", '`')];
@@ -40,13 +42,15 @@ const LONGER_THAN_A_WORD: usize = 20;
 pub fn needs_repair(address: &str) -> bool {
     // A result code may follow the lessons, after a second `#`.
     let fragment = address.split('#').nth(1).unwrap_or_default();
+    let student = student_in(address).unwrap_or_default();
+    let fragment = fragment[..fragment.len() - student.len()].trim_end_matches('&');
     let of_course = fragment.strip_prefix("l=").or(fragment.strip_prefix("r="));
     let is_damaged = match find_in(address).or(of_course) {
         Some(code) => read_packed(code).is_err(),
         None => {
             !fragment.is_empty()
                 || address.ends_with(PUNCTUATION)
-                || ["%3D", "%3d", "%3E", "%253"]
+                || ["%3D", "%3d", "%3E", "%253", ENCODED_STUDENT]
                     .iter()
                     .any(|it| address.contains(it))
         }
@@ -58,6 +62,8 @@ pub fn needs_repair(address: &str) -> bool {
 #[must_use]
 pub fn has_stray_code(address: &str) -> bool {
     let fragment = address.split_once('#').map_or("", |(_, it)| it);
+    let student = student_in(address).unwrap_or_default();
+    let fragment = fragment.strip_suffix(student).unwrap_or(fragment);
     let mut words = fragment.split(|c| !is_code_character(c));
     let is_mark = |word: &str| matches!(word, "s" | "S" | "l" | "L");
     words.clone().next().is_some_and(is_mark) || words.any(|it| it.len() >= LONGER_THAN_A_WORD)
@@ -71,7 +77,9 @@ pub fn has_stray_code(address: &str) -> bool {
 /// # Errors
 /// Fails if the text holds several links, or a readable link whose end is uncertain.
 pub fn repair(text: &str) -> Result<Option<String>, Problem> {
-    let mut text = text.trim().to_owned();
+    // Decoding all of such a link would also decode the student's name, and cut it at a space.
+    let text = text.trim().replace(ENCODED_STUDENT, "#student");
+    let mut text = text.replace("%23l=", "#l=");
     for _ in 0..MAX_ENCODINGS {
         for entity in AMPERSANDS {
             text = text.replace(entity, "&");
@@ -182,10 +190,12 @@ fn encoded_links(text: &str) -> Vec<String> {
             ]
             .concat();
         }
+        let student = word.find("&student").filter(|_| kind == 'l');
+        let student = student.map_or("", |at| &word[at..]).to_owned();
         for _ in 0..MAX_ENCODINGS {
             rest = decoded(&rest);
         }
-        links.extend(code(&rest, kind).map(|code| format!("{query}#{kind}={code}")));
+        links.extend(code(&rest, kind).map(|code| format!("{query}#{kind}={code}{student}")));
     }
     links
 }

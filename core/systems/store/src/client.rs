@@ -134,11 +134,6 @@ impl Client {
         }
     }
 
-    /// Whether one of its reads has been answered.
-    pub(super) const fn has_read(&self) -> bool {
-        self.quorums[0].is_some()
-    }
-
     /// The fraction that is left of its most urgent timeout.
     pub(super) fn timeout_left(&self, now: i64) -> Option<f32> {
         self.deadlines.left(now, |_| true)

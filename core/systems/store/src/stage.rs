@@ -57,7 +57,8 @@ pub(super) const EXTENSIONS: &Extensions = &Extensions::NONE
 
 /// Freshness, once a read has been answered.
 fn focus(world: &dyn World) -> Focus {
-    let has_read = |node: &Store| matches!(node, Store::Client(client) if client.has_read());
+    let has_read =
+        |node: &Store| matches!(node, Store::Client(client) if client.quorums[0].is_some());
     match Run::of(world).is_some_and(|run| run.nodes.iter().any(has_read)) {
         true => Focus::Property("fresh"),
         false => Focus::Gravest,

@@ -60,11 +60,17 @@ impl Document {
 
 /// Every page of the manual, by its canonical path.
 fn documents() -> BTreeMap<PathBuf, Document> {
-    files(&["README.md", "ARCHITECTURE.md", "CONTRIBUTING.md", "docs"])
-        .iter()
-        .filter(|file| file.ends_with(".md"))
-        .map(|file| (canonical(file), Document::parse(&read(file))))
-        .collect()
+    files(&[
+        "README.md",
+        "ARCHITECTURE.md",
+        "CHANGELOG.md",
+        "CONTRIBUTING.md",
+        "docs",
+    ])
+    .iter()
+    .filter(|file| file.ends_with(".md"))
+    .map(|file| (canonical(file), Document::parse(&read(file))))
+    .collect()
 }
 
 fn canonical(file: &str) -> PathBuf {
@@ -136,6 +142,7 @@ fn the_index_has_one_row_for_each_page() {
     pages.retain(|file| file != "docs/README.md");
     let others = [
         "../ARCHITECTURE.md",
+        "../CHANGELOG.md",
         "../CONTRIBUTING.md",
         "systems/README.md",
     ];

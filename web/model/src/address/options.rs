@@ -11,6 +11,7 @@ use crate::playback::SPEEDS;
 use crate::study::ROUTE;
 use crate::ui::{LANGUAGES, MAX_CASE, Part, RestPoint};
 use quorumscope_core::engine::base::time::{Time, format_float};
+use quorumscope_core::export::exercise;
 use quorumscope_core::export::link::is_parameter;
 use quorumscope_core::t;
 
@@ -119,6 +120,8 @@ pub struct Options {
     pub autoresize: bool,
     /// The only origin whose messages are accepted; `None` accepts any.
     pub origin: Option<String>,
+    /// Whether `origin` is invalid, so that no page is spoken to.
+    pub is_host_refused: bool,
     /// The host page's id for this frame, included in outgoing messages.
     pub instance: Option<String>,
     /// Error messages for invalid parameters.
@@ -183,6 +186,10 @@ pub fn options(pairs: &[(String, String)]) -> Options {
             let message = t!("{given} is not {wanted}.", given, wanted = expected);
             options.errors.push(message);
         }
+    }
+    if options.is_host_refused {
+        let notice = t!("No messages are exchanged with the host page.");
+        options.errors.push(notice.into());
     }
     complete_figure(&mut options, pairs);
     if options.hides_faults {
@@ -332,11 +339,17 @@ fn read(options: &mut Options, name: &str, value: &str) -> Result<(), String> {
         "view" => options.views = names(&VIEWS, value)?,
         "controls" if !parse_bool(value)? => options.hidden.push(Part::Controls),
         "editable" => options.locked = !parse_bool(value)?,
-        "reveal" => options.hides_faults = !parse_bool(value)?,
+        "reveal" => {
+            options.hides_faults = exercise::is_hiding(value);
+            parse_bool(value)?;
+        }
         "keyboard" => options.no_shortcuts = !parse_bool(value)?,
         "motion" => options.reduced_motion = !parse_bool(value)?,
         "autoresize" => options.autoresize = parse_bool(value)?,
-        "origin" => options.origin = Some(origin(value)?),
+        "origin" => {
+            options.is_host_refused |= origin(value).is_err();
+            options.origin = Some(origin(value)?);
+        }
         "instance" => options.instance = Some(value.chars().take(100).collect()),
         // The loader applies these before the wasm module loads.
         "theme" => drop(one_of(&["light", "dark", "auto"], value)?),

@@ -1,9 +1,10 @@
 //! The files that the lesson editor works on, and their form in the browser's storage.
 
 use quorumscope_core::course::curriculum::Bundle;
-use quorumscope_core::course::lesson::TEMPLATE;
+use quorumscope_core::course::lesson::{TEMPLATE, with_own_id};
 use quorumscope_core::course::library;
 use quorumscope_core::t;
+use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
 /// The maximum size of one image, in bytes.
@@ -18,8 +19,39 @@ pub struct LessonDraft {
     pub bundle: Bundle,
     /// The Markdown file that is open.
     pub file: String,
+    /// How it is handed out.
+    pub terms: Terms,
     /// Whether it was changed since it was opened, so that it may exist nowhere else.
     pub modified: bool,
+}
+
+/// How a lesson is handed out.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Terms {
+    /// The keyword that makes it an assignment; may be empty.
+    pub keyword: String,
+    /// Whether the key stays in despite a keyword.
+    pub is_practice: bool,
+    /// Whether the key is left out without a keyword.
+    pub withholds: bool,
+}
+
+impl Terms {
+    /// Whether it is an assignment.
+    #[must_use]
+    pub fn has_keyword(&self) -> bool {
+        !self.keyword.trim().is_empty()
+    }
+
+    /// Whether students get a copy without the key.
+    #[must_use]
+    pub fn is_withheld(&self) -> bool {
+        if self.has_keyword() {
+            !self.is_practice
+        } else {
+            self.withholds
+        }
+    }
 }
 
 /// The result of adding a file.
@@ -37,13 +69,13 @@ pub fn is_image(path: &str) -> bool {
     Bundle::image_type(path).is_some()
 }
 
-impl Default for LessonDraft {
-    fn default() -> Self {
-        Self::of(Bundle::new("my-lesson.md", TEMPLATE))
-    }
-}
-
 impl LessonDraft {
+    /// The template, with an identifier made from `random`.
+    #[must_use]
+    pub fn lesson(random: u32) -> Self {
+        Self::of(Bundle::new("my-lesson.md", &with_own_id(TEMPLATE, random)))
+    }
+
     /// An unmodified draft of these files, with line endings normalized to LF as in a text area.
     #[must_use]
     pub fn of(mut bundle: Bundle) -> Self {
@@ -53,13 +85,14 @@ impl LessonDraft {
         Self {
             file: bundle.main.clone(),
             bundle,
+            terms: Terms::default(),
             modified: false,
         }
     }
 
     /// A course of the template lesson and a built-in chapter.
     #[must_use]
-    pub fn course() -> Self {
+    pub fn course(random: u32) -> Self {
         let (title, part) = (t!("My course"), t!("Week 1"));
         let first = library::course().lessons.into_iter().next();
         let link = first.map(|it| format!("- [{}](chapter:{})\n", it.lesson.title, it.lesson.id));
@@ -67,8 +100,8 @@ impl LessonDraft {
         let text = format!(
             "---\ncourse: 1\nid: my-course\ntitle: {title}\n---\n\n## {part}\n\n{link}- [{own}](my-lesson.md)\n"
         );
-        let mut bundle = Bundle::new("my-course.md", &text);
-        bundle.files.insert("my-lesson.md".into(), TEMPLATE.into());
+        let mut bundle = Bundle::new("my-course.md", &with_own_id(&text, random));
+        bundle.files.extend(Self::lesson(random).bundle.files);
         Self::of(bundle)
     }
 
@@ -170,7 +203,8 @@ impl LessonDraft {
     #[must_use]
     pub fn texts(&self) -> Value {
         let files = self.files(false);
-        json!({ "main": self.bundle.main, "files": files, "open": self.file, "modified": self.modified })
+        json!({ "main": self.bundle.main, "files": files, "open": self.file, "modified": self.modified,
+            "terms": self.terms })
     }
 
     /// Its images.
@@ -199,6 +233,7 @@ impl LessonDraft {
             draft.file = open.into();
         }
         draft.modified = texts["modified"] != false;
+        draft.terms = Terms::deserialize(&texts["terms"]).unwrap_or_default();
         let images = images.as_object().into_iter().flatten();
         let images = images.filter_map(|(path, url)| Some((path.clone(), url.as_str()?.into())));
         draft.bundle.files.extend(images);
@@ -237,7 +272,8 @@ mod tests {
 
     #[test]
     fn a_stored_draft_is_restored_with_its_images() {
-        let mut draft = LessonDraft::course();
+        let mut draft = LessonDraft::course(1);
+        draft.terms.keyword = "ds27".into();
         assert_eq!(draft.bundle.open().unwrap().lessons.len(), 2);
         draft.file = "my-lesson.md".into();
         draft.add("a.png", IMAGE).unwrap();
@@ -264,7 +300,7 @@ mod tests {
 
     #[test]
     fn among_chosen_files_the_course_is_the_main_one() {
-        let course = LessonDraft::course();
+        let course = LessonDraft::course(1);
         let files = course.bundle.files.clone().into_iter().rev().collect();
         assert_eq!(LessonDraft::open(files), Ok(Some(course)));
         assert_eq!(

@@ -24,6 +24,10 @@ pub struct Draft {
     pub lesson: Option<String>,
     /// The time of its last edit, in milliseconds since 1970.
     pub edited_ms: u64,
+    /// The [student](crate::study::work::student) who alone is shown it. It is empty for practice, and
+    /// missing in a draft of version 0.21 or earlier.
+    #[serde(default)]
+    pub owner: Option<String>,
 }
 
 impl Draft {
@@ -37,7 +41,11 @@ impl Draft {
     }
 
     fn is_same(&self, other: &Self) -> bool {
-        self.files == other.files && self.origin == other.origin
+        self.files == other.files && self.origin == other.origin && self.owner() == other.owner()
+    }
+
+    fn owner(&self) -> &str {
+        self.owner.as_deref().unwrap_or_default()
     }
 }
 
@@ -58,6 +66,31 @@ pub fn fingerprint(files: &[(String, String)]) -> String {
 pub struct Drafts(pub Vec<Draft>);
 
 impl Drafts {
+    /// Only those of one student.
+    #[must_use]
+    pub fn of(mut self, student: &str) -> Self {
+        self.0.retain(|draft| draft.owner() == student);
+        self
+    }
+
+    /// Gives a student's drafts in lessons to another name.
+    pub fn transfer(&mut self, from: &str, to: &str) {
+        for draft in self
+            .0
+            .iter_mut()
+            .filter(|draft| draft.lesson.is_some() && draft.owner() == from)
+        {
+            draft.owner = Some(to.into());
+        }
+    }
+
+    /// Gives a student the drafts in lessons that were stored without an owner.
+    pub fn adopt(&mut self, student: &str) {
+        for draft in self.0.iter_mut().filter(|draft| draft.lesson.is_some()) {
+            draft.owner.get_or_insert_with(|| student.into());
+        }
+    }
+
     /// What the editor shows when this program comes on stage: its latest draft, or else itself.
     pub fn resume(&self, files: &[(String, String)]) -> Draft {
         let key = fingerprint(files);

@@ -13,7 +13,7 @@ pub struct Limits {
     /// The user cannot choose a Byzantine node's messages, so playback does not wait.
     pub read_only: bool,
     /// Playback leaves the run alone: a figure moves it itself, or its story is not known yet.
-    pub is_steered: bool,
+    pub is_held: bool,
     /// From here on there are only periodic messages, so playback ends.
     pub steady_from: Option<Time>,
     /// A lesson pauses playback here.
@@ -105,7 +105,7 @@ impl Playback {
             session.continue_move(has_time);
             return None;
         }
-        if !self.is_advancing() || limits.is_steered {
+        if !self.is_advancing() || limits.is_held {
             return None;
         }
         let (now, due) = (session.now(), session.due());

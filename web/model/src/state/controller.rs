@@ -49,8 +49,8 @@ pub enum Signal<'a> {
     Recording,
     /// The learner's progress has changed from this.
     Recorded(&'a Progress),
-    /// The learner has answered, as this xAPI statement says.
-    Answered(&'a serde_json::Value),
+    /// The learner has answered, as these xAPI statements say.
+    Answered(&'a crate::study::work::Statements),
 }
 
 /// The controllers, and what waits for them.

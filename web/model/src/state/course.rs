@@ -1,7 +1,7 @@
 //! Applies the actions that move through the course, or answer its steps.
 
 pub(super) mod attempts;
-pub(super) mod edited;
+pub mod edited;
 mod pages;
 pub mod tour;
 
@@ -15,7 +15,7 @@ use super::lesson::staging;
 use super::workspace;
 use crate::action::Change;
 use crate::address::{self, options::options};
-use crate::study::work::{Assignment, Ownership};
+use crate::study::work::{self, Assignment, Ownership};
 use crate::study::{
     Answer, CourseAction, CoursePage, OwnLessons, ParsedLessons, Section, Shared, Study,
 };
@@ -120,6 +120,16 @@ pub fn apply_in_course(state: &mut State, action: &CourseAction, library: &dyn L
     true
 }
 
+/// Remembers that the student of the open progress has given their name here.
+pub fn confirm_student(state: &mut State) {
+    let Some(study) = &mut state.ui.place.study else {
+        return;
+    };
+    let identity = work::identity(&study.progress);
+    state.bookmarks.set(Bookmarks::STUDENT, &identity);
+    study.change_ownership(|ownership| ownership.confirmed = Some(identity.into()));
+}
+
 /// Opens the page that was asked for last, unless it still waits for a download.
 fn open_wanted(state: &mut State, library: &dyn Library) {
     let mut course = Course {
@@ -171,7 +181,7 @@ impl Course<'_> {
     }
 
     fn load(&mut self, parsed: &ParsedLessons) {
-        self.state.notice = None;
+        (self.state.notice, self.state.ui.dialogs.edited_lessons) = (None, None);
         let link = parsed
             .link
             .clone()
@@ -263,6 +273,7 @@ impl Course<'_> {
             self.report(error);
             None
         });
+        ownership.confirmed = self.state.bookmarks.get(Bookmarks::STUDENT);
         let mut study = Study::new(curriculum);
         study.is_on_route = options(&query_of(link)).is_on_route;
         if let Some(own) = own.as_ref().filter(|own| own.path.is_none()) {

@@ -65,7 +65,7 @@ impl State {
         notes::sync_notes(self);
         self.narration.notes.cursor.read_for(elapsed);
         let mut limits = self.limits();
-        limits.is_steered |= stories::is_awaited(self, elapsed);
+        limits.is_held |= stories::is_awaited(self, elapsed);
         let session = &mut self.track.session;
         let pause = self
             .playback
@@ -87,7 +87,7 @@ impl State {
             range: self.ui.timeline.loop_range,
             // A figure has no room to ask for a Byzantine node's messages.
             read_only: self.ui.mode.locked || self.ui.mode.is_figure(),
-            is_steered: self.track.features.figure.is_steering,
+            is_held: self.track.features.figure.is_steering,
             steady_from: self.track.steady_since(),
             halt: lesson.halt.or(self.track.features.figure.halt()),
             rest: follow::rest_ahead(self),

@@ -30,10 +30,9 @@ pub fn export_for_host(
     state: &State,
     format: &'static str,
 ) -> Option<(Rc<Scenario>, &'static str)> {
-    let format = match exercise::variant_of(format) {
-        Some(variant) if !state.ui.allows(Fact::Script) => variant,
-        _ if has_secret(state) => return None,
-        _ => format,
+    let format = match state.ui.allows(Fact::Script) {
+        true => format,
+        false => exercise::variant_of(format)?,
     };
     Some((Rc::clone(&state.track.scenario), format))
 }

@@ -1,6 +1,5 @@
 //! The links to a page of the course.
 
-use super::work::Assignment;
 use super::{CoursePage, ROUTE, Study};
 use quorumscope_core::course::assignment::KEYWORD;
 
@@ -14,29 +13,20 @@ impl Study {
     pub(crate) fn update_links(&mut self) {
         self.page_query = self.page_parameters().join("&").into();
         let unlinked = || format!("{} {}", self.curriculum.id, self.page_query);
-        self.link = self.link_with(&|_| true).unwrap_or_else(unlinked).into();
+        let assignment = self.ownership.assignment.as_ref();
+        let student = assignment.and_then(|assignment| assignment.student.clone());
+        let link = self
+            .shared_link()
+            .map(|link| student.unwrap_or_default().add_to_link(&link));
+        self.link = link.unwrap_or_else(unlinked).into();
     }
 
     /// The query and the fragment for others, without the student's name and id; `None` if the
     /// lessons do not fit in a link.
     #[must_use]
     pub fn shared_link(&self) -> Option<String> {
-        self.link_with(&|name| name == KEYWORD)
-    }
-
-    /// The link with those parameters of the assignment that it `keeps`.
-    fn link_with(&self, keeps: &dyn Fn(&str) -> bool) -> Option<String> {
-        let assigned = self
-            .ownership
-            .assignment
-            .iter()
-            .flat_map(Assignment::parameters);
-        let mut pairs = self.page_parameters();
-        pairs.extend(
-            assigned
-                .filter(|it| keeps(it.0))
-                .map(|it| parameter(it.0, it.1)),
-        );
+        let (assignment, mut pairs) = (self.ownership.assignment.as_ref(), self.page_parameters());
+        pairs.extend(assignment.map(|assignment| parameter(KEYWORD, &assignment.keyword)));
         Some(format!("?{}{}", pairs.join("&"), self.fragment.as_ref()?))
     }
 

@@ -27,7 +27,7 @@ impl Study {
     /// Those of some steps that are not done.
     #[must_use]
     pub fn open_steps(&self, steps: &[(usize, usize)]) -> Vec<(usize, usize)> {
-        let progress = self.answers();
+        let progress = &self.progress;
         let is_open = |step: &(usize, usize)| !progress.is_done(self.name_of(*step));
         steps.iter().copied().filter(is_open).collect()
     }
@@ -37,7 +37,7 @@ impl Study {
     #[must_use]
     pub fn next_page(&self) -> Option<CoursePage> {
         let mut steps = self.listed_steps();
-        let progress = self.answers();
+        let progress = &self.progress;
         let times = &self.ownership.journal.times;
         let names = steps.iter().map(|step| self.name_of(*step)).enumerate();
         // Answers from a result code have no time, so the last in the list counts.

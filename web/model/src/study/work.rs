@@ -1,8 +1,8 @@
 //! Assignments set by links, and the rules for attributing and merging a learner's work.
 
-use quorumscope_core::course::assignment::{ID, KEYWORD, Learner, MAX_KEYWORD, NAME, lacks_seed};
+use quorumscope_core::course::assignment::{KEYWORD, Learner, MAX_KEYWORD, folded_id, lacks_seed};
 use quorumscope_core::course::curriculum::Curriculum;
-use quorumscope_core::course::lesson::{Lesson, Step};
+use quorumscope_core::course::lesson::{Lesson, Step, fingerprint};
 use quorumscope_core::course::prebuilt;
 use quorumscope_core::course::progress::Progress;
 use quorumscope_core::course::xapi::Reporter;
@@ -26,6 +26,19 @@ pub struct Ownership {
     pub suspended: Option<Work>,
     /// The other progress records saved in this browser, which can be resumed.
     pub others: Vec<Work>,
+    /// The [`identity`] that was given since the link was opened.
+    pub confirmed: Option<Rc<str>>,
+}
+
+/// The xAPI statement about an answer, with the student's name and without.
+#[derive(Debug)]
+pub struct Statements {
+    /// With the name and ID, if there are any.
+    pub named: Value,
+    /// With the anonymous account.
+    pub anonymous: Value,
+    /// Whether the name was given in this page, and not only stored.
+    pub is_name_given: bool,
 }
 
 /// The parameters of an assignment link.
@@ -62,31 +75,20 @@ impl Assignment {
     /// Refuses a keyword that does not fit into a result code.
     pub fn of(address: &str) -> Result<Option<Self>, String> {
         let query = query_of(address);
-        let value = |wanted: &str| {
-            let found = query.iter().find(|it| it.0.eq_ignore_ascii_case(wanted));
-            found.map_or("", |(_, value)| value.trim())
-        };
-        let keyword = value(KEYWORD);
+        let found = query
+            .iter()
+            .find(|(name, _)| name.eq_ignore_ascii_case(KEYWORD));
+        let keyword = found.map_or("", |(_, value)| value.trim());
         if keyword.chars().count() > MAX_KEYWORD {
             return Err(t!(
                 "The keyword in this link has more than {most} characters, so it was ignored. Ask your instructor for a new link.",
                 most = MAX_KEYWORD
             ));
         }
-        let student = Learner::new(value(NAME), value(ID));
         Ok((!keyword.is_empty()).then(|| Self {
             keyword: keyword.into(),
-            student: (student != Learner::default()).then_some(student),
+            student: Learner::in_link(address),
         }))
-    }
-
-    /// Its link parameters, without the empty ones.
-    #[must_use]
-    pub fn parameters(&self) -> Vec<(&'static str, &str)> {
-        let student = self.student.iter();
-        let personal = student.flat_map(|it| [(NAME, &*it.name), (ID, &*it.id)]);
-        let all = [(KEYWORD, &*self.keyword)].into_iter().chain(personal);
-        all.filter(|(_, value)| !value.is_empty()).collect()
     }
 
     /// Whether `progress` has this assignment's keyword and a learner's name. If the assignment
@@ -98,6 +100,40 @@ impl Assignment {
             !progress.course.is_empty() && keywords_agree(&progress.course, &self.keyword);
         has_keyword && !progress.who.is_empty() && is_addressed
     }
+}
+
+/// The keyword and the student of some progress, as one text.
+#[must_use]
+pub fn identity(progress: &Progress) -> String {
+    format!("{}\n{}", progress.course, progress.who)
+}
+
+/// The student who owns some work: their ID, or in an assignment without one, their name. It is
+/// empty for practice, which is anybody's.
+#[must_use]
+pub fn student(progress: &Progress) -> String {
+    match Learner::of(&progress.who) {
+        Learner { id, .. } if !id.is_empty() => format!("[{}]", folded_id(&id)),
+        _ if progress.course.is_empty() => String::new(),
+        Learner { name, .. } => name.to_lowercase(),
+    }
+}
+
+/// Whether the student of the `open` work may switch to `other` work: it is nobody's, or theirs.
+#[must_use]
+pub fn may_open(open: &Progress, other: &Progress) -> bool {
+    [String::new(), student(open)].contains(&student(other))
+}
+
+/// Whether `who` may keep some work under their name: it is nobody's or theirs, or they have just
+/// given the same name with a mistyped ID.
+#[must_use]
+pub fn may_claim(progress: &Progress, who: &str, is_confirmed: bool) -> bool {
+    let [before, now] = [&*progress.who, who].map(Learner::of);
+    let has_name = !now.name.is_empty() && before.name.to_lowercase() == now.name.to_lowercase();
+    student(progress).is_empty()
+        || belongs_to(progress, who, "")
+        || has_name && (is_confirmed || before.id.is_empty())
 }
 
 /// Whether two assignment keywords are compatible: equal ignoring case, or one of them empty.
@@ -114,7 +150,7 @@ pub fn belongs_to(progress: &Progress, who: &str, keyword: &str) -> bool {
     let (one, other) = (Learner::of(&progress.who), Learner::of(who));
     let same = match one.id.is_empty() {
         true => !who.is_empty() && progress.who == who,
-        false => one.id.eq_ignore_ascii_case(&other.id),
+        false => !other.id.is_empty() && folded_id(&one.id) == folded_id(&other.id),
     };
     same && keywords_agree(&progress.course, keyword)
 }
@@ -182,6 +218,12 @@ pub fn merge(progress: &mut Progress, mut imported: Progress, lessons: &Curricul
     let keyword = either(&progress.course, &imported.course);
     let removed =
         rename(progress, &who, &keyword, lessons) + rename(&mut imported, &who, &keyword, lessons);
+    for (name, record) in &progress.steps {
+        let asked = imported.steps.get(name).and_then(fingerprint::recorded);
+        if fingerprint::recorded(record).is_some_and(|own| Some(own) != asked) {
+            fingerprint::set_apart(&mut imported, name);
+        }
+    }
     for (name, words) in imported.words {
         if !progress.is_done(&name) && !progress.words.contains_key(&name) {
             progress.words.insert(name, words);

@@ -496,4 +496,6 @@ pub struct Dialogs {
     pub draft: Rc<str>,
     /// The files that the lesson editor was last asked to open.
     pub lesson_to_edit: Option<Rc<Bundle>>,
+    /// The draft with which the lesson editor was closed, unless other lessons were opened since.
+    pub edited_lessons: Option<Rc<Bundle>>,
 }

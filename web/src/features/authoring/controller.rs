@@ -3,6 +3,7 @@
 use super::package::with_images;
 use crate::browser::{app, tasks};
 use quorumscope_core::course::curriculum::Bundle;
+use quorumscope_core::course::lesson::with_own_id;
 use quorumscope_core::course::library;
 use quorumscope_model::action::{Action, Change, UiAction};
 use quorumscope_model::state::{Controller, State};
@@ -21,6 +22,7 @@ impl Controller for Opener {
             CourseAction::Edit(files) => open(state, files.clone()),
             CourseAction::EditCopy(chapter) => open(state, copy_of(chapter).map(Rc::new)),
             CourseAction::EditOwn(own) => tasks::spawn(open_with_images(Rc::clone(own))),
+            CourseAction::Edited(files) => state.ui.dialogs.edited_lessons = Some(Rc::clone(files)),
             _ => return false,
         }
         true
@@ -39,6 +41,11 @@ async fn open_with_images(own: Rc<OwnLessons>) {
 
 /// A copy of a built-in chapter, to adapt.
 pub(super) fn copy_of(chapter: &str) -> Option<Bundle> {
-    let text = library::copy(chapter)?;
+    let text = with_own_id(&library::copy(chapter)?, random());
     Some(Bundle::new(&format!("my-{chapter}.md"), &text))
+}
+
+/// A number for the identifier of a new lesson.
+pub(super) fn random() -> u32 {
+    getrandom::u32().unwrap_or_default()
 }

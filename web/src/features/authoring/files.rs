@@ -1,10 +1,11 @@
 //! The lesson editor's Files tab: buttons that start a new draft, the draft's files, and earlier
 //! drafts.
 
-use super::controller::copy_of;
+use super::controller::{copy_of, random};
 use super::store::MAX_EARLIER;
 use super::{LessonEditor, Message};
 use crate::browser::{site, tasks};
+use crate::widgets::encoding::Decoder;
 use js_sys::Uint8Array;
 use quorumscope_core::course::curriculum::{Bundle, Entry};
 use quorumscope_core::course::lesson::MAX_BYTES;
@@ -40,18 +41,30 @@ pub(super) fn read(list: &FileList, intent: Intent, link: &Scope<LessonEditor>) 
     let files: Vec<File> = (0..list.length())
         .filter_map(|index| list.get(index))
         .collect();
+    read_as(files, intent, None, link);
+}
+
+fn read_as(
+    files: Vec<File>,
+    intent: Intent,
+    encoding: Option<&'static str>,
+    link: &Scope<LessonEditor>,
+) {
+    let (decoder, editor) = (Decoder::new(encoding), link.clone());
     link.send_future(tasks::tracked(async move {
         let mut read = Vec::new();
-        for file in files {
-            match content(&file).await {
+        for file in &files {
+            match content(file, &decoder).await {
                 Ok(content) => read.push((file.name(), content)),
                 Err(why) => {
                     let name = clipped(&file.name());
-                    return Message::ShowError(t!(
+                    let text = t!(
                         "{name} cannot be opened: {why}. The draft is unchanged.",
                         name,
                         why
-                    ));
+                    );
+                    let retry = move |chosen| read_as(files.clone(), intent, Some(chosen), &editor);
+                    return Message::Refuse(text, decoder.choice(retry.into()));
                 }
             }
         }
@@ -60,7 +73,7 @@ pub(super) fn read(list: &FileList, intent: Intent, link: &Scope<LessonEditor>) 
 }
 
 /// A file's text, or an image's `data:` URL.
-async fn content(file: &File) -> Result<String, String> {
+async fn content(file: &File, decoder: &Decoder) -> Result<String, String> {
     let image = Bundle::image_type(&file.name());
     let limit = image.map_or(MAX_BYTES, |_| MAX_IMAGE);
     if file.size() > limit as f64 {
@@ -71,7 +84,9 @@ async fn content(file: &File) -> Result<String, String> {
     let bytes = Uint8Array::new(&buffer.map_err(|_| unreadable())?).to_vec();
     match image {
         Some(media_type) => site::data_url(media_type, &bytes).ok_or_else(unreadable),
-        None => Bundle::decode_file(&bytes).map_err(|problem| problem.to_string()),
+        None => decoder
+            .apply(|| Bundle::decode_file(&bytes))
+            .map_err(|problem| problem.to_string()),
     }
 }
 
@@ -105,8 +120,8 @@ pub(super) fn panel(editor: &LessonEditor, link: &Scope<LessonEditor>) -> Html {
         <div class="draft-files">
             <h3>{ t!("Start a new draft") }</h3>
             <div class="draft-tools">
-                <button type="button" class="button" onclick={link.callback(|_| Message::Start(LessonDraft::default()))}>{ t!("New lesson") }</button>
-                <button type="button" class="button" onclick={link.callback(|_| Message::Start(LessonDraft::course()))}>{ t!("New course") }</button>
+                <button type="button" class="button" onclick={link.callback(|_| Message::Start(LessonDraft::lesson(random())))}>{ t!("New lesson") }</button>
+                <button type="button" class="button" onclick={link.callback(|_| Message::Start(LessonDraft::course(random())))}>{ t!("New course") }</button>
                 { picker(t!("Open files…"), ALL_TYPES, Intent::Open, link) }
             </div>
             <Chapters start={link.callback(Message::Start)} />

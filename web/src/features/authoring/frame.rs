@@ -145,7 +145,7 @@ fn hand_out(editor: &LessonEditor, context: &PageContext, link: &Scope<LessonEdi
     html! {
         <>
             <p class="draft-note" hidden={editor.check.has_passed()}>{ t!("This version has not passed the check yet.") }</p>
-            <HandOut context={context.clone()} own={editor.parsed.own.clone()} />
+            <HandOut context={context.clone()} own={editor.parsed.own.clone()} terms={editor.store.draft.terms.clone()} on_change={link.callback(Message::SetTerms)} />
         </>
     }
 }
@@ -164,6 +164,7 @@ fn footer(editor: &LessonEditor, context: &PageContext, link: &Scope<LessonEdito
                 if !report.text.is_empty() {
                     <p class={classes!("draft-report", report.is_error.then_some("error"))}>
                         <span>{ report.text.clone() }</span>
+                        { report.encodings.clone() }
                         if let Some(undo) = report.undo.clone() {
                             <button type="button" class="button" onclick={link.callback(move |_| undo.clone())}>{ t!("Undo") }</button>
                         }

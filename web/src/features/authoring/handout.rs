@@ -13,6 +13,7 @@ use crate::widgets::lesson::copyable::Copyable;
 use quorumscope_core::course::curriculum::{Bundle, Curriculum};
 use quorumscope_core::export::escape;
 use quorumscope_core::{t, text};
+use quorumscope_model::edit::lesson_draft::Terms;
 use quorumscope_model::study::OwnLessons;
 use std::cell::Cell;
 use std::rc::Rc;
@@ -25,6 +26,8 @@ pub(crate) struct HandOutProps {
     pub(crate) context: PageContext,
     /// The lesson or course.
     pub(crate) own: Rc<OwnLessons>,
+    pub(crate) terms: Terms,
+    pub(crate) on_change: Callback<Terms>,
 }
 
 /// Lessons that are ready to be handed out.
@@ -64,9 +67,8 @@ impl Prepared {
 
     /// What the students' copy still gives away.
     fn giveaways(&self) -> impl Iterator<Item = String> {
-        let lessons = self.course.lessons.iter();
-        let copies = lessons.filter(|it| self.is_withheld && it.file.is_some());
-        copies.flat_map(|it| it.lesson.withholding_warnings())
+        let lessons = self.course.lessons.iter().filter(|_| self.is_withheld);
+        assignment::giveaways(lessons).into_iter()
     }
 }
 
@@ -74,11 +76,10 @@ impl Prepared {
 #[component]
 pub(crate) fn HandOut(props: &HandOutProps) -> Html {
     let prepared = use_state(|| None::<Result<Rc<Prepared>, String>>);
-    let keyword = use_state(String::new);
     let setter = prepared.setter();
-    let withhold = use_state(|| false);
+    let (terms, withhold) = (&props.terms, props.terms.is_withheld());
     use_effect_with(
-        (Rc::clone(&props.own), *withhold),
+        (Rc::clone(&props.own), withhold),
         move |&(ref own, withhold)| {
             let (own, current) = (Rc::clone(own), Rc::new(Cell::new(true)));
             let wanted = Rc::clone(&current);
@@ -92,21 +93,21 @@ pub(crate) fn HandOut(props: &HandOutProps) -> Html {
         },
     );
     let ways = match &*prepared {
-        None => html! { <p role="status">{ t!("Preparing the lesson…") }</p> },
         Some(Err(error)) => html! {
             <p class="warning bad" role="alert">{ t!("Correct this error before you hand the lesson out: {error}.", error) }</p>
         },
-        Some(Ok(prepared)) => ways(props, prepared, &keyword),
+        Some(Ok(prepared)) if prepared.is_withheld == withhold => {
+            ways(props, prepared, &terms.keyword)
+        }
+        _ => html! { <p role="status">{ t!("Preparing the lesson…") }</p> },
     };
-    let checked = *withhold;
-    let onchange = Callback::from(move |_: Event| withhold.set(!checked));
     html! {
         <div class="handout">
             <section>
-                <label class="withhold"><input type="checkbox" {checked} {onchange} />{ t!("Withhold answers and explanations") }</label>
-                <p class="hint" hidden={!checked}>{ t!("Everything in this tab now holds a copy without the key, but with the runs, which students can play. Keep your own file: you need it for marking.") }</p>
-                { assignment::keyword_field(&keyword) }
+                { assignment::keyword_field(terms, &props.on_change) }
                 <p class="hint">{ t!("For marked work. With a keyword, the link, the address, the frame and the SCORM packages ask students for their name and ID.") }</p>
+                { assignment::key_choice(terms, &props.on_change) }
+                <p class="hint" hidden={!withhold}>{ t!("Everything in this tab now holds a copy without the key, but with the runs, which students can play. Keep your own file: you need it for marking.") }</p>
             </section>
             { ways }
         </div>
@@ -146,6 +147,7 @@ fn ways(props: &HandOutProps, prepared: &Rc<Prepared>, keyword: &str) -> Html {
                 <h3>{ t!("As a file") }</h3>
                 <p class="hint">{ t!("Students drop it on the page. If you host the page, put the file beside it and give them \
                     the address below, which stays the same when you edit the file.") }</p>
+                <p class="hint">{ assignment::public_file() }</p>
                 if prepared.is_withheld {
                     <p class="hint">{ t!("Host this copy in place of your own file, which has the same name and holds the answers.") }</p>
                 }

@@ -25,7 +25,7 @@ use parsed::{Finding, Parsed};
 use quorumscope_core::course::curriculum::Bundle;
 use quorumscope_core::t;
 use quorumscope_model::action::{Change, Navigation, UiAction};
-use quorumscope_model::edit::lesson_draft::{Added, LessonDraft, is_image};
+use quorumscope_model::edit::lesson_draft::{Added, LessonDraft, Terms, is_image};
 use quorumscope_model::edit::lesson_text::{self, Capture, Outline, Section, StepKind, TextEdit};
 use quorumscope_model::state::Controller;
 use quorumscope_model::study::{CourseAction, ParsedLessons, Shared};
@@ -95,6 +95,9 @@ enum Message {
     Download(String),
     ShowStatus(String),
     ShowError(String),
+    /// An error, with the choice of an encoding if that may cure it.
+    Refuse(String, Option<Html>),
+    SetTerms(Terms),
     Try,
     Dismiss,
 }
@@ -105,6 +108,7 @@ struct Report {
     text: String,
     is_error: bool,
     undo: Option<Message>,
+    encodings: Option<Html>,
 }
 
 /// A text area operation deferred until after the next render, when it is visible and up to date.
@@ -191,6 +195,10 @@ impl Component for LessonEditor {
             (true, false) => {
                 self.job = None;
                 self.check.stop();
+                let files = self.store.draft.bundle.clone().into();
+                ctx.props()
+                    .act
+                    .emit(Change::Study(CourseAction::Edited(files)).into());
             }
             _ => {}
         }
@@ -252,6 +260,14 @@ impl Component for LessonEditor {
             Message::Download(path) => self.download(&path, link),
             Message::ShowStatus(text) => self.show_status(&text, None),
             Message::ShowError(text) => self.show_error(&text),
+            Message::Refuse(text, encodings) => {
+                self.show_error(&text);
+                self.report.encodings = encodings;
+            }
+            Message::SetTerms(terms) => {
+                self.store.draft.terms = terms;
+                self.store.save_texts();
+            }
             Message::Try => self.try_out(ctx),
             Message::Dismiss => self.offers_return = false,
         }
@@ -340,8 +356,8 @@ impl LessonEditor {
     fn show_status(&mut self, text: &str, undo: Option<Message>) {
         self.report = Report {
             text: text.into(),
-            is_error: false,
             undo,
+            ..Report::default()
         };
     }
 

@@ -5,7 +5,6 @@ use super::parsed::Document;
 use super::{LessonEditor, Message};
 use crate::browser::icons::icon;
 use crate::widgets::icon_button;
-use crate::widgets::lesson::logs::answer_text;
 use crate::widgets::lesson::prose::{Images, phrase, prose, step_title};
 use quorumscope_core::course::curriculum::{Curriculum, Entry};
 use quorumscope_core::course::lesson::{
@@ -13,6 +12,7 @@ use quorumscope_core::course::lesson::{
 };
 use quorumscope_core::t;
 use quorumscope_model::edit::lesson_text::{Outline, Section};
+use quorumscope_model::narration::answer::accused_text;
 use web_sys::Element;
 use yew::html::Scope;
 use yew::prelude::*;
@@ -175,8 +175,8 @@ fn answer(step: &Step, result: &StepResult) -> Option<String> {
             let cast = step.runs.first()?.scenario().ok()?.cast;
             t!(
                 "Students read the logs of {from}. Correct answer: {node}",
-                from = answer_text(&ruling.witnesses, &cast),
-                node = answer_text(&ruling.culprits, &cast)
+                from = accused_text(&ruling.witnesses, &cast),
+                node = accused_text(&ruling.culprits, &cast)
             )
         }
         Task::OwnWords => t!("Students answer in their own words.").into(),

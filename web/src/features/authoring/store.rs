@@ -47,7 +47,8 @@ impl Store {
     /// The saved drafts, or the template.
     pub(super) fn load() -> Self {
         Self {
-            draft: stored_draft().unwrap_or_default(),
+            draft: stored_draft()
+                .unwrap_or_else(|| LessonDraft::lesson(super::controller::random())),
             earlier: stored_earlier(),
             seen: window::stored(TEXTS),
             unsaved: Vec::new(),
@@ -100,7 +101,11 @@ impl Store {
 
     /// Replaces the draft. If the old draft was modified, puts it first in `earlier` and returns
     /// true.
-    pub(super) fn replace(&mut self, draft: LessonDraft) -> bool {
+    pub(super) fn replace(&mut self, mut draft: LessonDraft) -> bool {
+        // A class keeps its keyword from week to week.
+        if !draft.terms.has_keyword() {
+            draft.terms.keyword.clone_from(&self.draft.terms.keyword);
+        }
         let old = std::mem::replace(&mut self.draft, draft);
         // Saving first frees the space of the old draft's images.
         self.save();

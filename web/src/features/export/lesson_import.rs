@@ -1,6 +1,7 @@
 //! Recognizes lessons among imported files and texts, and passes them on to the course.
 
 use crate::widgets::PageContext;
+use crate::widgets::encoding::Decoder;
 use js_sys::Uint8Array;
 use quorumscope_core::course::curriculum::{Bundle, MARK, MAX_BUNDLE};
 use quorumscope_model::action::{Change, UiAction};
@@ -27,8 +28,13 @@ pub(super) fn open_text(context: &PageContext, text: &str) -> bool {
     true
 }
 
-/// Opens these files if one of them is a lesson or course; false if none is.
-pub(super) async fn open_files(context: &PageContext, files: &[File]) -> bool {
+/// Opens these files if one of them is a lesson or course; false if none is. The error names a
+/// text that needs an encoding, and says so.
+pub(super) async fn open_files(
+    context: &PageContext,
+    files: &[File],
+    decoder: &Decoder,
+) -> Result<bool, (String, String)> {
     let (mut read, mut found) = (Vec::new(), false);
     for file in files.iter().filter(|it| it.size() <= MAX_BUNDLE as f64) {
         // A folder cannot be read.
@@ -36,16 +42,26 @@ pub(super) async fn open_files(context: &PageContext, files: &[File]) -> bool {
             continue;
         };
         let (name, bytes) = (file.name(), Uint8Array::new(&buffer).to_vec());
-        let lesson = Bundle::decode_file(&bytes).is_ok_and(|text| is_lesson(&text));
-        found |= lesson;
-        if lesson || Bundle::image_type(&name).is_some() {
+        if Bundle::image_type(&name).is_some() {
             read.push(DroppedFile { name, bytes });
+            continue;
+        }
+        match decoder.apply(|| Bundle::decode_file(&bytes)) {
+            Ok(text) if is_lesson(&text) => {
+                found = true;
+                read.push(DroppedFile {
+                    name,
+                    bytes: text.into(),
+                });
+            }
+            Err(problem) if decoder.has_refused() => return Err((name, problem.to_string())),
+            _ => {}
         }
     }
     if found {
         open(context, CourseAction::OpenFiles(read.into()));
     }
-    found
+    Ok(found)
 }
 
 fn open(context: &PageContext, action: CourseAction) {

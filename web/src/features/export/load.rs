@@ -5,15 +5,16 @@ use crate::browser::source::{self, load_and_parse};
 use crate::browser::worker::{self, ImportError, Imported};
 use crate::browser::{gzip, js, parts, sandbox, tasks, transfer, window};
 use crate::widgets::PageContext;
+use crate::widgets::encoding::{self, Decoder};
 use quorumscope_core::engine::base::json::clipped;
 use quorumscope_core::engine::base::problem::Problem;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::export::link::{self, LinkExtras};
+use quorumscope_core::export::{exercise, source::decode};
 use quorumscope_core::{t, text};
 use quorumscope_model::action::{Action, Change, External, Navigation, UiAction};
 use quorumscope_model::state::{Controller, State};
 use quorumscope_model::ui::{Dialog, Notice, Panel, Target};
-use std::rc::Rc;
 use web_sys::File;
 
 /// A file with more bytes than this is not offered for correction in the editor.
@@ -42,27 +43,45 @@ impl Controller for Importer {
 
 /// Opens the lesson or course among these files, or else the first of them.
 pub(super) fn files(context: PageContext, all: Vec<File>) {
+    files_as(context, all, None);
+}
+
+fn files_as(context: PageContext, all: Vec<File>, encoding: Option<&'static str>) {
     tasks::spawn(async move {
-        let opened =
-            !context.view.ui.mode.locked && lesson_import::open_files(&context, &all).await;
-        if let Some(first) = all.into_iter().next().filter(|_| !opened) {
-            file(context, first);
-        }
+        let decoder = Decoder::new(encoding);
+        let Err((file, why)) = open_files(&context, &all, &decoder).await else {
+            return;
+        };
+        let page = context.clone();
+        let retry = move |chosen| files_as(page.clone(), all.clone(), Some(chosen));
+        encoding::OF_NOTICE.set(decoder.choice(retry.into()));
+        reject(&context, &clipped(&file), &why, |notice| {
+            notice.offers_encodings = decoder.has_refused()
+        });
     });
 }
 
-/// Reads a file and opens what is in it.
-fn file(context: PageContext, file: File) {
-    let name = clipped(&file.name());
-    tasks::spawn(async move {
-        match gzip::text_of(file.into()).await {
-            Ok(read) if read.trim().is_empty() => {
-                report_error(&context, &name, text!("it is empty"));
-            }
-            Ok(read) => text(context, name, read),
-            Err(error) => report_error(&context, &name, &js::message(error)),
+/// The error has the name of a file, and why it cannot be read.
+async fn open_files(
+    context: &PageContext,
+    all: &[File],
+    decoder: &Decoder,
+) -> Result<(), (String, String)> {
+    let is_opened =
+        !context.view.ui.mode.locked && lesson_import::open_files(context, all, decoder).await?;
+    let Some(first) = all.first().filter(|_| !is_opened) else {
+        return Ok(());
+    };
+    let bytes = gzip::bytes_of(first.clone().into()).await;
+    let bytes = bytes.map_err(|error| (first.name(), js::message(error)))?;
+    match decoder.apply(|| decode(&bytes)) {
+        Ok(read) if read.trim().is_empty() => {
+            return Err((first.name(), text!("it is empty").into()));
         }
-    });
+        Ok(read) => text(context.clone(), clipped(&first.name()), read),
+        Err(problem) => return Err((first.name(), problem.to_string())),
+    }
+    Ok(())
 }
 
 /// Opens a link, a lesson, a scenario or a recorded run; `name` says where it came from.
@@ -97,7 +116,9 @@ pub(super) fn text(context: PageContext, name: String, text: String) {
             Err(error) => {
                 let is_editable = error.has_position && text.len() <= MAX_EDITED;
                 let source = is_editable.then(|| text.into());
-                return reject(&context, &name, &error.message, source);
+                return reject(&context, &name, &error.message, |notice| {
+                    notice.rejected = source
+                });
             }
         };
         if let Err(why) = opened {
@@ -132,6 +153,13 @@ type Opened = (Scenario, LinkExtras);
 fn follow(context: &PageContext, name: &str, text: &str, opened: Result<Opened, Problem>) {
     match (opened, link::find_in(text), web_sys::window()) {
         (Err(problem), ..) => report_error(context, name, &problem.to_string()),
+        // Only the page's own address can make the run an exercise.
+        (Ok(_), _, Some(window)) if exercise::is_requested(text) => {
+            let query = &text[text.find('?').unwrap_or(0)..];
+            _ = window
+                .location()
+                .set_href(&(window::base_url() + query.trim()));
+        }
         (Ok(_), Some(code), Some(window)) => {
             context.act.emit(Action::Ui(UiAction::ShowDialog(None)));
             let (location, hash) = (window.location(), format!("#s={code}"));
@@ -198,17 +226,17 @@ async fn open(context: &PageContext, name: &str, imported: Imported) -> Result<(
 }
 
 fn report_error(context: &PageContext, name: &str, why: &str) {
-    reject(context, name, why, None);
+    reject(context, name, why, |_| ());
 }
 
-/// Reports an error, and offers the editor for the `source` that has it.
-fn reject(context: &PageContext, name: &str, why: &str, source: Option<Rc<str>>) {
+/// Reports an error, with the remedy that `offer` adds.
+fn reject(context: &PageContext, name: &str, why: &str, offer: impl FnOnce(&mut Notice)) {
     let mut notice = Notice::error(t!(
         "{name} cannot be opened: {why}. The run below is unchanged.",
         name,
         why
     ));
-    notice.rejected = source;
+    offer(&mut notice);
     context.act.emit(UiAction::ShowDialog(None).into());
     context.act.emit(UiAction::Notify(Some(notice)).into());
 }

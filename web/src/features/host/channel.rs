@@ -42,10 +42,10 @@ struct Envelope {
 }
 
 impl Channel {
-    /// The channel, if the page is in a frame.
+    /// The channel, if the page is in a frame, and its address names no invalid origin.
     pub(crate) fn open(options: &Options) -> Option<Self> {
         Some(Self {
-            parent: parent()?,
+            parent: parent().filter(|_| !options.is_host_refused)?,
             origin: options.origin.as_deref().unwrap_or("*").into(),
             instance: options.instance.as_deref().map(Rc::from),
         })
@@ -59,6 +59,11 @@ impl Channel {
             return None;
         }
         Some((from_js(&event.data())?, origin))
+    }
+
+    /// Whether the host page has this page's origin. Any other hides its address.
+    pub(crate) fn is_same_origin(&self) -> bool {
+        self.parent.location().href().is_ok()
     }
 
     /// Moves the keyboard focus to the host page, where the browser allows that.

@@ -17,9 +17,10 @@ use quorumscope_model::embed::calls::{self};
 use quorumscope_model::embed::notifications::Notifier;
 use quorumscope_model::embed::{self, height, player};
 use quorumscope_model::state::{Controller, Signal, State};
+use quorumscope_model::study::work::Statements;
 use quorumscope_model::ui::Notice;
 use quorumscope_model::view::View;
-use serde_json::{Value, json};
+use serde_json::json;
 use std::cell::Cell;
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
@@ -65,7 +66,7 @@ impl Controller for Connection {
         match (signal, &mut host) {
             (Signal::ViewChanged, Some(host)) => host.post_changes(&page.view),
             (Signal::ViewChanged, None) => host = connect(page),
-            (Signal::Answered(statement), Some(host)) => host.post_event("xapi", statement),
+            (Signal::Answered(answer), Some(host)) => host.post_answer(answer),
             _ => {}
         }
         HOST.set(host);
@@ -178,10 +179,17 @@ impl HostPage {
         }
     }
 
-    /// Posts a course event to the host page.
-    pub(crate) fn post_event(&self, event: &str, data: &Value) {
-        self.channel
-            .post(&calls::event(event, data), &self.channel.origin);
+    /// Posts an xAPI statement. Any page can embed this one and name itself in `origin`, so a name
+    /// that was only stored goes to no other site.
+    fn post_answer(&self, answer: &Statements) {
+        let channel = &self.channel;
+        let is_trusted =
+            channel.is_same_origin() || answer.is_name_given && &*channel.origin != "*";
+        let statement = match is_trusted {
+            true => &answer.named,
+            false => &answer.anonymous,
+        };
+        channel.post(&calls::event("xapi", statement), &channel.origin);
     }
 
     /// Posts the changes since the last call.

@@ -2,6 +2,7 @@
 
 use crate::browser::{app, chapters, language, offline, parts, site, tasks};
 use crate::features::{Feature, Id, loader};
+use crate::widgets::encoding::{self, Decoder};
 use crate::widgets::lesson::formula;
 use quorumscope_core::course::curriculum::{Bundle, Curriculum, MARK, MAX_BUNDLE};
 use quorumscope_core::course::lesson::MAX_BYTES;
@@ -81,8 +82,30 @@ async fn open_link(address: Rc<str>) {
 
 /// Opens the lessons that a URL embeds or names, and returns them; or else reports why it cannot.
 async fn open_own(link: &str, lesson: String, step: usize) -> Option<Curriculum> {
-    let loaded = load_from_url(link).await;
-    let (own, curriculum) = loaded.map_err(|text| app::send(notice(true, text))).ok()?;
+    open_own_as(link, lesson, step, None).await
+}
+
+async fn open_own_as(
+    link: &str,
+    lesson: String,
+    step: usize,
+    encoding: Option<&'static str>,
+) -> Option<Curriculum> {
+    let decoder = Decoder::new(encoding);
+    let (own, curriculum) = match load_from_url(link, &decoder).await {
+        Ok(loaded) => loaded,
+        Err(text) => {
+            let link: Rc<str> = link.into();
+            let retry = move |chosen| reopen(Rc::clone(&link), lesson.clone(), step, chosen);
+            encoding::OF_NOTICE.set(decoder.choice(retry.into()));
+            let notice = Notice {
+                offers_encodings: decoder.has_refused(),
+                ..Notice::error(text)
+            };
+            app::send(UiAction::Notify(Some(notice)));
+            return None;
+        }
+    };
     open(ParsedLessons {
         own,
         curriculum: curriculum.clone(),
@@ -91,6 +114,10 @@ async fn open_own(link: &str, lesson: String, step: usize) -> Option<Curriculum>
         link: Some(link.into()),
     });
     Some(curriculum)
+}
+
+fn reopen(link: Rc<str>, lesson: String, step: usize, encoding: &'static str) {
+    tasks::spawn(async move { _ = open_own_as(&link, lesson, step, Some(encoding)).await });
 }
 
 /// Opens the lesson or course among these files, with the lessons and images that it refers to.
@@ -153,10 +180,13 @@ fn parse(bundle: &Bundle) -> Result<Curriculum, String> {
 }
 
 /// Loads the lessons embedded in a URL, or else downloads the file that it names.
-async fn load_from_url(address: &str) -> Result<(Rc<OwnLessons>, Curriculum), String> {
+async fn load_from_url(
+    address: &str,
+    decoder: &Decoder,
+) -> Result<(Rc<OwnLessons>, Curriculum), String> {
     let path = address::lesson_path(address).filter(|_| !address.contains(MARK));
     let bundle = match &path {
-        Some(path) => download(path).await?,
+        Some(path) => download(path, decoder).await?,
         None => Bundle::decode(address).map_err(|problem| {
             t!(
                 "The lesson in this link cannot be opened: {problem}. Check that the whole link was copied.",
@@ -172,14 +202,14 @@ async fn load_from_url(address: &str) -> Result<(Rc<OwnLessons>, Curriculum), St
 }
 
 /// Downloads a lesson, or a course file with its lessons.
-async fn download(path: &str) -> Result<Bundle, String> {
+async fn download(path: &str, decoder: &Decoder) -> Result<Bundle, String> {
     if !site::is_lesson_name(path) {
         let why = t!("give the path of a .md file, as in ?lesson=week3.md");
         return Err(open_error(&format!("\"{path}\""), &why));
     }
-    let mut bundle = Bundle::new(base_name(path), &download_text(path).await?);
+    let mut bundle = Bundle::new(base_name(path), &download_text(path, decoder).await?);
     for file in bundle.missing_lessons() {
-        let text = download_text(&site::sibling_path(path, &file)).await?;
+        let text = download_text(&site::sibling_path(path, &file), decoder).await?;
         bundle.files.insert(file, text);
         // The parser reports that the bundle is too large.
         if bundle.files.values().map(String::len).sum::<usize>() > MAX_BUNDLE {
@@ -189,11 +219,13 @@ async fn download(path: &str) -> Result<Bundle, String> {
     Ok(bundle)
 }
 
-async fn download_text(path: &str) -> Result<String, String> {
+async fn download_text(path: &str, decoder: &Decoder) -> Result<String, String> {
     // The parser's limit is on UTF-8, and UTF-16 may take twice as many bytes.
     let bytes = site::download(path, 2 * MAX_BYTES).await;
     let bytes = bytes.map_err(|why| open_error(path, &why))?;
-    let text = Bundle::decode_file(&bytes).map_err(|problem| open_error(path, &problem))?;
+    let text = decoder
+        .apply(|| Bundle::decode_file(&bytes))
+        .map_err(|problem| open_error(path, &problem))?;
     let start = text.trim_start_matches('\u{feff}').trim_start().chars();
     let start = start.take(14).collect::<String>().to_ascii_lowercase();
     if start.starts_with("<!doctype html") || start.starts_with("<html") {

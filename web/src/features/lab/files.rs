@@ -18,7 +18,7 @@ pub(super) fn list(lab: &Lab, drafts: &Drafts, link: &Scope<Lab>) -> Html {
     let onchange = Callback::from(move |event: Event| {
         let field = event.target_unchecked_into::<HtmlInputElement>();
         if let Some(files) = field.files() {
-            reading::read(FileSource::picked(&files), scope.clone());
+            reading::read(FileSource::picked(&files), None, scope.clone());
         }
         field.set_value("");
     });

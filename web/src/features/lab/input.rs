@@ -1,8 +1,8 @@
 //! The lab's page-wide input: Ctrl+Enter, dropped programs, and leaving with an unsaved draft.
 
-use super::{Lab, Message, reading, store};
+use super::{Lab, Message, reading};
 use crate::browser::folders::FileSource;
-use crate::browser::window;
+use crate::browser::{drafts, window};
 use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
 use wasm_bindgen::JsCast;
 use web_sys::{DragEvent, Element, Event, KeyboardEvent};
@@ -18,7 +18,7 @@ pub(super) fn listen(link: &Scope<Lab>) -> Option<[EventListener; 4]> {
         ("drop", on_drop),
         ("click", on_click),
         ("beforeunload", |event, _| {
-            store::has_unsaved().then(|| event.prevent_default())
+            drafts::has_unsaved().then(|| event.prevent_default())
         }),
     ];
     let options = EventListenerOptions {
@@ -50,6 +50,9 @@ fn on_key(event: &Event, link: &Scope<Lab>) -> Option<()> {
 
 /// A button with `data-needs-program` acts on the run, so the edited program is put on stage first.
 fn on_click(event: &Event, link: &Scope<Lab>) -> Option<()> {
+    if is_within(event, "[data-opens-submitted]") {
+        link.send_message(Message::OpenSubmitted);
+    }
     if is_within(event, "[data-needs-program]") && link.get_component()?.prepare(link).is_none() {
         event.stop_propagation();
     }
@@ -63,7 +66,7 @@ fn on_drop(event: &Event, link: &Scope<Lab>) -> Option<()> {
     }
     event.prevent_default();
     event.stop_propagation();
-    reading::read(sources, link.clone());
+    reading::read(sources, None, link.clone());
     let root = window::document()?.document_element()?;
     root.class_list().remove_1("dropping").ok()
 }

@@ -4,15 +4,15 @@ mod console;
 mod editor;
 mod files;
 mod findings;
+mod following;
 mod given;
 mod input;
 mod reading;
 mod search;
-mod store;
 mod testing;
 
 use crate::browser::icons::icon;
-use crate::browser::{sandbox, tasks};
+use crate::browser::{drafts, sandbox, saving, tasks};
 use crate::features::{Feature, Slot};
 use crate::widgets::PageContext;
 use crate::widgets::counterexample::story::is_found;
@@ -26,7 +26,7 @@ use quorumscope_core::systems::own::{self, ProgramError};
 use quorumscope_core::systems::polyfills;
 use quorumscope_core::{t, text};
 use quorumscope_model::action::{Change, Navigation};
-use quorumscope_model::edit::program_drafts::{Draft, Drafts, Files, fingerprint};
+use quorumscope_model::edit::program_drafts::{Draft, Drafts, Files, KEY, fingerprint};
 use quorumscope_model::state::Controller;
 use quorumscope_model::study::CourseAction;
 use quorumscope_model::visibility::Fact;
@@ -80,8 +80,11 @@ enum Message {
     /// The open file has this text now.
     Edit(String),
     Run,
-    /// Shows why the last action failed.
-    Refuse(String),
+    /// Shows why the last action failed, with the choice of an encoding if that may cure it.
+    Refuse(String, Option<Html>),
+    /// Another tab has saved a draft.
+    Follow,
+    OpenSubmitted,
     GoToError,
     ToggleFiles,
     OpenFile(usize),
@@ -100,6 +103,8 @@ enum Message {
 
 struct Lab {
     context: PageContext,
+    /// The student whose drafts are shown.
+    owner: String,
     /// The program on stage.
     running: Files,
     /// The program in the editor.
@@ -114,6 +119,8 @@ struct Lab {
     error: Option<ProgramError>,
     violations: findings::Violations,
     refusal: Option<String>,
+    encodings: Option<Html>,
+    _other_tabs: Option<EventListener>,
     /// The stored drafts, while the list of files is open.
     listed: Option<Drafts>,
     editor: Option<Result<Editor, String>>,
@@ -128,7 +135,11 @@ impl Component for Lab {
 
     fn create(ctx: &Context<Self>) -> Self {
         let is_editable = !ctx.props().view.ui.mode.locked;
+        let follow = ctx.link().callback(|()| Message::Follow);
         let mut lab = Self {
+            owner: following::owner(&ctx.props().view),
+            encodings: None,
+            _other_tabs: saving::watch(&[KEY], move || follow.emit(())).filter(|_| is_editable),
             context: ctx.props().clone(),
             running: Files::new(),
             draft: Draft::default(),
@@ -152,7 +163,7 @@ impl Component for Lab {
     fn changed(&mut self, ctx: &Context<Self>, old: &PageContext) -> bool {
         self.context = ctx.props().clone();
         self.follow_given();
-        if !self.context.view.has_same_run(&old.view) {
+        if self.follow_owner() || !self.context.view.has_same_run(&old.view) {
             (self.error, self.violations) = Default::default();
             self.follow_program();
             self.show_file();
@@ -179,7 +190,7 @@ impl Component for Lab {
     }
 
     fn update(&mut self, ctx: &Context<Self>, message: Message) -> bool {
-        self.refusal = None;
+        (self.refusal, self.encodings) = (None, None);
         match message {
             Message::Loaded(module) => self.mount(module, ctx.link()),
             Message::Edit(text) => {
@@ -191,9 +202,13 @@ impl Component for Lab {
             }
             Message::Run if self.is_edited() => drop(self.prepare(ctx.link())),
             Message::Run => self.replay(),
-            Message::Refuse(reason) => self.refusal = Some(reason),
+            Message::Refuse(reason, encodings) => {
+                (self.refusal, self.encodings) = (Some(reason), encodings)
+            }
+            Message::Follow => self.follow_other_tab(),
+            Message::OpenSubmitted => _ = self.open_submitted(),
             Message::GoToError => self.go_to_error(),
-            Message::ToggleFiles => self.listed = self.listed.is_none().then(store::read),
+            Message::ToggleFiles => self.listed = self.listed.is_none().then(|| self.drafts()),
             Message::OpenFile(index) => self.open_file(index),
             Message::Create(name) => match self.position(&name) {
                 Some(index) => self.open_file(index),
@@ -219,8 +234,8 @@ impl Component for Lab {
                 self.replace(draft.files);
             }
             Message::Delete(draft) => {
-                store::update(|drafts| drafts.remove(&draft));
-                self.listed = Some(store::read());
+                drafts::update(|drafts| drafts.remove(&draft));
+                self.listed = Some(self.drafts());
             }
         }
         true
@@ -236,7 +251,7 @@ impl Component for Lab {
             }
             html! { <button type="button" class="tab" aria-current={(index == self.open).then_some("true")} onclick={link.callback(move |_| Message::OpenFile(index))}>{ name }</button> }
         };
-        let unsaved = store::has_unsaved()
+        let unsaved = drafts::has_unsaved()
             .then(|| t!("This browser cannot save your draft. Download it under Files."));
         html! {
             <>
@@ -260,6 +275,7 @@ impl Component for Lab {
                 }
                 <div class="lab-findings" aria-live="polite">
                     { for self.refusal.as_deref().into_iter().chain(unsaved).map(|text| html! { <p role="alert">{ text }</p> }) }
+                    { self.encodings.clone() }
                     if context.view.ui.allows(Fact::GlobalState) {
                         if let Some(error) = &self.error { { findings::error(context, error, link.callback(|_| Message::GoToError)) } }
                         { self.violations.view(context) }
@@ -285,24 +301,6 @@ impl Lab {
         self.draft.files.iter().position(|it| it.0 == name)
     }
 
-    /// Opens the program on stage, or its draft, if another program has come on stage.
-    fn follow_program(&mut self) {
-        let view = &self.context.view;
-        let Some(code) = view.scenario.code().filter(|it| it.files() != self.running) else {
-            return;
-        };
-        self.running = code.files().to_vec();
-        if self.is_edited() {
-            self.draft = match view.ui.mode.locked {
-                true => Draft::of(&self.running),
-                false => store::read().resume(&self.running),
-            };
-            self.restore_given();
-            self.open = self.first_own_file();
-            (self.revision, self.listed) = (self.revision + 1, None);
-        }
-    }
-
     fn follow_findings(&mut self) {
         self.violations.follow(&self.context);
         if self.error.is_none() {
@@ -319,10 +317,15 @@ impl Lab {
         let study = self.context.view.ui.place.study.as_ref();
         self.draft.lesson = study.map(|it| it.title.to_string());
         self.draft.running = fingerprint(&self.running);
+        self.draft.owner = Some(self.owner.clone());
         self.draft.edited_ms = js_sys::Date::now() as u64;
         self.revision += 1;
-        store::update(|drafts| drafts.save(&self.draft, continues));
-        self.listed = self.listed.is_some().then(store::read);
+        let continues = continues.map(|before| Draft {
+            owner: self.draft.owner.clone(),
+            ..before.clone()
+        });
+        drafts::update(|drafts| drafts.save(&self.draft, continues.as_ref()));
+        self.listed = self.listed.is_some().then(|| self.drafts());
         self.prefetch_polyfills();
     }
 
@@ -359,7 +362,7 @@ impl Lab {
         }
         self.save(continues.as_ref());
         // The list offers to make a new file the main one.
-        self.listed = (self.open > 0).then(store::read);
+        self.listed = (self.open > 0).then(|| self.drafts());
         self.show_file();
     }
 
@@ -380,10 +383,10 @@ impl Lab {
                 .context
                 .act
                 .emit(Change::Revise(Rc::new(scenario.clone())).into()),
-            Err(problem) => link.send_message(Message::Refuse(t!(
-                "The program cannot be run: {problem}.",
-                problem
-            ))),
+            Err(problem) => link.send_message(Message::Refuse(
+                t!("The program cannot be run: {problem}.", problem),
+                None,
+            )),
         }
         // If its polyfills are still missing, it reaches the stage only once they have arrived.
         (revised.ok()).filter(|it| polyfills::absent_for(it).is_none())

@@ -3,7 +3,10 @@
 use super::{Lab, Message};
 use crate::browser::folders::FileSource;
 use crate::browser::tasks;
+use crate::widgets::encoding::Decoder;
+use js_sys::Uint8Array;
 use quorumscope_core::engine::scenario::code::Code;
+use quorumscope_core::export::source;
 use quorumscope_core::systems::own::{folder, foreign};
 use quorumscope_core::t;
 use quorumscope_model::edit::program_drafts::Files;
@@ -24,15 +27,22 @@ pub(super) fn is_program(source: &FileSource) -> bool {
 }
 
 /// Adds files and folders to the program, or replaces it by a folder that it does not import.
-pub(super) fn read(sources: Vec<FileSource>, link: Scope<Lab>) {
+pub(super) fn read(sources: Vec<FileSource>, encoding: Option<&'static str>, link: Scope<Lab>) {
     let draft = link.get_component().map(|lab| lab.draft.files.clone());
     tasks::spawn(async move {
-        let message = change(&sources, &draft.unwrap_or_default()).await;
-        link.send_message(message.unwrap_or_else(Message::Refuse));
+        let (decoder, lab) = (Decoder::new(encoding), link.clone());
+        let message = change(&sources, &draft.unwrap_or_default(), &decoder).await;
+        let retry = move |chosen| read(sources.clone(), Some(chosen), lab.clone());
+        let refuse = |reason| Message::Refuse(reason, decoder.choice(retry.into()));
+        link.send_message(message.unwrap_or_else(refuse));
     });
 }
 
-async fn change(sources: &[FileSource], draft: &Files) -> Result<Message, String> {
+async fn change(
+    sources: &[FileSource],
+    draft: &Files,
+    decoder: &Decoder,
+) -> Result<Message, String> {
     let (mut paths, mut files) = (Vec::new(), Files::new());
     for source in sources {
         let is_chosen = matches!(source, FileSource::File(_));
@@ -44,7 +54,7 @@ async fn change(sources: &[FileSource], draft: &Files) -> Result<Message, String
                 ));
             }
             if is_chosen || folder::is_source(&path) {
-                files.push((path.clone(), text(&path, file).await?));
+                files.push((path.clone(), text(&path, file, decoder).await?));
             }
             paths.push(path);
         }
@@ -101,19 +111,16 @@ fn refusal(name: &str) -> Option<String> {
     })
 }
 
-async fn text(name: &str, file: Option<File>) -> Result<String, String> {
+async fn text(name: &str, file: Option<File>, decoder: &Decoder) -> Result<String, String> {
     if let Some(refusal) = refusal(name) {
         return Err(refusal);
     }
     let unreadable = || t!("{name} could not be read as text.", name);
     let file = file.ok_or_else(unreadable)?;
     let start = file.slice_with_i32_and_i32(0, Code::MAX_BYTES as i32);
-    let text = JsFuture::from(start.map_err(|_| unreadable())?.text()).await;
-    let text = text
-        .ok()
-        .and_then(|it| it.as_string())
-        .ok_or_else(unreadable)?;
-    if text.contains('\0') {
+    let buffer = JsFuture::from(start.map_err(|_| unreadable())?.array_buffer()).await;
+    let bytes = Uint8Array::new(&buffer.map_err(|_| unreadable())?).to_vec();
+    if source::is_binary(&bytes) && source::decode(&bytes).is_err() {
         return Err(t!(
             "{name} is not UTF-8 text. Compiled programs do not run here: only JavaScript does.",
             name
@@ -125,5 +132,6 @@ async fn text(name: &str, file: Option<File>) -> Result<String, String> {
             name
         ));
     }
-    Ok(text)
+    let text = decoder.apply(|| source::decode(&bytes));
+    text.map_err(|problem| format!("{name}: {problem}."))
 }

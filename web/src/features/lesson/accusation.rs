@@ -5,13 +5,14 @@ use super::plot::Place;
 use super::question::{first_answer, submit, submit_button};
 use crate::browser::icons::icon;
 use crate::widgets::PageContext;
-use crate::widgets::lesson::logs::{Logs, answer_text};
+use crate::widgets::lesson::logs::Logs;
 use quorumscope_core::course::lesson::{Accusation, Ruling};
 use quorumscope_core::engine::audit::{MAX_SERVERS, Statement};
 use quorumscope_core::engine::model::membership::Membership;
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::t;
 use quorumscope_model::action::UiAction;
+use quorumscope_model::narration::answer::accused_text;
 use quorumscope_model::study::{Answer, CourseAction, Phase, Study};
 use quorumscope_model::ui::Panel;
 use yew::prelude::*;
@@ -92,7 +93,7 @@ pub(super) fn AccusationForm(context: &PageContext) -> Html {
         html! {
             <label class={classes!("answer", checked.then_some("chosen"), right.then_some("right"))}>
                 <input type="checkbox" {checked} disabled={study.phase != Phase::Open} {onchange} />
-                <span>{ node.map_or_else(|| answer_text(&[], &given.cast), |it| given.cast.short(it)) }</span>
+                <span>{ node.map_or_else(|| accused_text(&[], &given.cast), |it| given.cast.short(it)) }</span>
                 if right {
                     { icon("check") }<i class="visually-hidden">{ t!("This is the correct answer.") }</i>
                 } else if is_revealed && checked {
@@ -102,8 +103,8 @@ pub(super) fn AccusationForm(context: &PageContext) -> Html {
         }
     };
     let servers = (0..given.servers()).map(|node| Some(NodeId(node)));
-    let first = study.answers().typed(&step.name).and_then(Accusation::read);
-    let first = first.map(|it| answer_text(&it, &given.cast).into());
+    let first = study.progress.typed(&step.name).and_then(Accusation::read);
+    let first = first.map(|it| accused_text(&it, &given.cast).into());
     let action = accused.as_ref().map_or(CourseAction::Reveal, |it| {
         CourseAction::Accuse(Accusation::written(it).into())
     });
@@ -132,7 +133,7 @@ pub(super) fn judgement(page: &Page<'_>, answer: Answer) -> Option<(Option<bool>
         [] => t!("These logs prove nobody faulty.").into(),
         all => t!(
             "These logs hold a proof against {node}.",
-            node = answer_text(all, cast)
+            node = accused_text(all, cast)
         ),
     };
     let unproved = accused.iter().filter(|it| !ruling.culprits.contains(it));

@@ -182,7 +182,9 @@ fn outdated(context: &PageContext, study: &Study, goals: &[Rc<Step>]) -> Option<
 /// Lists the progress saved in this browser for other students or assignments, with buttons to
 /// resume it.
 fn set_aside(context: &PageContext, study: &Study) -> Option<Html> {
-    let others = &study.ownership.others;
+    let is_offered =
+        |(_, other): &(usize, &work::Work)| work::may_open(&study.progress, &other.progress);
+    let others = Vec::from_iter(study.ownership.others.iter().enumerate().filter(is_offered));
     let item = |(index, other): (usize, &work::Work)| {
         html! { <li><button type="button" class="decided" onclick={learn(context, CourseAction::Resume(index))}>{ summary(&other.progress) }</button></li> }
     };
@@ -190,7 +192,7 @@ fn set_aside(context: &PageContext, study: &Study) -> Option<Html> {
         <details>
             <summary>{ t!("Work set aside in this browser") }</summary>
             <p class="hint">{ t!("Choose one to continue it. The open work is then set aside.") }</p>
-            <ul>{ for others.iter().enumerate().map(item) }</ul>
+            <ul>{ for others.into_iter().map(item) }</ul>
         </details>
     })
 }

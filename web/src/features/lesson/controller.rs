@@ -65,8 +65,7 @@ impl Library for Lessons {
 
     fn admit(&self, study: &Study) -> bool {
         records::report_opening(study);
-        study.ownership.suspended.is_none()
-            && ownership::needs_name(&study.progress, &study.ownership)
+        study.ownership.suspended.is_none() && ownership::needs_name(study)
     }
 
     fn resumes(&self) -> bool {
@@ -95,11 +94,13 @@ impl Course<'_> {
     /// Returns false if the action is another feature's.
     fn apply(&mut self, action: &CourseAction) -> bool {
         self.watch_other_tabs();
+        let shown = self.own_words();
         if self.merge_other_tabs() {
             self.ask_name_if_needed();
         }
         match action {
-            CourseAction::Write(step, words) => self.save_free_text(*step, words),
+            CourseAction::Write(words) => self.write(shown.as_deref(), words),
+            CourseAction::FinishWriting => _ = self.finish_writing(),
             CourseAction::SetName(name) => self.rename_work(Some(name), None),
             CourseAction::SetKeyword(keyword) => self.rename_work(None, Some(keyword)),
             CourseAction::ImportCode(text) => self.restore_progress(text, false),

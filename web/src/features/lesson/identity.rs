@@ -1,7 +1,8 @@
 //! The form that asks for a student's name and identifier before an assignment.
 
 use super::heading::Heading;
-use super::{code, learn};
+use super::{code, learn, ownership};
+use crate::browser::drafts;
 use crate::browser::lms::Package;
 use crate::widgets::PageContext;
 use quorumscope_core::course::assignment::{Learner, MAX_ID};
@@ -43,9 +44,10 @@ impl Entry {
         };
         let hosted = Package::launched().filter(|_| study.progress.who.is_empty());
         let known = hosted.map(|it| it.learner);
-        let Learner { name, id, .. } = addressed
-            .or(known)
-            .unwrap_or_else(|| Learner::of(&study.progress.who));
+        // The last student's name is not shown to the next.
+        let is_present = study.is_confirmed() || Package::launched().is_some();
+        let own = is_present.then(|| Learner::of(&study.progress.who));
+        let Learner { name, id, .. } = addressed.or(known).or(own).unwrap_or_default();
         Self { name, id, stage }
     }
 
@@ -67,7 +69,8 @@ fn needs_claim(study: &Study, keyword: &str, who: &str) -> bool {
     let mut others = study.ownership.others.iter();
     let is_back = others.any(|it| work::belongs_to(&it.progress, who, keyword));
     let could_be_theirs = work::keywords_agree(&here.course, keyword) && !is_back;
-    !here.steps.is_empty() && here.who != who && could_be_theirs
+    let has_work = !here.steps.is_empty() || drafts::has_any(here);
+    has_work && here.who != who && could_be_theirs && ownership::may_claim(study, who)
 }
 
 /// The form.
@@ -183,7 +186,8 @@ fn claim(
     html! {
         <>
             <Heading level="h3" text={t!("Is this your work?")} takes_focus=true />
-            <p class="whose">{ code::summary(&study.progress) }</p>
+            if !study.progress.steps.is_empty() { <p class="whose">{ code::summary(&study.progress) }</p> }
+            if drafts::has_any(&study.progress) { <p>{ t!("This browser has drafts of programs.") }</p> }
             <p>{ t!("If it is, its answers are kept under the name {by}.", by = renamed.who) }</p>
             if !goals.is_empty() {
                 <div class="warning">

@@ -66,7 +66,7 @@ pub(super) fn tools(context: &PageContext) -> Html {
 fn card(study: &Study, index: usize) -> Card {
     let course = &study.curriculum;
     let lesson = &course.lessons[index].lesson;
-    let progress = study.answers();
+    let progress = &study.progress;
     let done = progress.done_in(lesson);
     let next = lesson
         .steps

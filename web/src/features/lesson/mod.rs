@@ -219,7 +219,7 @@ impl<'a> Page<'a> {
         );
         // Do not reveal whether the answer is correct before the run does.
         let pending = matches!(self.study.phase, Phase::Evaluating(_) | Phase::Running(_));
-        let progress = &self.study.answers();
+        let progress = &self.study.progress;
         let done = progress.is_done(&step.name) && !(pending && page == self.study.page);
         let right = progress.steps.get(&step.name).is_some_and(|it| it.right);
         let (number, all) = (index + 1, self.lesson.steps.len());

@@ -3,22 +3,29 @@
 
 use super::controller::{Course, Lessons};
 use super::{records, storage};
+use crate::browser::drafts;
 use crate::browser::lms::Package;
+use quorumscope_core::course::assignment::Learner;
 use quorumscope_core::course::code;
 use quorumscope_core::course::progress::Progress;
 use quorumscope_core::engine::base::json::clipped;
 use quorumscope_core::t;
-use quorumscope_model::state::course::apply_in_course;
-use quorumscope_model::study::work::{self, Journal, Ownership, Work};
+use quorumscope_model::state::course::{apply_in_course, confirm_student};
+use quorumscope_model::study::work::{self, Journal, Work};
 use quorumscope_model::study::{CourseAction, Study};
 use quorumscope_model::ui::Notice;
 use std::rc::Rc;
 
 /// Whether the learner must give or confirm their name before they go on.
-pub(super) fn needs_name(progress: &Progress, ownership: &Ownership) -> bool {
-    let is_known = || Package::launched().is_some() || storage::is_confirmed(progress);
-    let assignment = ownership.assignment.as_ref();
-    assignment.is_some_and(|it| !(it.is_met_by(progress) && is_known()))
+pub(super) fn needs_name(study: &Study) -> bool {
+    let is_known = Package::launched().is_some() || study.is_confirmed();
+    let assignment = study.ownership.assignment.as_ref();
+    assignment.is_some_and(|assignment| !(assignment.is_met_by(&study.progress) && is_known))
+}
+
+/// Whether `who` may keep the open work. A learning management system has only one student.
+pub(super) fn may_claim(study: &Study, who: &str) -> bool {
+    Package::launched().is_some() || work::may_claim(&study.progress, who, study.is_confirmed())
 }
 
 /// The archived work in this browser; under a learning management system there is none.
@@ -45,11 +52,30 @@ impl Course<'_> {
         let Some(mut assignment) = study.ownership.assignment.clone() else {
             return;
         };
-        let (current, mut others) = (study.work(), others(&study));
-        let keyword = &assignment.keyword;
+        if self.change_student(&study, (who, &assignment.keyword), is_theirs) {
+            // The name leaves the address.
+            assignment.student = None;
+            self.update_study(|study| {
+                study.change_ownership(|ownership| ownership.assignment = Some(assignment));
+                study.asks_name = false;
+            });
+            self.reopen_page();
+        }
+    }
+
+    /// Opens a student's work, and sets any other aside. Returns false if that fails.
+    fn change_student(
+        &mut self,
+        study: &Study,
+        (who, keyword): (&str, &str),
+        is_theirs: bool,
+    ) -> bool {
+        let (current, mut others) = (study.work(), self::others(study));
         let keep = Package::launched().is_some()
             || work::belongs_to(&current.progress, who, keyword)
-            || is_theirs && work::keywords_agree(&current.progress.course, keyword);
+            || is_theirs
+                && may_claim(study, who)
+                && work::keywords_agree(&current.progress.course, keyword);
         let earlier = take_work_of(&mut others, who, keyword);
         let (mut next, previous) = match keep {
             true => (current, None),
@@ -61,19 +87,23 @@ impl Course<'_> {
         let own = [&next.progress.course, &earlier.progress.course]
             .into_iter()
             .find(|it| !it.is_empty() && work::keywords_agree(it, keyword));
-        let (keyword, lessons) = (own.unwrap_or(keyword).clone(), &study.curriculum);
+        let (keyword, lessons) = (
+            own.map_or(keyword, String::as_str).to_owned(),
+            &study.curriculum,
+        );
         let withdrawn = work::rename(&mut next.progress, who, &keyword, lessons)
             + next.absorb(earlier, lessons);
-        storage::confirm(&next.progress);
-        if self.replace_work(next, previous, others) {
-            assignment.student.take_if(|it| it.who() != who);
-            self.update_study(|study| {
-                study.change_ownership(|it| it.assignment = Some(assignment));
-                study.asks_name = false;
-            });
-            self.report_withdrawn(withdrawn);
-            self.reopen_page();
+        let renamed = next.progress.clone();
+        if !self.replace_work(next, previous, others) {
+            return false;
         }
+        drafts::transfer(
+            &study.progress,
+            if keep { &renamed } else { &study.progress },
+        );
+        confirm_student(self);
+        self.report_withdrawn(withdrawn);
+        true
     }
 
     /// Changes the student name or assignment keyword of the current progress.
@@ -81,11 +111,28 @@ impl Course<'_> {
         let Some(study) = self.ui.place.study.clone() else {
             return;
         };
+        let is_given = who.is_some() || study.is_confirmed();
         let who = who.unwrap_or(&study.progress.who);
         let keyword = keyword.unwrap_or(&study.progress.course);
+        let has_id = !Learner::of(&study.progress.who).id.is_empty();
+        if has_id && !may_claim(&study, who) {
+            self.change_student(&study, (who, keyword), false);
+            return self.reopen_page();
+        }
         let mut withdrawn = 0;
         self.record(|it| withdrawn = work::rename(it, who, keyword, &study.curriculum));
+        self.transfer_drafts(&study.progress);
+        if is_given {
+            confirm_student(self);
+        }
         self.report_withdrawn(withdrawn);
+    }
+
+    /// Lets the drafts of programs follow work that has changed its name.
+    fn transfer_drafts(&self, before: &Progress) {
+        if let Some(study) = &self.ui.place.study {
+            drafts::transfer(before, &study.progress);
+        }
     }
 
     fn report_withdrawn(&mut self, count: usize) {
@@ -104,6 +151,7 @@ impl Course<'_> {
         };
         let mut others = others(&study);
         let chosen = study.ownership.others.get(index);
+        let chosen = chosen.filter(|other| work::may_open(&study.progress, &other.progress));
         if let Some(index) = others.iter().position(|it| Some(it) == chosen) {
             let next = others.remove(index);
             self.switch_to_work(next, study.work(), others);
@@ -138,12 +186,7 @@ impl Course<'_> {
             return false;
         }
         if previous.is_some() {
-            self.show_info(
-                t!(
-                    "The earlier work is set aside in this browser. It is listed under \"Hand in\"."
-                )
-                .into(),
-            );
+            self.show_info(t!("The earlier work is set aside in this browser.").into());
         }
         self.end_viewing();
         self.update_study(|study| {
@@ -206,9 +249,11 @@ impl Course<'_> {
 
     fn add_progress(&mut self, imported: Progress) {
         if let Some(study) = &self.ui.place.study {
-            let mut progress = (*study.progress).clone();
+            let before = Rc::clone(&study.progress);
+            let mut progress = (*before).clone();
             let withdrawn = work::merge(&mut progress, imported, &study.curriculum);
             self.replace_progress(progress);
+            self.transfer_drafts(&before);
             self.report_withdrawn(withdrawn);
             self.ask_name_if_needed();
         }
@@ -260,7 +305,7 @@ impl Course<'_> {
 
     /// Opens the page again, with the form for the name if the assignment needs one.
     pub(super) fn ask_name_if_needed(&mut self) {
-        self.update_study(|it| it.asks_name = needs_name(&it.progress, &it.ownership));
+        self.update_study(|study| study.asks_name = needs_name(study));
         self.reopen_page();
     }
 

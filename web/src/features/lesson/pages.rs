@@ -29,7 +29,7 @@ pub(super) fn introduction(page: &Page<'_>) -> Html {
 /// The questions to review, the key points, and the notes for instructors.
 pub(super) fn recap(page: &Page<'_>) -> Html {
     let (context, study, lesson) = (page.context, page.study, page.lesson);
-    let (done, all) = (study.answers().done_in(lesson), lesson.steps.len());
+    let (done, all) = (study.progress.done_in(lesson), lesson.steps.len());
     let next = study.after_lesson(page.index);
     let topics = lesson.topics.join("; ");
     let edit = match (&study.own, &study.curriculum.lessons[page.index].file) {
@@ -76,7 +76,7 @@ pub(super) fn recap(page: &Page<'_>) -> Html {
 
 /// The questions whose first answer was wrong.
 fn review(page: &Page<'_>) -> Option<Html> {
-    let progress = &page.study.answers();
+    let progress = &page.study.progress;
     let wrong = page.lesson.steps.iter().enumerate().filter(|(_, step)| {
         step.task.is_question()
             && !step.withheld

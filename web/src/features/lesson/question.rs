@@ -4,12 +4,13 @@ use super::Page;
 use super::poll::{counts, winner};
 use crate::browser::icons::icon;
 use crate::widgets::PageContext;
+use crate::widgets::committed::Committed;
 use crate::widgets::lesson::prose::phrase;
 use crate::widgets::lesson::translatable::translatable;
-use quorumscope_core::course::lesson::{Choice, Task};
+use quorumscope_core::course::lesson::{Choice, Task, fingerprint};
 use quorumscope_core::t;
 use quorumscope_model::action::Change;
-use quorumscope_model::study::{Answer, CourseAction, CoursePage, Phase, tabs};
+use quorumscope_model::study::{Answer, CourseAction, Phase};
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
@@ -90,11 +91,7 @@ pub(super) fn Choices(context: &PageContext) -> Html {
             </>
         }
     };
-    let first = study
-        .answers()
-        .steps
-        .get(&step.name)
-        .and_then(|it| it.first);
+    let first = study.progress.steps.get(&step.name).and_then(|it| it.first);
     let first = first.and_then(|first| options.get(usize::from(first)));
     html! {
         <form class="question" onsubmit={submit(context, move || checked.map_or(CourseAction::Reveal, CourseAction::Choose))}>
@@ -130,7 +127,7 @@ pub(super) fn NumberEntry(context: &PageContext) -> Html {
         "" => CourseAction::Reveal,
         typed => CourseAction::EnterNumber(typed.into()),
     };
-    let first = study.answers().typed(&step.name).map(str::to_owned);
+    let first = study.progress.typed(&step.name).map(str::to_owned);
     html! {
         <form class="question" onsubmit={submit(context, move || entry.clone())}>
             <label for="number-answer">{ translatable(t!("Your answer")) }</label>
@@ -145,53 +142,31 @@ pub(super) fn NumberEntry(context: &PageContext) -> Html {
     }
 }
 
-/// The text that is typed but not yet saved. An answer from another tab is joined with it.
-#[hook]
-fn use_unsaved_text(context: &PageContext) -> UseStateHandle<Option<String>> {
-    let draft = use_state(|| None::<String>);
-    let saved = context.view.ui.place.study.as_ref().and_then(|study| {
-        Some((
-            study.page,
-            study.progress.typed(&study.step()?.name)?.to_owned(),
-        ))
-    });
-    let (typed, act) = (draft.clone(), context.act.clone());
-    use_effect_with(saved, move |saved| {
-        if let (Some((CoursePage::Step(_, index), saved)), Some(text)) = (saved, &*typed) {
-            let both = Some(tabs::joined(saved, text)).filter(|both| both != saved);
-            typed.set(both.clone());
-            if let Some(both) = both.filter(|it| it.chars().count() <= tabs::MAX_ANSWER_CHARS) {
-                act.emit(Change::Study(CourseAction::Write(*index, both.into())).into());
-            }
-        }
-    });
-    draft
-}
-
 /// A question that is answered in the learner's own words.
 #[component]
 pub(super) fn OwnWords(context: &PageContext) -> Html {
-    let draft = use_unsaved_text(context);
     let Some(study) = &context.view.ui.place.study else {
         return Html::default();
     };
-    let (Some(step), CoursePage::Step(_, index)) = (study.step(), study.page) else {
+    let Some(step) = study.step() else {
         return Html::default();
     };
-    let saved = || study.progress.typed(&step.name).unwrap_or_default().into();
-    let value: String = (*draft).clone().unwrap_or_else(saved);
-    let text_of = |event: &Event| event.target_unchecked_into::<HtmlTextAreaElement>().value();
-    let oninput = Callback::from(move |event: InputEvent| draft.set(Some(text_of(&event))));
-    let onchange = context.act.reform(move |event: Event| {
-        Change::Study(CourseAction::Write(index, text_of(&event).into())).into()
+    let value = study
+        .progress
+        .typed(&step.name)
+        .unwrap_or_default()
+        .to_owned();
+    let oninput = context.act.reform(|event: InputEvent| {
+        let words = event.target_unchecked_into::<HtmlTextAreaElement>().value();
+        Change::Study(CourseAction::Write(words.into())).into()
     });
-    let onsubmit = {
-        let (act, value) = (context.act.clone(), value.clone());
-        submit(context, move || {
-            act.emit(Change::Study(CourseAction::Write(index, value.as_str().into())).into());
-            CourseAction::Reveal
-        })
-    };
+    let onchange = context.on::<Event>(Change::Study(CourseAction::FinishWriting));
+    let field = move |node: NodeRef| html! { <textarea ref={node} rows="5" maxlength="4000" oninput={&oninput} onchange={&onchange} /> };
+    let onsubmit = submit(context, || CourseAction::Reveal);
+    // After the correction of a typing error in the question, the answer need not be written anew.
+    let earlier = fingerprint::kept_apart(&study.progress, &step.name);
+    let earlier = earlier.iter().filter_map(|name| study.progress.typed(name));
+    let earlier = Vec::from_iter(earlier.map(|words| html! { <p>{ words.to_owned() }</p> }));
     let may_submit = !value.trim().is_empty() || context.view.ui.preferences.projector;
     let label = match step.explanation.is_empty() {
         true => t!("Save my answer"),
@@ -199,7 +174,10 @@ pub(super) fn OwnWords(context: &PageContext) -> Html {
     };
     html! {
         <form class="question" {onsubmit}>
-            <label>{ translatable(t!("Your answer")) }<textarea rows="5" maxlength="4000" {value} {oninput} {onchange} /></label>
+            <label>{ translatable(t!("Your answer")) }<Committed {value} {field} /></label>
+            if !earlier.is_empty() {
+                <details><summary>{ t!("Your answer before the step changed") }</summary>{ for earlier.into_iter() }</details>
+            }
             <p class="hint">{ t!("It is part of your progress and your result code, and is not graded automatically.") }</p>
             <button type="submit" class="button strong" hidden={study.phase != Phase::Open} disabled={!may_submit}>{ translatable(label) }</button>
         </form>

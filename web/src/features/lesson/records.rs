@@ -3,7 +3,7 @@
 use super::controller::Course;
 use super::storage;
 use crate::browser::lms::Package;
-use crate::browser::{app, saving, window};
+use crate::browser::{app, drafts, saving, window};
 use gloo_events::EventListener;
 use quorumscope_core::course::code;
 use quorumscope_core::course::curriculum::Curriculum;
@@ -11,7 +11,9 @@ use quorumscope_core::course::lesson::{Step, Task, fingerprint};
 use quorumscope_core::course::progress::{Progress, Record};
 use quorumscope_model::action::Change;
 use quorumscope_model::state::Signal;
-use quorumscope_model::study::work::{Journal, Ownership, Work};
+use quorumscope_model::state::course::edited;
+use quorumscope_model::state::lesson::grading;
+use quorumscope_model::study::work::{Journal, Ownership, Statements, Work};
 use quorumscope_model::study::{CourseAction, CoursePage, Study, tabs};
 use serde_json::{Value, json};
 use std::cell::OnceCell;
@@ -28,6 +30,7 @@ pub(super) fn load_saved(curriculum: &Curriculum) -> (Progress, Ownership) {
     let Some(package) = Package::launched() else {
         let key = storage::key(curriculum);
         let Work { progress, journal } = storage::load(&key);
+        drafts::adopt(&progress);
         (ownership.journal, ownership.others) = (journal, storage::archived(&key));
         // Progress saved by an earlier version has no xAPI account yet.
         if ensure_account(&mut ownership.journal) && !progress.steps.is_empty() {
@@ -38,7 +41,9 @@ pub(super) fn load_saved(curriculum: &Curriculum) -> (Progress, Ownership) {
     ensure_account(&mut ownership.journal);
     let from_lms = window::lms_progress().filter(|_| package.contains(curriculum));
     let from_lms = from_lms.and_then(|text| code::decode(&text).ok());
-    (from_lms.unwrap_or_default().0, ownership)
+    let progress = from_lms.unwrap_or_default().0;
+    drafts::adopt(&progress);
+    (progress, ownership)
 }
 
 /// Gives a journal an xAPI account if it has none: the LMS's learner ID, or a random one. Returns
@@ -53,8 +58,17 @@ pub(super) fn ensure_account(journal: &mut Journal) -> bool {
     is_new
 }
 
+/// What has changed the progress.
+#[derive(Clone, Copy)]
+enum Cause<'a> {
+    Answer(&'a Step),
+    /// A key was pressed in an answer that is reported once it is finished.
+    Typing,
+    Other,
+}
+
 /// Saves progress where that is allowed, unless it is only being viewed.
-fn save(study: &mut Study, before: &Progress, answered: Option<&Step>) {
+fn save(study: &mut Study, before: &Progress, cause: Cause<'_>) {
     if study.ownership.suspended.is_some() {
         return;
     }
@@ -65,7 +79,7 @@ fn save(study: &mut Study, before: &Progress, answered: Option<&Step>) {
     match Package::launched() {
         None => storage::save(&storage::key(curriculum), before, &study.progress, journal),
         Some(package) if package.contains(curriculum) => {
-            window::report_progress(&lms_message(study, answered).to_string());
+            window::report_progress(&lms_message(study, cause).to_string());
         }
         Some(_) => {}
     }
@@ -75,7 +89,7 @@ fn save(study: &mut Study, before: &Progress, answered: Option<&Step>) {
 pub(super) fn report_opening(study: &Study) {
     let is_tracked = Package::launched().is_some_and(|package| package.contains(&study.curriculum));
     if is_tracked && study.ownership.suspended.is_none() {
-        let mut message = lms_message(study, None);
+        let mut message = lms_message(study, Cause::Other);
         let unreadable = window::lms_progress().is_some_and(|text| code::decode(&text).is_err());
         message["unreadable"] = unreadable.into();
         window::report_progress(&message.to_string());
@@ -84,7 +98,7 @@ pub(super) fn report_opening(study: &Study) {
 
 /// The message for `lms.js`: the result code, two shorter fallbacks (without runs, and also without
 /// typed answers), each lesson's completed and total steps, and the last answer.
-fn lms_message(study: &Study, last: Option<&Step>) -> Value {
+fn lms_message(study: &Study, cause: Cause<'_>) -> Value {
     let progress = &*study.progress;
     let mut short = progress.clone();
     for (name, record) in &progress.steps {
@@ -98,6 +112,10 @@ fn lms_message(study: &Study, last: Option<&Step>) -> Value {
     let chapters: Vec<_> = lessons
         .map(|entry| [progress.done_in(&entry.lesson), entry.lesson.steps.len()])
         .collect();
+    let last = match cause {
+        Cause::Answer(step) => Some(step),
+        Cause::Typing | Cause::Other => None,
+    };
     let last = last.and_then(|step| {
         let record = progress.steps.get(&step.name)?;
         let answer = record
@@ -110,7 +128,7 @@ fn lms_message(study: &Study, last: Option<&Step>) -> Value {
     });
     let shorter = [code::encode_with_answers(&short), code::encode(&short)];
     json!({ "code": code::encode_with_answers(progress), "shorter": shorter,
-        "chapters": chapters, "last": last })
+        "chapters": chapters, "last": last, "typing": matches!(cause, Cause::Typing) })
 }
 
 impl Course<'_> {
@@ -134,6 +152,8 @@ impl Course<'_> {
         };
         let is_renamed = tabs::owner(&progress) != tabs::owner(&study.progress);
         study.progress = Rc::new(progress);
+        // The next page loads any system that is missing for this.
+        let _ = edited::fit_open(study);
         study.change_ownership(|it| it.journal = journal);
         is_renamed
     }
@@ -160,37 +180,68 @@ impl Course<'_> {
             let now = js_sys::Date::new_0().to_iso_string().into();
             study.change_ownership(|it| drop(it.journal.times.insert(step.name.clone(), now)));
         }
-        // A step that is only read counts as done, but is no answer.
-        let answered = changed.filter(|step| !matches!(step.task, Task::Read));
-        save(study, before, answered.as_deref());
-        let should_post = answered.is_some() && study.ownership.suspended.is_none();
-        if let (true, CoursePage::Step(lesson, step)) = (should_post, study.page) {
-            let (lesson, home) = (&study.curriculum.lessons[lesson].lesson, window::home());
-            let journal = &study.ownership.journal;
-            if let Some(statement) =
-                journal.statement(&study.progress, lesson, step, home.as_deref())
-            {
-                self.signal(Signal::Answered(&statement));
+        match changed.as_deref().map(|step| (step, &step.task)) {
+            // A step that is only read counts as done, but is no answer.
+            None | Some((_, Task::Read)) => save(study, before, Cause::Other),
+            Some((_, Task::OwnWords)) => save(study, before, Cause::Typing),
+            Some((step, _)) => {
+                save(study, before, Cause::Answer(step));
+                self.post_answer();
             }
         }
+    }
+
+    /// Tells the host page of the answer to the open step.
+    fn post_answer(&mut self) -> Option<()> {
+        let study = self.ui.place.study.as_ref()?;
+        let (CoursePage::Step(lesson, step), None) = (study.page, &study.ownership.suspended)
+        else {
+            return None;
+        };
+        let (lesson, home) = (&study.curriculum.lessons[lesson].lesson, window::home());
+        let journal = &study.ownership.journal;
+        let statement = |progress| journal.statement(progress, lesson, step, home.as_deref());
+        let unnamed = Progress {
+            who: String::new(),
+            ..(*study.progress).clone()
+        };
+        let statements = Statements {
+            named: statement(&study.progress)?,
+            anonymous: statement(&unnamed)?,
+            is_name_given: study.is_confirmed(),
+        };
+        self.signal(Signal::Answered(&statements));
+        Some(())
     }
 
     /// Replaces and saves the progress, without reporting an answer.
     pub(super) fn replace_progress(&mut self, progress: Progress) {
         self.update_study(|study| {
             let before = std::mem::replace(&mut study.progress, Rc::new(progress));
-            save(study, &before, None);
+            save(study, &before, Cause::Other);
         });
     }
 
-    /// Saves a free-text answer to a step of the open lesson.
-    pub(super) fn save_free_text(&mut self, step: usize, text: &str) {
-        let name = self.ui.place.study.as_ref().and_then(|study| {
-            let entry = study.curriculum.lessons.get(study.page.lesson()?)?;
-            Some(entry.lesson.steps.get(step)?.name.clone())
-        });
-        if let Some(name) = name {
-            self.record(|progress| progress.record_words(&name, text));
+    /// The saved answer to the open step in the learner's own words.
+    pub(super) fn own_words(&self) -> Option<String> {
+        let study = self.ui.place.study.as_ref()?;
+        Some(study.progress.typed(&study.step()?.name)?.into())
+    }
+
+    /// Saves an answer that is being typed. It continues `shown`, so any other saved text has just
+    /// come from another tab, and is kept too.
+    pub(super) fn write(&mut self, shown: Option<&str>, words: &str) {
+        match self.own_words().filter(|saved| Some(&**saved) != shown) {
+            Some(other) => grading::write(self, &tabs::joined(&other, words)),
+            None => grading::write(self, words),
         }
+    }
+
+    /// Reports the answer in the learner's own words.
+    pub(super) fn finish_writing(&mut self) -> Option<()> {
+        let study = self.ui.place.study.as_mut()?;
+        let (step, progress) = (Rc::clone(study.step()?), Rc::clone(&study.progress));
+        save(study, &progress, Cause::Answer(&step));
+        self.post_answer()
     }
 }

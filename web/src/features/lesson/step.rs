@@ -188,6 +188,6 @@ fn saved_program(page: &Page<'_>) -> Option<Html> {
         }
     });
     Some(html! {
-        <p><button type="button" class="button" {onclick}>{ t!("Open the submitted program") }</button></p>
+        <p><button type="button" class="button" data-opens-submitted="true" {onclick}>{ t!("Open the submitted program") }</button></p>
     })
 }

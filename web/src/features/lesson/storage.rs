@@ -5,17 +5,15 @@ use quorumscope_core::course::curriculum::Curriculum;
 use quorumscope_core::course::lesson::Task;
 use quorumscope_core::course::progress::Progress;
 use quorumscope_core::engine::base::json::parse;
+use quorumscope_model::state::course::edited;
 use quorumscope_model::study::tabs;
 use quorumscope_model::study::work::{Journal, Work};
 use serde_json::{Value, json};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
-use web_sys::Storage;
 
 /// The storage key of the progress in the built-in course.
 const KEY: &str = "quorumscope.progress.v1";
-/// The key in session storage of the keyword and name that were confirmed in this tab.
-const CONFIRMED_KEY: &str = "quorumscope.assignment.v1";
 
 /// The storage key prefixes of current progress and journals.
 pub(super) const PREFIXES: &[&str] = &[KEY, "quorumscope.journal.v1"];
@@ -101,7 +99,12 @@ pub(super) fn merged(curriculum: &Curriculum, own: &Work) -> Option<Work> {
         let step = curriculum.step(name);
         step.is_some_and(|it| matches!(it.task, Task::OwnWords))
     };
-    let merged = tabs::merge(&base.progress, own, stored.clone(), is_text)?;
+    // The other tab may show another lesson with the same names.
+    let [mut base, mut fitted, mut theirs] = [base, own.clone(), stored.clone()];
+    for work in [&mut base, &mut fitted, &mut theirs] {
+        let _ = edited::fit(curriculum, &mut work.progress);
+    }
+    let merged = tabs::merge(&base.progress, &fitted, theirs, is_text)?;
     set_last_synced(&key, stored);
     if saving::PROGRESS_IS_UNSAVED.get() {
         save(&key, &own.progress, &merged.progress, &merged.journal);
@@ -152,25 +155,4 @@ pub(super) fn save_archived(key: &str, all: &[Work]) -> bool {
     let entry = |it: &Work| json!({ "progress": it.progress.to_value(), "journal": it.journal });
     let text = all.iter().map(entry).collect::<Value>().to_string();
     saving::write(&archive_key(key), &text)
-}
-
-fn session() -> Option<Storage> {
-    web_sys::window()?.session_storage().ok()?
-}
-
-fn identity(progress: &Progress) -> String {
-    format!("{}\n{}", progress.course, progress.who)
-}
-
-/// Remembers, until the tab is closed, that the learner has confirmed their name.
-pub(super) fn confirm(progress: &Progress) {
-    if let Some(session) = session() {
-        drop(session.set_item(CONFIRMED_KEY, &identity(progress)));
-    }
-}
-
-/// Whether the learner has confirmed their name. A new tab asks again, because another student may
-/// be at the computer.
-pub(super) fn is_confirmed(progress: &Progress) -> bool {
-    session().and_then(|it| it.get_item(CONFIRMED_KEY).ok()?) == Some(identity(progress))
 }

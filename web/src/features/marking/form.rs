@@ -35,7 +35,7 @@ pub(super) fn form(checker: &Checker, link: &Scope<Checker>) -> Html {
                     <label class="button">{ t!("Choose a folder…") }<input class="visually-hidden" type="file" webkitdirectory=true onchange={picked} /></label>
                 </div>
             </div>
-            <div class="checker-sources" hidden={checker.sources.is_empty() && checker.own.is_none()}>{ sources(checker, link) }</div>
+            <div class="checker-sources" hidden={checker.sources.is_empty() && checker.listed.is_empty()}>{ sources(checker, link) }</div>
             <label>{ t!("Or paste result codes") }<textarea ref={checker.pasted.clone()} rows="3" spellcheck="false" /></label>
             <div>
                 <label>{ t!("Course keyword, if you gave one") }
@@ -49,7 +49,7 @@ pub(super) fn form(checker: &Checker, link: &Scope<Checker>) -> Html {
                     <input ref={checker.only.clone()} type="text" autocomplete="off" autocapitalize="off" spellcheck="false"
                         aria-describedby="checker-only" onchange={link.callback(|_| Message::Check)} />
                 </label>
-                <p id="checker-only" class="hint">{ t!("Use the names in the chapters' addresses, such as raft or lab-echo. If this is empty, your own lessons are marked, or else everything.") }</p>
+                <p id="checker-only" class="hint">{ t!("Use the names in the chapters' addresses, such as raft or lab-echo. If this is empty, your own lessons are marked.") }</p>
             </div>
             <button type="submit" class="button strong">{ t!("Check codes") }</button>
         </form>
@@ -71,9 +71,7 @@ fn sources(checker: &Checker, link: &Scope<Checker>) -> Html {
     html! {
         <>
             <ul aria-label={t!("Files")}>
-                if let Some((_, title)) = &checker.own {
-                    <li><p>{ title.clone() }{ " " }<span class="hint">{ t!("the open lesson or course") }</span></p></li>
-                }
+                { for checker.listed.iter().map(|(title, place)| html! { <li><p>{ title }{ " " }<span class="hint">{ *place }</span></p></li> }) }
                 { for listed.enumerate().map(item) }
                 if count > 0 { <li class="hint">{ t!("and {count:one more file|# more files}", count) }</li> }
             </ul>

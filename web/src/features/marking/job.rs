@@ -11,10 +11,9 @@ use quorumscope_core::course::code::Marker;
 use quorumscope_core::course::curriculum::Curriculum;
 use quorumscope_core::course::gradebook::{Gradebook, Marking, UnknownLesson};
 use quorumscope_core::course::intake::{Content, Submission};
-use quorumscope_core::course::lesson::{Step, Task};
+use quorumscope_core::course::lesson::{Step, Task, fingerprint};
 use quorumscope_core::engine::text::language::Translator;
 use quorumscope_core::export::link::missing_systems;
-use quorumscope_model::study::OwnLessons;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
@@ -31,7 +30,7 @@ pub(super) struct Job {
     pub(super) keyword: Option<String>,
     /// The names of the lessons to mark; may be empty.
     pub(super) only: String,
-    pub(super) own: Option<Rc<OwnLessons>>,
+    pub(super) own: lessons::OnScreen,
 }
 
 /// Why a job marks nobody.
@@ -98,13 +97,16 @@ impl Job {
         all.push(&pasted);
 
         let files: Vec<_> = all.iter().filter_map(|it| it.lesson.as_ref()).collect();
-        let mut bundles = Vec::from_iter(self.own.as_ref().map(|own| own.bundle.clone()));
+        let mut submissions: Vec<_> = all
+            .iter()
+            .flat_map(|found| found.submissions.clone())
+            .collect();
+        let mut bundles = self.own.bundles(&submissions);
         bundles.extend(lessons::assemble(&files));
         let (courses, _) = in_english(|| lessons::open(&bundles));
         if let Err(unknown) = Marking::new(&courses, None).select(&self.only) {
             return Some(Err(Refusal::Lesson(unknown)));
         }
-        let mut submissions: Vec<_> = all.iter().flat_map(|it| it.submissions.clone()).collect();
         let ids = Ids::apply(&mut submissions, self.id_column.as_deref());
         let book = match self.mark(&courses, submissions, &mut slicer).await? {
             Ok(book) => book,
@@ -168,7 +170,7 @@ impl Systems {
             return true;
         };
         for (name, record) in progress.steps.iter() {
-            let step = self.steps.step(name);
+            let step = self.steps.step(fingerprint::step_of(name).unwrap_or(name));
             // The key to a number, a selection or an accusation comes from the step's run.
             let needs_run = |step: &Rc<Step>| {
                 matches!(

@@ -17,9 +17,10 @@ use crate::browser::window::document;
 use crate::features::{Feature, Slot};
 use crate::widgets::PageContext;
 use job::{Job, Stage};
+use lessons::OnScreen;
 use quorumscope_core::course::gradebook::{Lms, UnknownLesson};
 use quorumscope_core::course::intake::Column;
-use quorumscope_model::study::{OwnLessons, Shared};
+use quorumscope_model::study::Shared;
 use quorumscope_model::ui::Dialog;
 use report::Report;
 use sources::Source;
@@ -43,22 +44,24 @@ impl Feature for Entry {
 /// stays lazily loaded.
 fn checker(context: &PageContext) -> Html {
     let ui = &context.view.ui;
-    let own = ui.place.study.as_ref().and_then(|study| study.own.clone());
+    let open = ui.place.study.as_ref().and_then(|study| study.own.clone());
+    let own = OnScreen::new(open, ui.dialogs.edited_lessons.clone());
     html! { <Checker {own} open={ui.place.dialog == Some(Dialog::Checker)} /> }
 }
 
 #[derive(PartialEq, Properties)]
 struct Props {
-    /// The instructor's lessons that are open in the page.
-    own: Option<Rc<OwnLessons>>,
+    own: OnScreen,
     open: bool,
 }
 
 #[derive(Default)]
 struct Checker {
     sources: Vec<Rc<Source>>,
-    /// The instructor's lessons that `state` was computed with, and their title.
-    own: Option<(Rc<OwnLessons>, String)>,
+    /// The instructor's lessons that `state` was computed with.
+    own: OnScreen,
+    /// The title of each of those, and where it is.
+    listed: Vec<(String, &'static str)>,
     state: State,
     /// The gradebook's export format, if the instructor has chosen one.
     lms: Option<Lms>,
@@ -98,6 +101,8 @@ enum Message {
     /// Adds text to the field for pasted codes.
     Paste(String),
     Remove(usize),
+    /// Reads a source again, in an encoding.
+    Decode(usize, &'static str),
     RemoveAll,
     Check,
     Cancel,
@@ -115,15 +120,16 @@ impl Component for Checker {
 
     fn create(ctx: &Context<Self>) -> Self {
         Self {
-            own: ctx.props().own.clone().map(lessons::titled),
+            own: ctx.props().own.clone(),
+            listed: ctx.props().own.listed(),
             ..Self::default()
         }
     }
 
     fn changed(&mut self, ctx: &Context<Self>, _: &Props) -> bool {
         let Props { own, open } = ctx.props();
-        if *open && own.as_ref() != self.own.as_ref().map(|(own, _)| own) {
-            self.own = own.clone().map(lessons::titled);
+        if *open && *own != self.own {
+            (self.own, self.listed) = (own.clone(), own.listed());
             self.start(ctx);
         }
         true
@@ -148,6 +154,12 @@ impl Component for Checker {
             Message::Remove(index) => {
                 if index < self.sources.len() {
                     self.sources.remove(index);
+                }
+                self.start(ctx);
+            }
+            Message::Decode(index, encoding) => {
+                if let Some(source) = self.sources.get_mut(index) {
+                    *source = source.in_encoding(encoding);
                 }
                 self.start(ctx);
             }
@@ -236,7 +248,7 @@ impl Checker {
             pasted,
             id_column: self.id_column.clone(),
             keyword: keyword.filter(|keyword| !keyword.trim().is_empty()),
-            own: self.own.as_ref().map(|(own, _)| Rc::clone(own)),
+            own: self.own.clone(),
         };
         let (generation, this, link) = (
             Rc::clone(&self.generation),

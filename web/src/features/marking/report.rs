@@ -72,6 +72,11 @@ impl Report {
         }
     }
 
+    /// Whether the totals are right enough to be imported.
+    pub(super) fn has_gradebook(&self) -> bool {
+        self.book.setup_warnings().is_empty()
+    }
+
     pub(super) fn import(&self, with_other_versions: bool) -> &Import {
         &self.imports[usize::from(with_other_versions && self.imports.len() > 1)]
     }

@@ -37,14 +37,17 @@ pub(super) fn results(checker: &Checker, link: &Scope<Checker>) -> Html {
             { super::ids::chooser(checker, link) }
             if let State::Done(report) = state {
                 { problems(&report.problems) }
+                { for checker.sources.iter().enumerate().filter_map(|(index, source)| {
+                    let choice = source.decoder.choice(link.callback(move |encoding| Message::Decode(index, encoding)))?;
+                    Some(html! { <div class="checker-row" role="group" aria-label={source.name.clone()}><b>{ &source.name }</b>{ choice }</div> })
+                }) }
                 { setup_warnings(report) }
                 { unknown_steps(report).filter(|_| !report.book.lacks_key()) }
-                { import_notes(checker, report, link) }
+                if report.has_gradebook() { { import_notes(checker, report, link) } }
                 if !report.book.students.is_empty() { <Table report={report.clone()} /> }
             }
             <p class="hint">
-                { t!("Every run that claims to reach a goal is replayed. Questions in your own lessons are graded by their key; \
-                    other answers are self-reported. A code does not prove who made a run.") }
+                { t!("Every run that claims to reach a goal is replayed. Chosen options and numbers are graded by their key. A code does not prove who made a run.") }
                 { " " }{ t!("Nothing leaves this device, and nothing is kept when you close the tab.") }
             </p>
         </section>
@@ -128,10 +131,12 @@ fn downloads(report: &Report, import: &Import, chosen: Option<Lms>, link: &Scope
     };
     html! {
         <div class="checker-row">
-            <select aria-label={t!("Form of the gradebook")} {onchange}>
+            if report.has_gradebook() {
+                            <select aria-label={t!("Form of the gradebook")} {onchange}>
                 { for import.forms.iter().map(|(form, _)| option(*form)) }
             </select>
             <a class="button strong" download="gradebook.csv" href={import.gradebook(lms).map(|it| it.url.clone())}>{ t!("Download the gradebook") }</a>
+            }
             <a class="button" download="steps.csv" href={report.steps.url.clone()}>{ t!("Download all steps") }</a>
             if let Some(programs) = &report.programs {
                 <a class="button" download="programs.zip" href={programs.url.clone()}>{ t!("Download the programs") }</a>

@@ -3,6 +3,7 @@
 use super::job::{Stage, TimeSlicer, in_english};
 use crate::browser::folders::FileSource;
 use crate::browser::language;
+use crate::widgets::encoding::Decoder;
 use js_sys::Uint8Array;
 use quorumscope_core::course::curriculum::Bundle;
 use quorumscope_core::course::gradebook::place;
@@ -22,6 +23,7 @@ const MAX_MIB: u32 = 64;
 pub(super) struct Source {
     pub(super) name: String,
     chosen: FileSource,
+    pub(super) decoder: Decoder,
     /// The parsed contents, once read.
     pub(super) found: OnceCell<SourceContents>,
 }
@@ -49,6 +51,17 @@ impl Source {
         Rc::new(Self {
             name: chosen.name(),
             chosen,
+            decoder: Decoder::new(None),
+            found: OnceCell::new(),
+        })
+    }
+
+    /// The same source, to be read again in an encoding.
+    pub(super) fn in_encoding(&self, encoding: &'static str) -> Rc<Self> {
+        Rc::new(Self {
+            name: self.name.clone(),
+            chosen: self.chosen.clone(),
+            decoder: Decoder::new(Some(encoding)),
             found: OnceCell::new(),
         })
     }
@@ -77,7 +90,9 @@ impl Source {
             slicer.maybe_yield(stage).await?;
             match bytes(file.as_ref()).await {
                 Ok(bytes) => {
-                    found.add_file(path, &bytes, matches!(self.chosen, FileSource::File(_)));
+                    let is_alone = matches!(self.chosen, FileSource::File(_));
+                    self.decoder
+                        .apply(|| found.add_file(path, &bytes, is_alone));
                 }
                 Err(cause) => found.add_problem(path, cause),
             }

@@ -6,8 +6,10 @@ use crate::browser::{parts, tasks, window};
 use quorumscope_core::course::code::Finding;
 use quorumscope_core::course::gradebook::{Mark, Student, place};
 use quorumscope_core::course::lesson::{Evaluation, Figures, Node, Prose, Step, Task};
+use quorumscope_core::course::progress::Progress;
 use quorumscope_core::export::link;
 use quorumscope_core::t;
+use quorumscope_model::narration::answer;
 use std::cell::Cell;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
@@ -49,6 +51,9 @@ fn row(report: &Report, student: &Student, mark: &Mark) -> Html {
     // The options of another version are not known.
     let current = step.filter(|_| mark.finding != Finding::OtherVersion);
     let chosen = current.and_then(|step| chosen_option(step, record?.first?, seed));
+    let in_words = current.zip(student.progress()).map(|(step, progress)| {
+        html! { <Answer step={Rc::clone(step)} progress={Rc::new(progress.clone())} /> }
+    });
     let run = record.and_then(|record| record.run.as_ref());
     // Link only to a valid encoded scenario: arbitrary text in the fragment would let a student
     // choose what the link opens.
@@ -62,13 +67,34 @@ fn row(report: &Report, student: &Student, mark: &Mark) -> Html {
             <td class={classes!(class)}>{ result(mark, step.map(|step| &step.task)) }{ mark.stars().map(stars) }</td>
             <td>{ mark.tries }</td>
             <td class="typed">
-                { chosen.unwrap_or_else(|| mark.typed.clone().into()) }
+                { chosen.or(in_words).unwrap_or_else(|| mark.typed.clone().into()) }
                 if let Some(run) = run {
                     <a href={format!("{}#s={run}", window::base_url())} target="_blank" rel="noopener">{ t!("Open the run in a new tab") }</a>
                 }
             </td>
         </tr>
     }
+}
+
+#[derive(Properties)]
+struct AnswerProps {
+    step: Rc<Step>,
+    progress: Rc<Progress>,
+}
+
+impl PartialEq for AnswerProps {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.step, &other.step) && self.progress == other.progress
+    }
+}
+
+/// What a student typed, accused or selected. As a component, it runs the step only once.
+#[component]
+fn Answer(AnswerProps { step, progress }: &AnswerProps) -> Html {
+    let typed = || progress.typed(&step.name).unwrap_or_default().into();
+    answer::in_words(step, progress)
+        .unwrap_or_else(typed)
+        .into()
 }
 
 /// The number and text of an option, if the task is multiple choice.

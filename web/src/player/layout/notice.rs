@@ -2,7 +2,7 @@
 
 use crate::browser::window;
 use crate::player::loading::load_failure;
-use crate::widgets::PageContext;
+use crate::widgets::{PageContext, encoding};
 use quorumscope_core::t;
 use quorumscope_model::action::{Change, UiAction};
 use quorumscope_model::edit::setup::first_run;
@@ -25,11 +25,14 @@ pub(crate) fn notices(context: &PageContext, retry: Option<Callback<MouseEvent>>
     let editable = notice.as_ref().is_some_and(|it| it.rejected.is_some());
     let edit = UiAction::ShowDialog(Some(Dialog::Editor(EditorStart::Rejected)));
     let lacks_part = notice.as_ref().is_some_and(|it| it.offer_reload);
+    let encodings = notice.as_ref().filter(|notice| notice.offers_encodings);
+    let encodings = encodings.and_then(|_| encoding::OF_NOTICE.with_borrow(Clone::clone));
     let retry =
         retry.or_else(|| (lacks_part && offer).then(|| Callback::from(|_| window::reload())));
     html! {
         <div class={classes!("notices", "notice", bad.then_some("bad"))} role={if bad { "alert" } else { "status" }} hidden={notice.is_none()}>
             <p>{ notice.map(|notice| notice.text).unwrap_or_default() }</p>
+            { encodings }
             <button type="button" class="button" hidden={!offer} onclick={context.on(fresh)}>{ t!("Start with the default run") }</button>
             <button type="button" class="button" hidden={!editable} onclick={context.on(edit)}>{ t!("Correct it in the editor") }</button>
             if let Some(onclick) = retry { <button type="button" class="button" {onclick}>{ t!("Try again") }</button> }

@@ -3,7 +3,9 @@
 use super::copyable::Copyable;
 use crate::browser::{site, window};
 use quorumscope_core::course::assignment::{KEYWORD, MAX_KEYWORD};
+use quorumscope_core::course::curriculum::Entry;
 use quorumscope_core::t;
+use quorumscope_model::edit::lesson_draft::Terms;
 use quorumscope_model::study::OwnLessons;
 use std::rc::Rc;
 use web_sys::HtmlInputElement;
@@ -19,16 +21,54 @@ pub(crate) fn parameter(keyword: &str) -> Option<String> {
 }
 
 /// The field for the keyword.
-pub(crate) fn keyword_field(keyword: &UseStateHandle<String>) -> Html {
-    let setter = keyword.setter();
-    let oninput = Callback::from(move |event: InputEvent| {
-        setter.set(event.target_unchecked_into::<HtmlInputElement>().value());
+pub(crate) fn keyword_field(terms: &Terms, on_change: &Callback<Terms>) -> Html {
+    let before = terms.clone();
+    let oninput = on_change.reform(move |event: InputEvent| Terms {
+        keyword: event.target_unchecked_into::<HtmlInputElement>().value(),
+        ..before
     });
     html! {
         <label class="keyword">{ t!("Keyword of the assignment") }
-            <input type="text" maxlength={MAX_KEYWORD.to_string()} autocomplete="off" autocapitalize="none" spellcheck="false" value={(**keyword).clone()} {oninput} />
+            <input type="text" maxlength={MAX_KEYWORD.to_string()} autocomplete="off" autocapitalize="none" spellcheck="false" value={terms.keyword.clone()} {oninput} />
         </label>
     }
+}
+
+/// The exception to the rule that a keyword, and only a keyword, withholds the key.
+pub(crate) fn key_choice(terms: &Terms, on_change: &Callback<Terms>) -> Html {
+    let mut toggled = terms.clone();
+    let (label, choice) = match terms.has_keyword() {
+        true => (
+            t!("Practice with feedback: include answers and explanations"),
+            &mut toggled.is_practice,
+        ),
+        false => (
+            t!("Withhold answers and explanations"),
+            &mut toggled.withholds,
+        ),
+    };
+    let checked = std::mem::replace(choice, !*choice);
+    let onchange = on_change.reform(move |_: Event| toggled.clone());
+    html! { <label class="withhold"><input type="checkbox" {checked} {onchange} />{ label }</label> }
+}
+
+pub(crate) fn public_file() -> &'static str {
+    t!("A hosted file is public, and so are any answers in it.")
+}
+
+fn public_chapters() -> &'static str {
+    t!("Built-in chapters are public, and so are their answers.")
+}
+
+/// What the students' copy of some lessons still gives away.
+pub(crate) fn giveaways<'a>(lessons: impl Iterator<Item = &'a Entry>) -> Vec<String> {
+    let (own, built_in): (Vec<_>, Vec<_>) = lessons.partition(|entry| entry.file.is_some());
+    let warnings = own
+        .iter()
+        .flat_map(|entry| entry.lesson.withholding_warnings());
+    warnings
+        .chain(built_in.first().map(|_| public_chapters().into()))
+        .collect()
 }
 
 /// The lessons to assign.
@@ -41,43 +81,76 @@ pub(crate) struct Props {
     pub(crate) chapter: Option<String>,
 }
 
-/// The link with this keyword parameter, or why there can be none.
-fn link(props: &Props, keyword: String) -> Result<String, &'static str> {
+/// The fragment that contains an instructor's lessons, and what it gives away against their will.
+fn packed(own: &OwnLessons, is_withheld: bool) -> Result<(String, Vec<String>), String> {
+    let (mut bundle, mut warnings) = (own.bundle.clone(), Vec::new());
+    if is_withheld {
+        bundle = bundle.without_key().map_err(|error| error.to_string())?;
+        warnings = giveaways(
+            bundle
+                .open()
+                .map_err(|error| error.to_string())?
+                .lessons
+                .iter(),
+        );
+    }
+    let fragment = bundle.fragment().map_err(|_| {
+        t!("The lesson is too large for a link, which holds 64 kB after compression. Use smaller images, or hand it out as a file.")
+    })?;
+    Ok((fragment, warnings))
+}
+
+/// The link with this keyword parameter and its warnings, or why there can be none.
+fn link(
+    props: &Props,
+    keyword: String,
+    is_withheld: bool,
+) -> Result<(String, Vec<String>), String> {
     let home = window::home().ok_or_else(|| {
         t!("This page is a local file, so a link would not work for others. Open it on a Quorumscope website.")
     })?;
-    let (mut pairs, mut fragment) = (Vec::new(), String::new());
-    match props.own.as_deref() {
+    let mut pairs = Vec::new();
+    let (fragment, warnings) = match props.own.as_deref() {
         Some(OwnLessons {
             path: Some(path), ..
-        }) => pairs.push(format!("lesson={}", site::url(path))),
-        Some(own) => {
-            fragment = own.bundle.fragment().map_err(|_| {
-                t!("The lesson is too large for a link, which holds 64 kB after compression. Use smaller images, or hand it out as a file.")
-            })?;
+        }) => {
+            pairs.push(format!("lesson={}", site::url(path)));
+            (String::new(), vec![public_file().into()])
         }
-        None => pairs.extend(props.chapter.is_none().then(|| "course".into())),
-    }
+        Some(own) => packed(own, is_withheld)?,
+        None => {
+            pairs.extend(props.chapter.is_none().then(|| "course".into()));
+            (String::new(), vec![public_chapters().into()])
+        }
+    };
     pairs.extend(props.chapter.iter().map(|id| format!("chapter={id}")));
     pairs.push(keyword);
-    Ok(format!("{home}?{}{fragment}", pairs.join("&")))
+    Ok((format!("{home}?{}{fragment}", pairs.join("&")), warnings))
 }
 
 /// The keyword's field, and the link once it is filled in.
 #[component]
 pub(crate) fn AssignmentLink(props: &Props) -> Html {
-    let keyword = use_state(String::new);
-    let link = use_memo((props.clone(), parameter(&keyword)), |(props, keyword)| {
-        keyword.clone().map(|keyword| link(props, keyword))
+    let terms = use_state(Terms::default);
+    let link = use_memo((props.clone(), (*terms).clone()), |(props, terms)| {
+        parameter(&terms.keyword).map(|keyword| link(props, keyword, terms.is_withheld()))
     });
+    let on_change = Callback::from(terms.setter());
+    let is_packed = props.own.as_ref().is_some_and(|own| own.path.is_none());
     html! {
         <div class="assigning">
             <h3>{ t!("Make an assignment link") }</h3>
             <p class="hint">{ t!("The link asks students for their name and ID, and gives each their own runs in the goals. Mark the result codes with the same keyword.") }</p>
-            { keyword_field(&keyword) }
+            { keyword_field(&terms, &on_change) }
+            if is_packed && terms.has_keyword() { { key_choice(&terms, &on_change) } }
             { (*link).as_ref().map(|link| match link {
-                Ok(link) => html! { <Copyable key={link.clone()} label={t!("Assignment link")} text={link.clone()} button={t!("Copy the link")} is_main=true /> },
-                Err(why) => html! { <p class="warning">{ *why }</p> },
+                Ok((link, warnings)) => html! {
+                    <>
+                        <Copyable key={link.clone()} label={t!("Assignment link")} text={link.clone()} button={t!("Copy the link")} is_main=true />
+                        { for warnings.iter().map(|text| html! { <p class="hint">{ text }</p> }) }
+                    </>
+                },
+                Err(why) => html! { <p class="warning">{ why }</p> },
             }) }
         </div>
     }

@@ -4,10 +4,8 @@ use crate::browser::window;
 use crate::features::{Id, Inset, loader};
 use quorumscope_core::course::lesson::Lesson;
 use quorumscope_core::engine::audit::Statement;
-use quorumscope_core::engine::model::membership::Membership;
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::text::template::list;
 use quorumscope_core::t;
 use quorumscope_model::study::Shared;
 use yew::prelude::*;
@@ -42,13 +40,5 @@ pub(crate) fn Logs(props: &Props) -> Html {
 pub(crate) async fn load_for(lesson: &Lesson) {
     if lesson.steps.iter().any(|step| step.accusation().is_some()) {
         loader::load(Id::Audit).await;
-    }
-}
-
-/// An answer in words: the accused, or that one cannot tell.
-pub(crate) fn answer_text(accused: &[NodeId], cast: &Membership) -> String {
-    match accused {
-        [] => t!("Cannot tell").into(),
-        _ => list(&Vec::from_iter(accused.iter().map(|it| cast.short(*it)))),
     }
 }

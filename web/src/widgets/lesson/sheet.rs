@@ -1,6 +1,6 @@
 //! Lessons on paper: a worksheet with or without answers, and a curriculum's revision sheet.
 
-use super::logs::{self, Logs, answer_text};
+use super::logs::{self, Logs};
 use super::prose::{Images, phrase, prose, step_title};
 use crate::browser::worksheet::WorksheetStep;
 use crate::browser::{chapters, tasks, window, worksheet};
@@ -9,6 +9,7 @@ use quorumscope_core::course::curriculum::{Curriculum, Entry};
 use quorumscope_core::course::lesson::{Choice, Figures, Lesson, Step, Task};
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::t;
+use quorumscope_model::narration::answer::accused_text;
 use quorumscope_model::study::{OwnLessons, Shared};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -212,7 +213,7 @@ fn accusation(printed: &WorksheetStep, solved: bool) -> Option<Html> {
         let mark = if solved && is_right { '☒' } else { '☐' };
         format!(
             "{mark}\u{a0}{}\u{2003}",
-            answer_text(accused, &scenario.cast)
+            accused_text(accused, &scenario.cast)
         )
     };
     let servers = (0..scenario.servers()).map(|node| option(&[NodeId(node)]));

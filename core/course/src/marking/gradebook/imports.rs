@@ -54,7 +54,14 @@ impl Gradebook {
         self.keyless.is_some()
     }
 
-    /// The signs that the instructor has given the wrong file or keyword, which lowers all marks.
+    /// Whether the instructor must name the chapters that were set.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn is_mixed(&self) -> bool {
+        self.is_mixed
+    }
+
+    /// Why all totals would be wrong, so that no gradebook may be written.
     #[doc(hidden)]
     #[must_use]
     pub fn setup_warnings(&self) -> Vec<String> {
@@ -64,9 +71,15 @@ impl Gradebook {
                 some
             )
         }));
-        let is_other = |flag: &Flag| matches!(flag, Flag::NoKeyword | Flag::OtherKeyword(_));
-        let marked = || self.students.iter().filter(|it| it.is_marked());
-        if marked().count() > 1 && marked().all(|it| it.flags.iter().any(is_other)) {
+        if self.is_mixed {
+            let ids = self.chapters.iter().map(|chapter| chapter.id.clone());
+            let some = flag::list(ids, self.chapters.len());
+            warnings.push(t!(
+                "The codes have work in several chapters: {some}. Name those that you set.",
+                some
+            ));
+        }
+        if self.lacks_keyword {
             warnings.push(t!("No code has your keyword. Check its spelling, because the points for goals and personal questions depend on it.").into());
         }
         warnings
@@ -116,7 +129,9 @@ t!("The lesson has changed since these students answered. Mark them with the ear
     }
 
     /// The students who get a row.
-    pub(super) fn imported(&self, lms: Lms) -> Vec<&Student> {
+    #[doc(hidden)]
+    #[must_use]
+    pub fn imported(&self, lms: Lms) -> Vec<&Student> {
         let (students, fits) = (self.students.iter(), self.fits(lms));
         students
             .filter(|it| self.has_points(it) && fits(it))

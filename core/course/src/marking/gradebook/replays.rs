@@ -22,7 +22,10 @@ pub struct Replay {
 impl Marking {
     /// The replays that a submission needs, except those that equal an earlier submission's.
     pub fn new_replays(&mut self, submission: &Submission) -> Vec<Replay> {
-        let steps = progress_of(submission).into_iter().flat_map(|it| &it.steps);
+        let submission = self.fitted(submission);
+        let steps = progress_of(&submission)
+            .into_iter()
+            .flat_map(|it| &it.steps);
         let replay = |(name, record): (&String, &Record)| {
             let run = record.run.as_ref().filter(|_| self.is_selected(name))?;
             let step = self.marker.step(name);

@@ -25,6 +25,12 @@ impl Display for UnknownLesson {
 impl std::error::Error for UnknownLesson {}
 
 impl Marking {
+    /// The instructor's own courses and lessons.
+    #[must_use]
+    pub fn curricula(&self) -> &[Curriculum] {
+        &self.curricula
+    }
+
     /// Marks only the lessons in a list of names that commas or spaces separate. Call it before
     /// [`Self::add`]. An empty list changes nothing.
     ///

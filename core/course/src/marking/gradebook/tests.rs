@@ -9,7 +9,16 @@ fn code(who: &str, right: usize) -> Content {
         ..Progress::default()
     };
     for step in 1..=3 {
-        progress.record_answer(&format!("always-breaking.{step}"), 0, step <= right);
+        let name = format!("always-breaking.{step}");
+        let key = library::step(&name)
+            .and_then(|step| step.correct_option(None))
+            .unwrap_or(0);
+        let option = if step <= right {
+            key
+        } else {
+            usize::from(key == 0)
+        };
+        progress.record_answer(&name, option, step <= right);
     }
     Content::Code(progress, String::new())
 }

@@ -20,8 +20,9 @@ fn names_in_any_case_and_empty_values() {
 fn invalid_value_is_reported_and_ignored() {
     let bad = "?t=soon&speed=-1&embed=perhaps&pace=wild&hide=log,plot&view=x&theme=pink&origin=me";
     let options = parse(bad);
-    assert_eq!(options.errors.len(), 8);
+    assert_eq!(options.errors.len(), 9);
     let nothing = Options {
+        is_host_refused: true,
         errors: options.errors.clone(),
         ..Options::default()
     };

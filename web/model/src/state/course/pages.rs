@@ -69,7 +69,7 @@ impl Course<'_> {
         });
         let absent = scenarios.as_ref().err().and_then(|it| it.problem.absent);
         let absent = absent.or_else(|| absent_for_submitted(&study));
-        if let Some(absent) = absent.or_else(|| edited::find(&mut study).err()) {
+        if let Some(absent) = absent.or_else(|| edited::fit_open(&mut study).err()) {
             return self
                 .state
                 .load_then(absent, Change::Study(CourseAction::Retry).into());

@@ -246,6 +246,9 @@ fn follow_address(state: &mut State) {
     let is_return = entry.is_some();
     state.address.url.clone_from(&address);
     state.workspaces.wanted = None;
+    if !is_return {
+        state.bookmarks.set(Bookmarks::STUDENT, "");
+    }
     state.loading.queued.retain(|it| !it.is_for_course());
     let page = Bookmarks::read(entry).get(Bookmarks::PAGE);
     let page = page.or_else(|| address::is_lesson(&address).then(|| address.as_str().into()));

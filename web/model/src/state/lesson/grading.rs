@@ -106,7 +106,9 @@ pub fn advance_step(state: &mut State) {
         (Phase::Evaluating(answer), _) => grade(state, &step, &study, answer),
         (Phase::Open | Phase::Running(_), Task::Read) if arrived => {
             if !study.progress.is_done(&step.name) {
-                state.record(|progress| progress.record_attempt(&step.name, true, None));
+                edited::record_answer(state, &step, &|progress| {
+                    progress.record_attempt(&step.name, true, None);
+                });
             }
             staging::show_result(state, Phase::Explained(Answer::Ungraded), evidence);
         }
@@ -225,6 +227,32 @@ pub fn enter_number(state: &mut State, typed: &Rc<str>) {
     state.update_study(|study| study.runs.rejection = Some(rejection.into()));
 }
 
+/// Saves the answer in the learner's own words.
+pub fn write(state: &mut State, words: &str) {
+    let step = current_step(state).filter(|(step, _)| matches!(step.task, Task::OwnWords));
+    if let Some((step, _)) = step {
+        edited::record_answer(state, &step, &|progress| {
+            progress.record_words(&step.name, words)
+        });
+    }
+}
+
+/// Shows the answer that counts in a withheld step: the first.
+fn show_saved_answer(state: &mut State, step: &Step, answer: Answer) {
+    state.update_study(|study| {
+        let first = study
+            .progress
+            .steps
+            .get(&step.name)
+            .and_then(|record| record.first);
+        study.runs.typed = study.progress.typed(&step.name).unwrap_or_default().into();
+        study.phase = Phase::Explained(match (answer, first) {
+            (Answer::Option(_), Some(first)) => Answer::Option(first.into()),
+            _ => answer,
+        });
+    });
+}
+
 /// Submits an accusation.
 pub fn accuse(state: &mut State, written: &Rc<str>) {
     state.update_study(|study| {
@@ -250,7 +278,7 @@ fn grade(state: &mut State, step: &Step, study: &Study, answer: Answer) {
             Answer::Accusation => progress.record_accusation(name, &accused, false),
             Answer::Ungraded => {}
         });
-        return set_phase(state, Phase::Explained(answer));
+        return show_saved_answer(state, step, answer);
     }
     let outcome = runs.outcome.as_deref();
     match (answer, &step.task, outcome.and_then(|it| it.number)) {
@@ -428,7 +456,10 @@ pub fn submit_event(state: &mut State) {
         edited::record_answer(state, &step, &|progress| {
             progress.record_number(&step.name, &events.join(" "), false);
         });
-        return set_phase(state, Phase::Explained(Answer::Ungraded));
+        if study.progress.is_done(&step.name) {
+            state.ui.selection.current = None;
+        }
+        return show_saved_answer(state, &step, Answer::Ungraded);
     }
     let right = reader.event_log(|run| outcome.right_selections().any(|id| is_selected(run, id)));
     edited::record_answer(state, &step, &|progress| {

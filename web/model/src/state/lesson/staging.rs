@@ -128,7 +128,7 @@ pub(crate) fn open_run(state: &mut State, step: &Step, scenario: &Scenario) {
 }
 
 fn inherited_secret<'a>(state: &State, step: &'a Step) -> Option<&'a Secret> {
-    step.inherited_secret(&state.ui.place.study.as_ref()?.answers())
+    step.inherited_secret(&state.ui.place.study.as_ref()?.progress)
 }
 
 /// Shows the faults of the open step's run, unless an earlier step still hides them.

@@ -78,7 +78,7 @@ fn solve(lesson: &str) -> Page {
         page.learn(CourseAction::Open(CoursePage::Step(0, index)));
         let run = Rc::clone(&page.state.track.scenario);
         match index {
-            _ if page.study().answers().is_done(&step.name) => {}
+            _ if page.study().progress.is_done(&step.name) => {}
             0 => {
                 let traitor = run.byzantine_by(Time::NEVER).next().unwrap();
                 page.learn(CourseAction::Accuse(traitor.0.to_string().into()));
@@ -128,17 +128,25 @@ fn an_edit_of_a_question_a_run_or_the_options_is_flagged_and_asked_again() {
         solve(HOMEWORK);
         let page = Page::open(&assignment(&edited, 5));
         assert!(
-            names.iter().all(|it| page.study().asks_again(it)),
+            names.iter().all(|it| page
+                .study()
+                .asks_again(page.study().curriculum.step(it).unwrap())),
             "{after}"
         );
-        assert_eq!(page.study().answers().steps.len(), 4 - names.len());
+        let lesson = &page.study().curriculum.lessons[0].lesson;
+        assert_eq!(page.study().progress.done_in(lesson), 4 - names.len());
         let book = mark(&page, &edited);
         assert_eq!(book.has_other_versions(), !names.is_empty());
         assert_eq!(
             book.students[0].flags,
             Vec::from_iter(names.into_iter().map(Flag::LessonChanged))
         );
-        for book in [mark(&page, HOMEWORK), mark(&solve(&edited), &edited)] {
+        let both = solve(&edited);
+        for book in [
+            mark(&page, HOMEWORK),
+            mark(&both, &edited),
+            mark(&both, HOMEWORK),
+        ] {
             let student = &book.students[0];
             assert_eq!(
                 (book.total(student), &*student.flags),

@@ -1,0 +1,125 @@
+//! The marks and flags of one result code.
+
+use super::{Flag, Mark, Marking, grade, keywords};
+use crate::code::{Finding, is_before};
+use crate::intake::{Content, Submission};
+use crate::lesson::{Step, Task, fingerprint};
+use crate::progress::{Progress, Record};
+use std::borrow::Cow;
+
+/// Since this release, a built-in question whose answer changes gets a new identifier.
+const FIXED_KEYS: [u32; 2] = [0, 21];
+
+impl Marking {
+    /// The submission with one answer for each step: that which fits the lesson, or else any.
+    pub(super) fn fitted<'a>(&mut self, submission: &'a Submission) -> Cow<'a, Submission> {
+        let mut fitted = Cow::Borrowed(submission);
+        let answers = super::progress_of(submission)
+            .into_iter()
+            .flat_map(|code| &code.steps);
+        for name in answers.filter_map(|(name, _)| fingerprint::step_of(name)) {
+            let Content::Code(progress, _) = &mut fitted.to_mut().content else {
+                continue;
+            };
+            if let Some(step) = self.marker.step(name) {
+                // A step that cannot run has no fingerprint, and its replay reports that.
+                let _ = fingerprint::fit(&step, progress);
+            }
+            for other in fingerprint::kept_apart(progress, name) {
+                if !progress.is_done(name) {
+                    progress.move_answer(&other, name);
+                }
+                progress.steps.remove(&other);
+                progress.words.remove(&other);
+            }
+        }
+        fitted
+    }
+
+    pub(super) fn mark(&mut self, progress: &Progress, engine: &str) -> (Vec<Mark>, Vec<Flag>) {
+        let mut flags = Vec::new();
+        let mut held = progress.clone();
+        let typed = progress.course.trim();
+        // The right keyword in another letter case stays as typed, because the seeds come from it.
+        let differs = |keyword: &&String| keyword.to_lowercase() != typed.to_lowercase();
+        if let Some(keyword) = self.keyword.as_ref().filter(differs) {
+            held.course.clone_from(keyword);
+            flags.push(keywords::flag(typed));
+        }
+        let mut steps = progress.steps.iter();
+        if !progress.steps.is_empty() && !steps.any(|(name, _)| self.is_selected(name)) {
+            flags.push(Flag::OtherWork);
+        }
+        let mut marks = Vec::new();
+        for (name, record) in progress.steps.iter() {
+            if !self.is_listed(name) {
+                continue;
+            }
+            let finding = self.marker.check(&held, name, record, engine);
+            let (finding, right) = match self.marker.step(name) {
+                Some(step) if is_outdated(&step, progress, finding) => {
+                    flags.push(Flag::LessonChanged(name.clone()));
+                    match step.task {
+                        Task::OwnWords => (finding, None),
+                        _ => (Finding::OtherVersion, None),
+                    }
+                }
+                _ => self.judge((&held, engine), (name, record), finding, &mut flags),
+            };
+            marks.push(Mark {
+                step: name.clone(),
+                finding,
+                right,
+                tries: record.tries,
+                typed: progress.typed(name).unwrap_or_default().into(),
+            });
+        }
+        (marks, flags)
+    }
+
+    /// A step's finding, and whether it earns its point; adds its flags.
+    fn judge(
+        &mut self,
+        (progress, engine): (&Progress, &str),
+        (name, record): (&str, &Record),
+        finding: Finding,
+        flags: &mut Vec<Flag>,
+    ) -> (Finding, Option<bool>) {
+        let step = self.marker.step(name);
+        let task = step.as_ref().map(|step| &step.task);
+        // Under a number of an earlier course, another question may stand now.
+        let has_key = step.as_ref().is_some_and(|step| step.name == name);
+        let by_key = has_key
+            .then(|| self.marker.regrade(progress, name))
+            .flatten();
+        let is_own = self.curricula.iter().any(|own| own.step(name).is_some());
+        let may_have_changed =
+            !is_own && is_before(engine, FIXED_KEYS) && !matches!(task, Some(Task::Accusation(_)));
+        if may_have_changed && by_key.is_some_and(|right| right != record.right) {
+            flags.push(Flag::Unconfirmed(name.into(), Finding::OtherVersion));
+            return (Finding::OtherVersion, None);
+        }
+        let lacks_number = has_key
+            && matches!((task, finding), (Some(Task::Number(_)), Finding::Claimed))
+            && record.right
+            && progress.typed(name).is_none();
+        flags.extend((record.right && by_key == Some(false)).then(|| Flag::Regraded(name.into())));
+        let is_goal = matches!(task, Some(Task::Goal(_)));
+        flags.extend(match finding {
+            Finding::Reproduced(_) => None,
+            Finding::Claimed if lacks_number => Some(Flag::NoNumber(name.into())),
+            Finding::Claimed => (is_goal && record.right).then(|| Flag::NoRun(name.into())),
+            _ => Some(Flag::Unconfirmed(name.into(), finding)),
+        });
+        let claimed = grade(task, record, finding).filter(|_| !lacks_number);
+        (finding, by_key.or(claimed))
+    }
+}
+
+/// Whether a step has been edited since it was answered. A run that still reaches its goal counts.
+fn is_outdated(step: &Step, progress: &Progress, finding: Finding) -> bool {
+    let is_reached =
+        step.goal().is_some() && matches!(finding, Finding::Reproduced(_) | Finding::OtherSeed);
+    let is_open = !is_reached && finding != Finding::Unknown && !matches!(step.task, Task::Read);
+    is_open && fingerprint::has_changed(step, progress).unwrap_or(false)
+}

@@ -1,0 +1,91 @@
+//! Which draft the editor shows: that of the program on stage, of its student and of the latest tab.
+
+use super::Lab;
+use crate::browser::drafts;
+use quorumscope_core::course::progress::Progress;
+use quorumscope_core::export::link;
+use quorumscope_model::edit::program_drafts::{Draft, Drafts};
+use quorumscope_model::view::View;
+
+/// Whose drafts the lab shows. Viewing a result code opens none of its author's.
+pub(super) fn owner(view: &View) -> String {
+    let nobody = Progress::default();
+    let study = view
+        .ui
+        .place
+        .study
+        .as_ref()
+        .filter(|study| !study.asks_name);
+    drafts::owner(
+        study.map_or(&nobody, |study| match &study.ownership.suspended {
+            Some(own) => &own.progress,
+            None => &study.progress,
+        }),
+    )
+}
+
+impl Lab {
+    pub(super) fn drafts(&self) -> Drafts {
+        drafts::read(&self.owner)
+    }
+
+    /// Forgets the draft if another student has come. Returns whether one has.
+    pub(super) fn follow_owner(&mut self) -> bool {
+        let owner = owner(&self.context.view);
+        let is_other = owner != self.owner;
+        if is_other {
+            (self.owner, self.draft, self.running) = (owner, Draft::default(), Vec::new());
+        }
+        is_other
+    }
+
+    /// Opens the program on stage, or its draft, if another program has come on stage.
+    pub(super) fn follow_program(&mut self) {
+        let view = &self.context.view;
+        let Some(code) = view
+            .scenario
+            .code()
+            .filter(|code| code.files() != self.running)
+        else {
+            return;
+        };
+        self.running = code.files().to_vec();
+        if self.is_edited() {
+            self.draft = match view.ui.mode.locked {
+                true => Draft::of(&self.running),
+                false => self.drafts().resume(&self.running),
+            };
+            self.restore_given();
+            self.open = self.first_own_file();
+            (self.revision, self.listed) = (self.revision + 1, None);
+        }
+    }
+
+    /// Shows what another tab has made of the same program, so that the next edit continues that.
+    pub(super) fn follow_other_tab(&mut self) {
+        self.listed = self.listed.is_some().then(|| self.drafts());
+        let latest = self
+            .drafts()
+            .0
+            .into_iter()
+            .find(|draft| draft.origin == self.draft.origin);
+        if let Some(latest) = latest.filter(|latest| latest.files != self.draft.files) {
+            (self.draft, self.revision) = (latest, self.revision + 1);
+            self.restore_given();
+            self.open_file(self.open.min(self.draft.files.len().saturating_sub(1)));
+        }
+    }
+
+    /// Opens the program in the result code. A later draft stays in the list.
+    pub(super) fn open_submitted(&mut self) -> Option<()> {
+        let study = self.context.view.ui.place.study.as_ref()?;
+        let run = study
+            .progress
+            .steps
+            .get(&study.step()?.name)?
+            .run
+            .as_ref()?;
+        self.replace(link::decode(run).ok()?.0.code()?.files().to_vec());
+        Some(())
+    }
+}
