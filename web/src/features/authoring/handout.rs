@@ -106,8 +106,9 @@ pub(crate) fn HandOut(props: &HandOutProps) -> Html {
             <section>
                 { assignment::keyword_field(terms, &props.on_change) }
                 <p class="hint">{ t!("For marked work. With a keyword, the link, the address, the frame and the SCORM packages ask students for their name and ID.") }</p>
-                { assignment::key_choice(terms, &props.on_change) }
+                if !terms.has_keyword() { { assignment::key_choice(terms, &props.on_change) } }
                 <p class="hint" hidden={!withhold}>{ t!("Everything in this tab now holds a copy without the key, but with the runs, which students can play. Keep your own file: you need it for marking.") }</p>
+                if terms.has_keyword() { { assignment::key_choice(terms, &props.on_change) } }
             </section>
             { ways }
         </div>

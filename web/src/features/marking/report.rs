@@ -74,7 +74,7 @@ impl Report {
 
     /// Whether the totals are right enough to be imported.
     pub(super) fn has_gradebook(&self) -> bool {
-        self.book.setup_warnings().is_empty()
+        self.book.setup_warnings().is_empty() && self.book.students.iter().any(Student::is_marked)
     }
 
     pub(super) fn import(&self, with_other_versions: bool) -> &Import {
