@@ -18,6 +18,12 @@
     const copy = document.implementation.createHTMLDocument().importNode(figure, true);
     for (const link of copy.querySelectorAll('a')) link.href = absolute(link.getAttribute('href') ?? '');
     for (const name of Object.keys(copy.dataset)) delete copy.dataset[name];
+    // In the gallery it is a linked picture, whose file has the sentence.
+    if (!copy.querySelector('quorumscope-run')) {
+      const { alt, src } = /** @type {HTMLImageElement} */ (figure.querySelector('img'));
+      copy.querySelector('a')?.replaceChildren(Object.assign(copy.ownerDocument.createElement('img'), { alt, src }));
+      copy.querySelector('figcaption')?.remove();
+    }
     return `<script src="${site}embed.js" async></script>\n${copy.outerHTML}\n`;
   }
 
@@ -32,7 +38,7 @@
     return {
       markdown: forAnySite(figure.dataset.markdown),
       obsidian: forAnySite(figure.dataset.obsidian),
-      html: figure.querySelector('quorumscope-run') ? snippet(figure) : undefined,
+      html: figure.querySelector('quorumscope-run, a > img') ? snippet(figure) : undefined,
     };
   }
 
@@ -93,6 +99,16 @@
     if (!isPresent) link.remove();
   }
 
+  /** Has the service worker save this page and its files. Each live figure saves its own. */
+  async function saveForOffline() {
+    const registration = await navigator.serviceWorker.register(`${site}sw.js`);
+    const files = performance.getEntriesByType('resource').map(({ name }) => name);
+    const worker = registration.installing ?? registration.waiting ?? registration.active;
+    worker?.postMessage({ lesson: [], parts: [absolute('index.html'), ...files] });
+  }
+
+  // The browser may allow none.
+  addEventListener('load', () => saveForOffline().catch(() => {}));
   document.querySelectorAll('figure').forEach(offer);
   for (const address of document.querySelectorAll('[data-site]')) address.textContent = site;
   for (const link of document.querySelectorAll('a')) if ('optional' in link.dataset) void keepIfPresent(link);

@@ -43,7 +43,8 @@ const STYLE = [
   // The stills of version 0.20.0 ask for the system's scheme.
   '::slotted(*) { color-scheme: inherit !important; }',
   '@media screen { .covered { visibility: hidden; } }',
-  '@media print { .covered:not(.printed), .printed + slot { visibility: hidden; } }',
+  '.redrawn { display: none; position: absolute; inset: 0; width: 100%; height: 100%; object-fit: contain; }',
+  '@media print { .printed + slot, slot:has(~ .redrawn[src]) { visibility: hidden; } .redrawn[src] { display: block; } }',
 ].join('');
 /** Inline, because slide decks and site themes have rules for every iframe. */
 const FRAME_STYLE = 'position: absolute; inset: 0; width: 100%; height: 100%; max-width: none; max-height: none; margin: 0; border: 0;';
@@ -58,6 +59,8 @@ export const Figure = class {
   #element;
   #frames;
   #still = document.createElement('slot');
+  /** For print: the still of the run as the reader has changed it. */
+  #redrawn = Object.assign(document.createElement('img'), { className: 'redrawn', alt: '' });
   #zones = { inSight: false, near: false, kept: false };
   #observers;
   /** @type {Live | undefined} */
@@ -81,7 +84,7 @@ export const Figure = class {
     sheet.replaceSync(STYLE);
     shadow.adoptedStyleSheets = [sheet];
     shadow.append(this.#still, Object.assign(document.createElement('slot'), { name: LIVE_SLOT }));
-    shadow.append(themeProbe(() => this.#followTheme()));
+    shadow.append(this.#redrawn, themeProbe(() => this.#followTheme()));
     this.#observers = Object.entries(ZONES).map(([zone, margin]) => new IntersectionObserver((entries) => {
       Object.assign(this.#zones, { [zone]: entries[entries.length - 1].isIntersecting });
       // The probe misses a change while the element is hidden.
@@ -96,6 +99,7 @@ export const Figure = class {
     this.#still.addEventListener('focusout', () => setTimeout(() => this.#update()));
     element.addEventListener('drawn', () => this.#note(this.#live, { isDrawn: true }));
     element.addEventListener('used', () => this.#note(this.#live, { isUsed: true }));
+    element.addEventListener('still', (event) => this.#redraw(/** @type {CustomEvent} */ (event).detail?.picture));
     element.addEventListener('error', (event) => this.#hearError(event));
   }
 
@@ -103,6 +107,7 @@ export const Figure = class {
     this.fit();
     this.#followTheme();
     queue.add(this);
+    addEventListener('online', this.#retry);
     for (const observer of this.#observers) observer.observe(this.#element);
   }
 
@@ -124,6 +129,7 @@ export const Figure = class {
 
   disconnect() {
     queue.delete(this);
+    removeEventListener('online', this.#retry);
     for (const observer of this.#observers) observer.disconnect();
     this.#zones = { inSight: false, near: false, kept: false };
     this.reset();
@@ -211,6 +217,14 @@ export const Figure = class {
     }
   }
 
+  #retry = () => this.#hasFailed && this.reset();
+
+  /** @param {string | undefined} picture as SVG */
+  #redraw(picture) {
+    if (picture) this.#redrawn.src = `data:image/svg+xml,${encodeURIComponent(picture)}`;
+    else this.#redrawn.removeAttribute('src');
+  }
+
   #followTheme() {
     const theme = this.theme();
     showStillIn(theme, this.#still, this.#element);
@@ -231,6 +245,7 @@ export const Figure = class {
     clearTimeout(this.#live?.timer);
     this.#live?.frame.remove();
     this.#live = undefined;
+    this.#redraw(undefined);
     this.#frames.close();
     this.#update();
   }
@@ -263,6 +278,6 @@ export const Figure = class {
       if (isShown && focused) live.frame.focus({ preventScroll: true });
     }
     this.#still.classList.toggle('covered', isShown);
-    this.#still.classList.toggle('printed', hasStill && !(isShown && live.isUsed));
+    this.#still.classList.toggle('printed', hasStill);
   }
 };

@@ -25,6 +25,10 @@ const IMAGE_STYLE = 'display: block; width: 100%; height: 100%; max-height: none
  * @param {URL} page the folder of the page that the links must lead to
  */
 export function watchLinks(page) {
+  // Each snippet loads the script again, and a pinned version has a script of its own.
+  const mark = Symbol.for(`quorumscope ${page}`);
+  if (Reflect.has(document, mark)) return;
+  Reflect.set(document, mark, true);
   let isDue = false;
   // A router patches in several microtasks, and counts the children meanwhile.
   const schedule = () => {
@@ -39,9 +43,9 @@ export function watchLinks(page) {
       setTimeout(schedule, HYDRATION_POLL_MS);
       return;
     }
-    const current = new Set(pictures.map((picture) => standInOf(picture) ?? addStandIn(picture)));
+    const current = new Set(pictures.map((picture) => standInOf(picture) ?? addStandIn(picture, page)));
     for (const element of document.querySelectorAll(`quorumscope-run[${LINKED}]`)) {
-      if (!current.has(element)) element.remove();
+      if (element.getAttribute('page') === page.href && !current.has(element)) element.remove();
     }
     adoptStyle(document);
   };
@@ -99,13 +103,17 @@ function standInOf({ link, image, source }) {
   return isSame ? element : undefined;
 }
 
-/** @param {LinkedPicture} picture */
-function addStandIn(picture) {
+/**
+ * @param {LinkedPicture} picture
+ * @param {URL} page
+ */
+function addStandIn(picture, page) {
   const { link, image, source, parameters } = picture;
   const still = create('a', { href: link.href, target: '_blank', rel: 'noopener' }, LINK_STYLE);
   still.append(create('img', { src: source, alt: image.alt }, IMAGE_STYLE));
   const element = create('quorumscope-run', {
     [LINKED]: '',
+    page: page.href,
     scenario: `?${new URLSearchParams(link.search)}${/^#s(=|%3D)/i.test(link.hash) ? link.hash : ''}`,
     figure: parameters.get('figure') ?? '',
     height: String(heightOf(picture)),

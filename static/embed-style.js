@@ -2,7 +2,7 @@
 // Content-Security-Policy, and is no node that a router could remove.
 
 /** Marks an element that stands in for the linked picture after it. */
-export const LINKED = 'data-linked';
+export const LINKED = 'data-stand-in';
 
 const STAND_IN = `quorumscope-run[${LINKED}]`;
 const sheet = new CSSStyleSheet();

@@ -17,9 +17,18 @@ import { adoptStyle } from './embed-style.js';
 (() => {
   const NAME = 'quorumscope-run';
   const CONTEXT = 'quorumscope';
-  if (customElements.get(NAME)) return;
 
   const script = document.currentScript?.src ?? document.baseURI;
+  watchLinks(new URL('./', script));
+  if (customElements.get(NAME)) return;
+
+  /** The copy of the page that an element was written for. Only the first script of a site defines the element. */
+  function copyFor(element) {
+    const own = (element.closest('figure') ?? element).previousElementSibling;
+    if (own?.matches('script[src$="/embed.js"]')) return own.src;
+    // A router drops scripts, but a still has a link to its copy.
+    return /^[^?#]*\/v\/\d[^/?#]*\//.exec(element.querySelector('a[href]')?.href ?? '')?.[0] ?? script;
+  }
 
   /** What a scenario adds to the address: names and values for the query, or a fragment. */
   function address(scenario) {
@@ -131,7 +140,7 @@ import { adoptStyle } from './embed-style.js';
       ready.promise = new Promise((resolve, reject) => Object.assign(ready, { resolve, reject }));
       this.#ready = ready;
       const { query, fragment, document: scenario } = address(this.getAttribute('scenario') ?? '');
-      const url = new URL(this.getAttribute('page') ?? './', script);
+      const url = new URL(this.getAttribute('page') ?? './', copyFor(this));
       for (const [name, value] of new URLSearchParams(query)) url.searchParams.set(name, value);
       for (const [name, value] of parametersOf(this.#readAttributes())) url.searchParams.set(name, value);
       if (/^(de|en|es)(-|$)/i.test(this.lang)) url.searchParams.set('lang', this.lang);
@@ -243,5 +252,4 @@ import { adoptStyle } from './embed-style.js';
 
   addEventListener('message', hearKey);
   customElements.define(NAME, QuorumscopeRun);
-  watchLinks(new URL('./', script));
 })();

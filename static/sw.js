@@ -62,7 +62,8 @@ async function earlierCaches() {
 async function usedEarlier() {
   const requests = await Promise.all((await earlierCaches()).map(async (name) => (await caches.open(name)).keys()));
   const files = requests.flat().map(({ url }) => url.split('/').pop()).filter((file) => !file.startsWith('shared_') && !isPage(`/${file}`));
-  return pathsOf(files.flatMap((file) => NEEDS[partOf(file)] ?? file));
+  const pages = names.filter((name) => isPage(name) && requests.flat().some(({ url }) => url === home + name));
+  return [...pages, ...pathsOf(files.flatMap((file) => NEEDS[partOf(file)] ?? file))];
 }
 
 /** @param {string} path */

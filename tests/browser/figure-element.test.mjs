@@ -4,11 +4,14 @@
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { test } from 'node:test';
 import { newPage, theSite } from './chromium.mjs';
-import { MOCK, frameOf, shown, shows } from './figures.mjs';
+import { MOCK, frameOf, shown, shows, themeOfScreenshot } from './figures.mjs';
 import { accessible, becomes, fitsSideways, hasStarted, openHost, openPage, painted, withoutWaiting } from './harness.mjs';
 import { native } from './native.mjs';
+import { DIST } from './site.mjs';
+import { SPLIT_ONLY } from './split.mjs';
 
 /** @import { Page } from 'playwright-core' */
 
@@ -117,14 +120,14 @@ test('figures load one at a time, the nearest first, and a failure or a hang kee
   await becomes(() => loaded(host).then((ids) => ids.includes('c')), true, 'a failed figure tries again');
 });
 
-test('a far figure goes back to its still, unless it was used; print has the stills of the others', async () => {
+test('a far figure goes back to its still, unless it was used; print has the stills of all', async () => {
   const host = await openMocks(`${mock('plain')}${mock('used')}${mock('called')}${GAP}${mock('far')}`);
   for (const id of ['#plain', '#used', '#called']) await shows(host, id, 'live');
   await (await frameOf(host, '#used')).getByRole('button').click();
   await host.mouse.click(1000, 10);
   await host.locator('#called').evaluate((figure) => figure.call('play'));
   await host.emulateMedia({ media: 'print' });
-  assert.deepEqual(await Promise.all(['#plain', '#used', '#far'].map((id) => shown(host, id))), ['still', 'live', 'still']);
+  assert.deepEqual(await Promise.all(['#plain', '#used', '#far'].map((id) => shown(host, id))), ['still', 'still', 'still']);
   await host.emulateMedia({ media: 'screen' });
   await scrollTo(host, '#far');
   await wait(host, LONG_MS);
@@ -319,18 +322,74 @@ test('a snippet of version 0.20.0 comes alive', async () => {
   assert.equal(await frame.getByRole('slider', { name: /latency/i }).count(), 1);
 });
 
-test('a real figure that the reader has played prints as it is', async () => {
-  const host = await openNotes();
+/** @type {(host: Page) => Promise<[string, string, string]>} The still or the sentence of a redrawn one, and its theme, in print. */
+async function printed(host) {
+  // A hidden frame cannot report that it is idle.
+  return withoutWaiting(host, async () => {
+    await host.emulateMedia({ media: 'print' });
+    const redrawn = host.locator('.redrawn:visible');
+    const svg = await redrawn.count() ? decodeURIComponent(await redrawn.getAttribute('src')) : '';
+    const theme = await host.evaluate(themeOfScreenshot, (await host.locator(FIGURE).screenshot()).toString('base64'));
+    const result = [await shown(host, FIGURE), /<title>(.*?)[:.]/.exec(svg)?.[1] ?? '', theme];
+    await host.emulateMedia({ media: 'screen' });
+    return result;
+  });
+}
+
+test('a figure prints as a light still, also after use, with the setting of its reader', async () => {
+  const host = await openNotes({ dark: true });
+  await host.addStyleTag({ content: '@media screen { :root { color-scheme: dark; } }' });
   const frame = await frameOf(host, FIGURE);
   await hasStarted(frame);
   await shows(host, FIGURE, 'live');
-  // A hidden frame cannot report that it is idle.
-  await withoutWaiting(host, () => host.emulateMedia({ media: 'print' }));
-  assert.equal(await shown(host, FIGURE), 'still');
-  await host.emulateMedia({ media: 'screen' });
   await frame.getByRole('button', { name: 'Play', exact: true }).click();
-  await host.emulateMedia({ media: 'print' });
+  assert.deepEqual(await printed(host), ['still', '', 'light']);
+  for (const key of ['ArrowRight', 'ArrowRight']) await frame.getByRole('slider', { name: 'Servers' }).press(key);
+  await becomes(() => printed(host).then(String), ',3 servers keep up,light');
+  await frame.getByRole('button', { name: 'Reset' }).press('Enter');
+  await becomes(() => printed(host).then(String), 'still,,light');
+});
+
+test('Reset leaves the focus on Play, and Escape closes the menu of a node before it leaves the figure', async () => {
+  const host = await openNotes();
+  const frame = await frameOf(host, FIGURE);
   await shows(host, FIGURE, 'live');
+  await frame.getByRole('slider', { name: 'Servers' }).press('ArrowRight');
+  await frame.getByRole('button', { name: 'Reset' }).press('Enter');
+  await frame.locator('.play:focus').waitFor();
+  await frame.getByRole('button', { name: /^Server 0/ }).click();
+  const crash = frame.getByRole('button', { name: 'Crash', exact: true });
+  await crash.waitFor();
+  await host.keyboard.press('Escape');
+  await crash.waitFor({ state: 'hidden' });
+  assert.equal(await host.evaluate(() => document.activeElement.tagName), 'IFRAME');
+});
+
+test('a snippet of a pinned version runs on that version, whichever script the site loads first', async () => {
+  const { pages } = await theSite();
+  pages.set('/v/0.21.0/', MOCK).set('/v/0.21.0/embed.js', readFileSync(join(DIST, 'embed.js')));
+  const element = (id, link) => `<quorumscope-run figure id="${id}" height="200"><a href="${link}">Open</a></quorumscope-run>`;
+  const pinned = `<script src="/v/0.21.0/embed.js"></script><figure>${element('a', '#')}</figure><p></p>${element('b', '/v/0.21.0/?figure')}`;
+  const host = await openHost(SCRIPT + pinned);
+  for (const id of ['#a', '#b']) assert.equal(new URL((await frameOf(host, id)).url()).pathname, '/v/0.21.0/', id);
+});
+
+test('after a lost network, a figure has one notice that covers nothing, and recovers', SPLIT_ONLY, async () => {
+  const host = await openNotes({ fresh: true });
+  const frame = await frameOf(host, FIGURE);
+  await shows(host, FIGURE, 'live');
+  await withoutWaiting(host, async () => {
+    await host.context().setOffline(true);
+    await frame.getByRole('slider', { name: 'Servers' }).press('ArrowRight');
+    await frame.getByRole('button', { name: 'Try again' }).waitFor();
+    assert.equal(await frame.locator('dialog[open]').count(), 0);
+    const [notice, main] = await Promise.all(['.notices', 'main'].map((part) => frame.locator(part).boundingBox()));
+    assert.ok(notice.y + notice.height <= main.y + 1);
+    await host.context().setOffline(false);
+    await frame.locator('.notices').waitFor({ state: 'hidden' });
+    await frame.locator('.sentence').getByText(/^2 servers/).waitFor();
+  });
+  host.problems.length = 0;
 });
 
 test('the still stays if the program cannot be downloaded', async () => {

@@ -16,7 +16,7 @@ const PINNED = fileURLToPath(new URL('../hosts/', import.meta.url));
 /** Outside `tests/`, which the lints walk through. */
 export const INSTALLED = fileURLToPath(new URL('../../.tools/hosts/', import.meta.url));
 const IS_WINDOWS = process.platform === 'win32';
-const PYTHON = join(INSTALLED, 'python', IS_WINDOWS ? 'Scripts/python.exe' : 'bin/python');
+export const PYTHON = join(INSTALLED, 'python', IS_WINDOWS ? 'Scripts/python.exe' : 'bin/python');
 
 /** @type {(path: string) => string[]} */
 const nodeProgram = (path) => [process.execPath, join(INSTALLED, 'node_modules', path)];

@@ -3,13 +3,16 @@
 // The harness fails a test on any error in the console, such as one of hydration.
 
 import assert from 'node:assert/strict';
-import { readFileSync, readdirSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { mkdirSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 import { before, test } from 'node:test';
+import { pathToFileURL } from 'node:url';
 import { theSite } from './chromium.mjs';
 import { frameOf, linked, looks, openWithStills, shows, still } from './figures.mjs';
-import { GENERATORS, INSTALLED, buildSite, installGenerators } from './generators.mjs';
+import { GENERATORS, INSTALLED, PYTHON, buildSite, installGenerators } from './generators.mjs';
 import { becomes, fitsSideways, hasStarted, openPage } from './harness.mjs';
+import { native } from './native.mjs';
 
 /** @import { Page } from 'playwright-core' */
 
@@ -101,6 +104,60 @@ for (const [name, { toggle }] of Object.entries(GENERATORS)) {
       await host.setViewportSize({ width: 1280, height: 844 });
       for (const index of [0, 1]) await looks(host.locator('quorumscope-run').nth(index), 'dark');
     });
+  });
+}
+
+const CAPTION = 'f < n/3 & $1 | *a* [b] {c} ~d~';
+const LINK = `https://q.example/?preset=scaling&figure&caption=${encodeURIComponent(CAPTION).replaceAll('*', '%2A')}`;
+const BARE = `![](${LINK})`;
+const COMMON = [`Try it!${BARE} now`, `- A\n\n    ${BARE}`, `| A |\n|---|\n| ${BARE} |`, `\`${BARE}\``, '![A](https://plots.example/?figure=1)'];
+
+/** @type {(path: string) => Promise<any>} */
+const installed = (path) => import(pathToFileURL(join(INSTALLED, 'node_modules', path)).href);
+
+/** Each dialect's blocks, and how it renders a note as HTML. */
+const DIALECTS = {
+  'python-markdown.md': {
+    blocks: [
+      `${BARE}{ width="300" }`,
+      `<figure markdown="span">\n  ${BARE}\n  <figcaption>A</figcaption>\n</figure>`,
+      `=== "4"\n\n    ${BARE}`,
+      `Term\n\n:   A\n\n    ${BARE}`,
+      `!!! note\n\n    ${BARE}`,
+    ],
+    render: (input) => execFileSync(PYTHON, ['-m', 'markdown', ...['extra', 'admonition', 'pymdownx.tabbed'].flatMap((name) => ['-x', name])], { input, encoding: 'utf8' }),
+  },
+  'docusaurus.mdx': {
+    blocks: [`<section>\n  <div>\n    ${BARE}\n  </div>\n</section>`, `{/* ${BARE} */}`],
+    async render(note) {
+      const [mdx, gfm, runtime, server] = await Promise.all(['@mdx-js/mdx/index.js', 'remark-gfm/index.js', 'react/jsx-runtime.js', 'react-dom/server.node.js'].map(installed));
+      const { default: content } = await mdx.evaluate(note, { ...runtime.default, remarkPlugins: [gfm.default] });
+      return server.renderToStaticMarkup(content({}));
+    },
+  },
+};
+
+for (const [name, { blocks, render }] of Object.entries(DIALECTS)) {
+  test(`quorumscope figures changes nothing but the figures of ${name}, as it is rendered`, async () => {
+    const [file, note] = [join(INSTALLED, 'notes', name), [...COMMON, ...blocks].join('\n\nText\n\n')];
+    mkdirSync(join(INSTALLED, 'notes'), { recursive: true });
+    writeFileSync(file, note);
+    const { status, stderr } = native('--bin', 'quorumscope')(['figures', file]);
+    assert.equal(status, 0, stderr);
+    const page = await openPage({ url: 'about:blank', started: false });
+    const [before, after] = await page.evaluate(([pages, caption]) => pages.map((html, isAfter) => {
+      const { body } = new DOMParser().parseFromString(html, 'text/html');
+      for (const link of body.querySelectorAll('link')) link.remove();
+      // The one intended change.
+      for (const image of isAfter ? [] : body.querySelectorAll('img[src*="q.example"]')) {
+        const link = Object.assign(document.createElement('a'), { href: image.src });
+        image.replaceWith(link);
+        link.append(Object.assign(image, { alt: caption, src: 'figures/' }));
+      }
+      return body.innerHTML.replace(/figures\/[^"]*/g, 'figures/');
+    }), [[await render(note), await render(readFileSync(file, 'utf8'))], CAPTION]);
+    assert.ok(before.split('figures/').length > 4, before);
+    assert.equal(after, before);
   });
 }
 

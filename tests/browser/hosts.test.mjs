@@ -27,6 +27,17 @@ const heard = (host, what) => host.waitForFunction(what, null, { timeout: 15_000
 const call = (host, method, params) => host.evaluate(([m, p]) => call(m, p), [method, params]);
 const stateOf = async (host) => (await call(host, 'getState')).result;
 
+test('one seek sends the host every decision', async () => {
+  const { host } = await openPageOf('api');
+  await call(host, 'subscribe', { events: ['stateChange', 'decision'] });
+  await call(host, 'loadScenario', { scenario: { nodes: 7, workload: { requests: 40 } } });
+  await call(host, 'seek', { ms: 19_000 });
+  await heard(host, () => heard.some(({ event, data }) => event === 'stateChange' && data.ended));
+  const { result } = await call(host, 'getMetrics');
+  const decisions = await host.evaluate(() => heard.filter(({ event }) => event === 'decision').length);
+  assert.ok(decisions > 200 && decisions === result.sent.reply, `${decisions} decisions`);
+});
+
 for (const [kind, sandbox] of Object.entries({ 'with all rights': undefined, sandboxed: 'allow-scripts' })) {
   test(`in a plain frame, ${kind}, the run can be played`, async () => {
     const { frame } = await openPageOf('plain', sandbox);

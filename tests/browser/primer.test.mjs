@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { gzipSync } from 'node:zlib';
 import { theSite } from './chromium.mjs';
-import { accessible, becomes, fitsSideways, openHost, openPage } from './harness.mjs';
+import { accessible, becomes, fitsSideways, hasSavedDownloads, openHost, openPage } from './harness.mjs';
 import { DIST } from './site.mjs';
 
 /** @import { Page } from 'playwright-core' */
@@ -117,6 +117,18 @@ test('only the first figure plays by itself, and none if motion is reduced', asy
   await page.reload();
   const still = await liveFigure(page, 'main > figure');
   await still.getByRole('button', { name: 'Play' }).waitFor();
+});
+
+test('a visited primer opens without a network, with its live figure', WITH_STILLS, async () => {
+  const page = await openPrimer('#clocks', { serviceWorkers: 'allow' });
+  await liveFigure(page, '#clocks');
+  await hasSavedDownloads(await (await page.locator('#clocks iframe').elementHandle()).contentFrame());
+  await becomes(() => page.evaluate(async () => Boolean(await caches.match('index.html') && await caches.match('../embed.js'))), true);
+  await page.context().setOffline(true);
+  await page.reload();
+  await liveFigure(page, '#clocks');
+  // The browser logs what a neighbouring figure could not download.
+  page.problems.length = 0;
 });
 
 test('a question leads back to its section', async () => {

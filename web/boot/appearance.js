@@ -37,6 +37,7 @@ export function followTheme() {
     if (context !== 'quorumscope' || !['dark', 'light'].includes(told) || !isFromHost(event)) return;
     // It is no call, so it neither loads the program nor gets an answer.
     event.stopImmediatePropagation();
+    root.classList.add('in-element');
     switchTheme(told);
   });
 }

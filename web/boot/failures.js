@@ -5,6 +5,7 @@ import { isOutdated, showFatal } from './notices.js';
 
 export function watchForCrashes() {
   addEventListener('error', ({ error }) => (error instanceof SyntaxError ? reportFailedStart(error) : reportCrash(error)), true);
+  addEventListener('online', () => /** @type {HTMLElement | null} */ (document.querySelector('.as-figure .retry'))?.click());
   addEventListener('unhandledrejection', ({ reason }) => reportCrash(reason));
 }
 

@@ -23,9 +23,19 @@ export async function checkVersion() {
   }
 }
 
-/** Keeps the page for times without a network. A frame leaves that to the page itself. */
+/** Whether the host page is this site's primer. */
+function isInOwnPage() {
+  try {
+    return parent.location.href.startsWith(new URL('primer/', location.href).href);
+  } catch {
+    // Another origin hides its address.
+    return false;
+  }
+}
+
+/** Keeps the page for times without a network. A frame in another site leaves that to the page itself. */
 export async function installServiceWorker() {
-  if (isFramed) return;
+  if (isFramed && !isInOwnPage()) return;
   performance.setResourceTimingBufferSize(MAX_DOWNLOADS);
   try {
     const registration = await navigator.serviceWorker.register('sw.js');

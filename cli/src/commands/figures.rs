@@ -1,6 +1,8 @@
 //! `quorumscope figures`: writes and refreshes the pictures of the figures in Markdown notes.
 
+mod dialects;
 mod files;
+mod links;
 mod markdown;
 mod pictures;
 
@@ -8,15 +10,15 @@ use super::limits::Limits;
 use super::runner::Runner;
 use super::{Outcome, print, style, wildcards};
 use files::Note;
-use markdown::Found;
 use pictures::Pictures;
+use quorumscope_core::export::source::with_line_feeds;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 const HELP: &str = "A figure is a picture inside a link to the live figure:
   [![SENTENCE](figures/scaling.svg)](https://example.org/quorumscope/?preset=scaling&figure)
 
-This command makes such a line from ![](LINK), and draws its picture into the folder `figures` beside the note. A sentence that you have written stays. So does a picture at a URL, and any file that Quorumscope has not drawn.";
+This command makes such a line from ![](LINK), and draws its picture into the folder `figures` beside the note. A sentence that you have written stays. No picture is replaced: an edited link gets a new one.";
 
 #[derive(clap::Args)]
 #[command(after_help = HELP)]
@@ -38,6 +40,9 @@ struct Report {
     /// The files that were written, or that would be.
     changed: Vec<PathBuf>,
     has_errors: bool,
+    /// How many figures have a picture that was compared with its link, and how many another.
+    compared: usize,
+    others: usize,
 }
 
 impl Report {
@@ -65,30 +70,23 @@ impl Args {
             only_checks: self.check,
             ..Report::default()
         };
-        let mut notes = Vec::new();
-        for note in files::notes(&wildcards::all(&self.notes)) {
-            match note {
-                Ok(note) => notes.push((markdown::figures(&note.text), note)),
-                Err(error) => report.fail(&error),
-            }
-        }
         let mut pictures = Pictures::new(Runner::new(self.limits, allocated));
-        for (figures, note) in &notes {
-            pictures.reserve(note, figures);
-        }
-        for (figures, note) in &notes {
-            if let Err(error) = refresh(note, figures, &mut pictures, &mut report) {
+        for note in files::notes(&wildcards::all(&self.notes)) {
+            if let Err(error) = note.and_then(|note| refresh(&note, &mut pictures, &mut report)) {
                 report.fail(&error);
             }
         }
-        let count: usize = notes.iter().map(|(figures, _)| figures.len()).sum();
-        if count == 0 && !report.has_errors {
+        let (count, others) = (report.compared, report.others);
+        if count + others == 0 && !report.has_errors {
             style::warn("the notes have no figure; write one as ![](PAGE?preset=scaling&figure)");
         }
         let verb = if self.check { "outdated" } else { "written" };
         print(|out| {
             for file in &report.changed {
                 writeln!(out, "{verb}: {}", style::plain(&file.to_string_lossy()))?;
+            }
+            if others > 0 {
+                writeln!(out, "pictures that were not compared: {others}")?;
             }
             match report.changed.is_empty() && !report.has_errors {
                 true if count == 1 => writeln!(out, "1 figure is up to date"),
@@ -105,20 +103,26 @@ impl Args {
 }
 
 /// Writes the pictures of a note, and then the note, so that it never names a missing one.
-fn refresh(
-    note: &Note,
-    figures: &[Found],
-    pictures: &mut Pictures,
-    report: &mut Report,
-) -> Result<(), String> {
+fn refresh(note: &Note, pictures: &mut Pictures, report: &mut Report) -> Result<(), String> {
     let (mut text, mut copied) = (String::new(), 0);
-    for figure in figures {
-        let place = format!("{}:{}", note.path.display(), figure.line);
+    let (mut line, mut counted) = (1, 0);
+    let is_mdx = note
+        .path
+        .extension()
+        .is_some_and(|extension| extension.eq_ignore_ascii_case("mdx"));
+    for figure in &markdown::figures(&note.text, is_mdx) {
+        line += with_line_feeds(&note.text[counted..figure.image.start])
+            .matches('\n')
+            .count();
+        counted = figure.image.start;
+        let place = format!("{}:{line}", note.path.display());
         let edits = pictures.refresh(note, figure, &place, &mut |file, svg| {
             report.write(file, svg)
         });
         match edits {
-            Ok(edits) => {
+            Ok((edits, is_compared)) => {
+                report.compared += usize::from(is_compared);
+                report.others += usize::from(!is_compared);
                 for (range, replacement) in edits {
                     text += &note.text[copied..range.start];
                     text += &replacement;

@@ -6,12 +6,15 @@ use indicatif::HumanCount;
 use quorumscope_core::analysis::budget::{history_bytes, recorded_bytes};
 use quorumscope_core::analysis::forecast::{Measure, beyond, requests};
 use quorumscope_core::analysis::load;
+use quorumscope_core::analysis::outcome::slices::{Sliced, advance};
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::model::stage::duration;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::engine::trace::{Event, event_index};
 use quorumscope_core::engine::world::{World, open};
+use quorumscope_model::state::snippet::Snippet;
+use std::task::Poll;
 
 /// The most steps between two checks of the limits.
 const STEPS: u64 = 1 << 10;
@@ -53,6 +56,31 @@ impl Runner {
     pub(super) fn run(self, scenario: &Scenario) -> Result<Box<dyn World>, Exceeded> {
         self.admit(scenario, history_bytes)?;
         self.finish(open(scenario), |_| ())
+    }
+
+    /// Runs both runs of a figure, and returns the first.
+    pub(super) fn run_figure(self, snippet: &Snippet) -> Result<Box<dyn World>, Exceeded> {
+        let request = snippet.request();
+        if let Some(twin) = &request.twin {
+            self.run(&twin.scenario)?;
+        }
+        self.run(&request.scenario)
+    }
+
+    /// Does work that replays a scenario, such as drawing it, within the limit of memory.
+    pub(super) fn complete<T>(
+        self,
+        scenario: &Scenario,
+        work: impl Future<Output = T>,
+    ) -> Result<T, Exceeded> {
+        let mut work: Sliced<'_, T> = Box::pin(work);
+        loop {
+            let result = advance(&mut work);
+            self.check(scenario, scenario.until, 0, || 1.0)?;
+            if let Poll::Ready(result) = result {
+                return Ok(result);
+            }
+        }
     }
 
     /// Runs, and keeps all events up to a time.

@@ -52,7 +52,7 @@ pub(super) fn page(app: &App, retry: Callback<MouseEvent>) -> Html {
             { notice::notices(context, loading.has_failed().then_some(retry)) }
             { memory_limit::memory_limit(context) }
             { invitation::invitation(context) }
-            <main class="main" tabindex="-1" inert={is_screen} aria-label={about.then(|| view.title())} aria-describedby={about.then_some("scenario-description")}
+            <main class="main" tabindex="-1" data-keys={view.ui.selection.current.map(|_| "Escape")} inert={is_screen} aria-label={about.then(|| view.title())} aria-describedby={about.then_some("scenario-description")}
                 data-trace-hash={hash} data-events={view.present.events.to_string()} data-ended={view.present.ended.to_string()} data-end-hash={end}>
                 <div class="top">{ fill(Slot::Banner) }{ commentary::banner(context) }{ side_panel::topic(view) }{ headline::headline(context) }{ phase_bar::phase_bar(context) }{ legend::beside(context) }</div>
                 <div class="stages">{ ring::ring(context, canvas, [Slot::SelectedNode, Slot::Overlay].map(fill)) }{ fill(Slot::SecondStage) }</div>

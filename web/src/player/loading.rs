@@ -1,13 +1,16 @@
 //! Loads the features that the state needs, and fetches those of the likely next step ahead.
 
 use super::{App, Message};
+use crate::browser::loader::post_event;
 use crate::browser::{chapters, tasks, window};
 use crate::features::{Id, TABLE, likely_next, loader};
 use gloo_timers::callback::Timeout;
+use js_sys::JSON;
 use quorumscope_core::course::library::TOUR;
 use quorumscope_core::t;
 use quorumscope_model::state::{Need, State};
 use quorumscope_model::ui::Notice;
+use serde_json::json;
 use yew::html::Scope;
 
 /// How often the page checks whether it has become idle, in milliseconds.
@@ -110,10 +113,12 @@ impl Loading {
                 });
                 self.reported = state.notice.clone().map(|notice| (id, notice));
             }
-            // Only this report reaches the host page.
-            if state.is_framed() {
-                window::report_load_failure(t(FAILED));
-            }
+            // The visitor has the page's own notice, which goes when the feature arrives.
+            let error = json!({ "code": "not-loaded", "message": load_failure().text });
+            post_event(
+                "error",
+                &JSON::parse(&error.to_string()).unwrap_or_default().into(),
+            );
         }
         if let Some((_, notice)) = self.reported.take_if(|(id, _)| loader::get(*id).is_some()) {
             state.notice.take_if(|it| *it == notice);

@@ -10,6 +10,9 @@ use xtask::{project, site, words};
 
 const VERSION: &str = env!("CARGO_PKG_VERSION");
 
+/// The most bytes of a site on GitHub Pages.
+const PAGES_LIMIT: u64 = 1_000_000_000;
+
 #[derive(clap::Subcommand)]
 pub(crate) enum Step {
     /// Check that a tag names this version, and that the translations are complete
@@ -24,7 +27,9 @@ pub(crate) fn run(step: Step) -> Result<()> {
     match step {
         Step::Check { tag } => check_tag(&tag).and_then(|()| words::check_complete()),
         Step::Publish => publish(),
-        Step::AddReleases => add_releases(),
+        Step::AddReleases => {
+            add_releases(&project::dist()).and_then(|()| check_size(&project::dist(), PAGES_LIMIT))
+        }
     }
 }
 
@@ -55,6 +60,12 @@ fn publish() -> Result<()> {
     // The archives of the command line have arrived since the sums were written.
     let sums = folder.join(sums::FILE);
     shell.write_file(&sums, lines)?;
+    // A release cannot be taken back, and each joins the site for good.
+    let site = shell.create_temp_dir()?;
+    archive::unzip(&folder.join(SITE), site.path())?;
+    add_releases(site.path())?;
+    add(&folder, VERSION, site.path())?;
+    check_size(site.path(), PAGES_LIMIT)?;
     cmd!(
         shell,
         "gh release create v{VERSION} --verify-tag --generate-notes {files...} {sums}"
@@ -64,7 +75,25 @@ fn publish() -> Result<()> {
     Ok(cmd!(shell, "gh workflow run pages.yml --ref main").run()?)
 }
 
-fn add_releases() -> Result<()> {
+fn size_of(path: &Path) -> Result<u64> {
+    match path.is_dir() {
+        true => fs::read_dir(path)?
+            .map(|entry| size_of(&entry?.path()))
+            .sum(),
+        false => Ok(fs::metadata(path)?.len()),
+    }
+}
+
+fn check_size(site: &Path, limit: u64) -> Result<()> {
+    let size = size_of(site)?;
+    ensure!(
+        size <= limit,
+        "the site would have {size} bytes, and GitHub Pages takes {limit}: remove {SITE} from a release that nobody has pinned"
+    );
+    Ok(())
+}
+
+fn add_releases(site: &Path) -> Result<()> {
     let shell = project::shell()?;
     // Oldest first, so that the newest single file ends up at the top.
     let list = cmd!(
@@ -88,7 +117,7 @@ fn add_releases() -> Result<()> {
         cmd!(shell, "gh release download v{version} --dir {folder}")
             .args([SITE, SINGLE, sums::FILE].map(|name| format!("--pattern={name}")))
             .run()?;
-        add(folder, version, &project::dist()).with_context(|| format!("release v{version}"))?;
+        add(folder, version, site).with_context(|| format!("release v{version}"))?;
     }
     Ok(())
 }
@@ -132,5 +161,6 @@ mod tests {
         let files = ["v/1.2.3/a/b.js", "v/1.2.3/quorumscope.html", SINGLE];
         let texts = files.map(|file| shell.read_file(site.join(file)).unwrap());
         assert_eq!(texts, ["part", "whole", "whole"]);
+        assert!(check_size(&site, 14).is_ok() && check_size(&site, 13).is_err());
     }
 }

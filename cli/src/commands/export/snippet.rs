@@ -3,7 +3,6 @@
 use super::super::run::warnings;
 use super::super::runner::Runner;
 use super::super::{Outcome, print, style};
-use quorumscope_core::analysis::outcome::slices::finish;
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_model::state::snippet::Snippet;
@@ -50,7 +49,7 @@ pub(super) fn write(
     for warning in snippet.warnings() {
         style::warn(warning);
     }
-    let world = match runner.run(scenario) {
+    let world = match runner.run_figure(&snippet) {
         Ok(world) => world,
         Err(exceeded) => return Ok(exceeded.exit()),
     };
@@ -64,7 +63,10 @@ pub(super) fn write(
             "the still is in English, and only the live figure has lang={language}; Share in the page translates both"
         ));
     }
-    let html = finish(snippet.html(page, "en"));
+    let html = match runner.complete(scenario, snippet.html(page, "en")) {
+        Ok(html) => html,
+        Err(exceeded) => return Ok(exceeded.exit()),
+    };
     print(|out| out.write_all(html.as_bytes()))?;
     Ok(ExitCode::SUCCESS)
 }

@@ -3,7 +3,7 @@
 use super::super::run::warnings;
 use super::super::runner::Runner;
 use super::super::{Outcome, print, style};
-use quorumscope_core::analysis::outcome::{self, slices::finish};
+use quorumscope_core::analysis::outcome::{self, slices::pause};
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::export::Size;
@@ -15,7 +15,7 @@ use quorumscope_model::run::names::Names;
 use quorumscope_model::scene::figure::{self, Stage};
 use quorumscope_model::scene::stage_view::StageView;
 use quorumscope_model::state::screenplay::Screenplay;
-use quorumscope_model::state::still::view_at;
+use quorumscope_model::state::still::view_in_slices;
 use std::process::ExitCode;
 
 /// A figure without a time range.
@@ -59,24 +59,30 @@ impl Still {
             // The warnings name the faults.
             Self::Exercise | Self::Story(true) => {}
         }
-        let svg = match self {
-            Self::Stage | Self::Exercise => {
-                let at = shown.moment;
-                shown.moment = Some(at.unwrap_or(end).min(end));
-                if let Some(at) = at.filter(|at| *at > end) {
-                    style::warn(&format!("the instant is {at}, but the run ends at {end}"));
+        let draw = async {
+            Ok::<_, String>(match self {
+                Self::Stage | Self::Exercise => {
+                    let at = shown.moment;
+                    shown.moment = Some(at.unwrap_or(end).min(end));
+                    if let Some(at) = at.filter(|at| *at > end) {
+                        style::warn(&format!("the instant is {at}, but the run ends at {end}"));
+                    }
+                    stage(scenario, &shown, size, matches!(self, Self::Exercise)).await
                 }
-                stage(scenario, &shown, size, matches!(self, Self::Exercise))
-            }
-            Self::Story(is_exercise) => {
-                let play = finish(Screenplay::of(scenario, &shown, None, is_exercise));
-                finish(play.strip(&title(scenario, is_exercise), chosen))
-            }
-            Self::Reason => {
-                let outcome = outcome::of(world.as_ref()).ok_or("the run has not ended")?;
-                let arrangement = world.visuals().arrangement();
-                reason_figure::named_svg(&outcome, Names::of(scenario, &arrangement), size)?
-            }
+                Self::Story(is_exercise) => {
+                    let play = Screenplay::of(scenario, &shown, None, is_exercise).await;
+                    play.strip(&title(scenario, is_exercise), chosen).await
+                }
+                Self::Reason => {
+                    let outcome = outcome::of(world.as_ref()).ok_or("the run has not ended")?;
+                    let arrangement = world.visuals().arrangement();
+                    reason_figure::named_svg(&outcome, Names::of(scenario, &arrangement), size)?
+                }
+            })
+        };
+        let svg = match runner.complete(scenario, draw) {
+            Ok(svg) => svg?,
+            Err(exceeded) => return Ok(exceeded.exit()),
         };
         print(|out| out.write_all(svg.as_bytes()))?;
         Ok(ExitCode::SUCCESS)
@@ -94,8 +100,9 @@ fn title(scenario: &Scenario, is_exercise: bool) -> String {
     title.unwrap_or_else(|| scenario.spec.title.into())
 }
 
-fn stage(scenario: &Scenario, shown: &LinkView, size: Size, is_exercise: bool) -> String {
-    let view = view_at(scenario, shown, is_exercise);
+async fn stage(scenario: &Scenario, shown: &LinkView, size: Size, is_exercise: bool) -> String {
+    let view = view_in_slices(scenario, shown, is_exercise).await;
+    pause().await;
     let stage = Stage {
         present: &view.present,
         view: StageView {

@@ -1,21 +1,30 @@
-//! Finds the figures in Markdown.
+//! Finds the figures in Markdown, and edits their lines.
 
+use super::dialects::{as_commonmark, is_verbatim};
+use super::links::{is_figure, names_run};
 use pulldown_cmark::{Event, LinkType, Options, Parser, Tag, TagEnd};
-use quorumscope_core::export::link::{find_in, is_parameter, query_of};
+use quorumscope_model::address::share::markdown_text;
 use std::ops::Range;
+
+/// A range of a note, and what takes its place.
+pub(super) type Edit = (Range<usize>, String);
 
 /// A picture that has to do with a run.
 pub(super) struct Found {
-    /// The number of its line.
-    pub(super) line: usize,
     /// The address of the run.
     pub(super) link: String,
     pub(super) form: Form,
-    /// Where its `![` begins.
-    pub(super) start: usize,
-    /// Its text, and where that is written.
+    /// Where it is, from its `![` on.
+    pub(super) image: Range<usize>,
+    /// Its text without a size, and where that is written.
     pub(super) text: String,
-    pub(super) text_range: Range<usize>,
+    text_range: Range<usize>,
+    /// Where the `]` after its text is.
+    text_end: usize,
+    /// The attributes that follow it, such as `{ width="300" }`.
+    attributes: Range<usize>,
+    /// Where its link has spaces, which only some generators accept.
+    spaces: Vec<usize>,
 }
 
 pub(super) enum Form {
@@ -27,51 +36,110 @@ pub(super) enum Form {
     Unusable(&'static str),
 }
 
-/// The figures outside code, HTML and front matter, in order.
-pub(super) fn figures(note: &str) -> Vec<Found> {
-    let source = as_commonmark(note);
-    let options = Options::ENABLE_TABLES
-        | Options::ENABLE_FOOTNOTES
-        | Options::ENABLE_YAML_STYLE_METADATA_BLOCKS;
-    // The parser would take a byte order mark for text.
-    let body = source.trim_start_matches('\u{feff}');
-    let skipped = source.len() - body.len();
-    let events = Parser::new_ext(body, options).into_offset_iter();
-    let mut events =
-        events.map(|(event, range)| (event, range.start + skipped..range.end + skipped));
-    let (mut found, mut around) = (Vec::new(), None);
-    let (mut line, mut counted) = (1, 0);
+/// The figures outside code, comments and front matter, in order.
+pub(super) fn figures(note: &str, is_mdx: bool) -> Vec<Found> {
+    let mut source = as_commonmark(note, is_mdx);
+    let spaces = join_links(&mut source);
+    let options = Options::ENABLE_TABLES | Options::ENABLE_FOOTNOTES;
+    let mut events = Parser::new_ext(&source, options).into_offset_iter();
+    let (mut found, mut around, mut settled) = (Vec::new(), None, Vec::new());
     while let Some((event, range)) = events.next() {
         match event {
-            Event::Start(Tag::Link { dest_url, .. }) => around = Some(dest_url.to_string()),
+            Event::Start(Tag::Link { dest_url, .. }) => around = Some((dest_url, range.end)),
             Event::End(TagEnd::Link) => around = None,
+            Event::Start(Tag::CodeBlock(_)) | Event::Code(_) => settled.push(range),
+            Event::Html(_) if !source[range.clone()].contains("<!--") => {}
+            Event::Html(_) => settled.push(range),
+            Event::Start(Tag::HtmlBlock) | Event::InlineHtml(_)
+                if is_verbatim(&source[range.clone()]) =>
+            {
+                settled.push(range)
+            }
             Event::Start(Tag::Image {
                 link_type,
                 dest_url,
                 ..
             }) => {
                 let (text, last) = image_text(&mut events);
-                let text_start = range.start + "![".len();
-                let last = last.max(text_start);
-                let text_end = last + source[last..range.end].find(']').unwrap_or(0);
-                let Some((link, form)) = form(&dest_url, link_type, around.as_deref()) else {
+                settled.push(range.clone());
+                let outer = around.as_ref().map(|(link, _)| &**link);
+                let Some((link, form)) = form(&dest_url, link_type, outer) else {
                     continue;
                 };
-                line += source[counted..range.start].matches('\n').count();
-                counted = range.start;
-                found.push(Found {
-                    line,
-                    link,
-                    form,
-                    start: range.start,
-                    text,
-                    text_range: text_start..text_end,
-                });
+                let whole = range.start..around.as_ref().map_or(range.end, |(_, end)| *end);
+                let mut figure = Found::new(link, form, range);
+                figure.read_text(&source, text, last);
+                figure.attributes.end += attributes(&source[figure.image.end..])
+                    .filter(|_| !is_mdx)
+                    .unwrap_or(0);
+                figure
+                    .spaces
+                    .extend(spaces.iter().filter(|at| whole.contains(at)));
+                found.push(figure);
             }
             _ => {}
         }
     }
+    found.extend(unparsed(&source, &settled));
+    found.sort_by_key(|figure| figure.image.start);
     found
+}
+
+/// The link that begins a text and ends at a `)`, a title or the end of the line.
+fn destination(text: &str) -> &str {
+    let mut depth = 0;
+    let end = text.find(|letter| {
+        depth += i32::from(letter == '(') - i32::from(letter == ')');
+        depth < 0 || "\r\n".contains(letter)
+    });
+    let link = &text[..end.unwrap_or(text.len())];
+    let title = [" \"", " '", " ("]
+        .iter()
+        .filter_map(|start| link.find(start))
+        .min();
+    link[..title.unwrap_or(link.len())].trim_end()
+}
+
+/// Replaces each space in a figure's link by `+`, which means the same. Returns where they were.
+fn join_links(source: &mut String) -> Vec<usize> {
+    let mut spaces = Vec::new();
+    for (at, mark) in source.match_indices("](") {
+        let link = destination(&source[at + mark.len()..]);
+        if link.contains(' ') && !link.starts_with([' ', '<']) && is_figure(link) {
+            spaces.extend(
+                link.match_indices(' ')
+                    .map(|(space, _)| at + mark.len() + space),
+            );
+        }
+    }
+    for at in &spaces {
+        source.replace_range(*at..=*at, "+");
+    }
+    spaces
+}
+
+/// What is written as a figure, although the parser sees neither an image nor code there. The
+/// `settled` ranges are in the order of their starts.
+fn unparsed(source: &str, settled: &[Range<usize>]) -> impl Iterator<Item = Found> {
+    source.match_indices("![").filter_map(|(at, _)| {
+        let before = &settled[..settled.partition_point(|range| range.start <= at)];
+        if source[..at].ends_with('\\') || before.iter().rev().any(|range| range.contains(&at)) {
+            return None;
+        }
+        let mut links = source[at..].lines().next()?.split("](").skip(1).take(2).map(destination);
+        let link = links.find(|link| is_figure(link))?;
+        let cause = "this is no image in Markdown: close its brackets, and inside HTML put blank lines around it";
+        Some(Found::new(link.into(), Form::Unusable(cause), at..at))
+    })
+}
+
+/// The length of the list of attributes with which a text begins.
+fn attributes(text: &str) -> Option<usize> {
+    let line = text
+        .lines()
+        .next()
+        .filter(|line| line.starts_with('{') && !line.starts_with("{{"))?;
+    Some(line.find('}')? + 1)
 }
 
 /// Reads to the end of an image. Returns its text, and where the last piece of that ends.
@@ -93,13 +161,12 @@ fn image_text<'a>(events: &mut impl Iterator<Item = (Event<'a>, Range<usize>)>) 
 
 /// The link and the form of an image that may be inside a link; `None` if it is no figure.
 fn form(image: &str, kind: LinkType, around: Option<&str>) -> Option<(String, Form)> {
-    if let Some(link) = around.filter(|link| has_figure(link) && is_of_a_page(link)) {
+    if let Some(link) = around.filter(|link| is_figure(link)) {
         return Some((link.into(), Form::Linked(image.into())));
     }
-    let is_page = is_of_a_page(image) && (has_figure(image) || names_run(image));
     let form = match kind {
-        _ if !is_page => return None,
-        _ if !has_figure(image) => Form::Unusable("the link has no parameter figure: add &figure"),
+        _ if !is_figure(image) && !names_run(image) => return None,
+        _ if !is_figure(image) => Form::Unusable("the link has no parameter figure: add &figure"),
         _ if around.is_some() => Form::Unusable("a figure cannot stand inside another link"),
         LinkType::Inline | LinkType::Reference => Form::Bare,
         _ => Form::Unusable("write the figure as ![](LINK)"),
@@ -107,43 +174,76 @@ fn form(image: &str, kind: LinkType, around: Option<&str>) -> Option<(String, Fo
     Some((image.into(), form))
 }
 
-fn has_figure(link: &str) -> bool {
-    (query_of(link).iter()).any(|(name, _)| name.eq_ignore_ascii_case("figure"))
+/// A text without Obsidian's size, such as `|400` or `|400x300`.
+fn without_size(text: &str) -> &str {
+    let is_size = |size: &str| size.split('x').all(|number| number.parse::<u16>().is_ok());
+    let sized = text.rsplit_once('|').filter(|(_, size)| is_size(size));
+    sized.map_or(text, |(text, _)| text.strip_suffix('\\').unwrap_or(text))
 }
 
-fn names_run(link: &str) -> bool {
-    let is_name = |name: &str| ["preset", "protocol"].contains(&&*name.to_ascii_lowercase());
-    link.contains("#s=") && find_in(link).is_some()
-        || query_of(link).iter().any(|(name, _)| is_name(name))
-}
-
-/// Whether a link may lead to a Quorumscope page. Journals and image services have the same parameters.
-fn is_of_a_page(link: &str) -> bool {
-    let path = link.split(['?', '#']).next().unwrap_or_default();
-    if path.is_empty() || path.ends_with('/') || path.ends_with("/index.html") {
-        return true;
-    }
-    let has_parameter = query_of(link).iter().any(|(name, _)| is_parameter(name));
-    has_figure(link) && (has_parameter || link.contains("#s="))
-}
-
-/// A text with the same offsets, in which the parser sees the blocks that site generators see.
-fn as_commonmark(note: &str) -> String {
-    let mut text = String::with_capacity(note.len());
-    let mut letters = note.chars().peekable();
-    while let Some(letter) = letters.next() {
-        let is_lone_return = letter == '\r' && letters.peek() != Some(&'\n');
-        text.push(if is_lone_return { '\n' } else { letter });
-    }
-    // The indented text of an admonition or a tab of MkDocs is no code. That of a list item is the same.
-    let lines = text.split_inclusive('\n').map(|line| {
-        let rest = line.trim_start_matches(' ');
-        let marks = ["!!! ", "??? ", "???+ ", "=== "];
-        match marks.iter().find(|mark| rest.starts_with(**mark)) {
-            Some(&"???+ ") => line.replacen("???+ ", "-   a", 1),
-            Some(mark) if rest.contains(char::is_alphabetic) => line.replacen(mark, "-   ", 1),
-            _ => line.into(),
+impl Found {
+    const fn new(link: String, form: Form, image: Range<usize>) -> Self {
+        Self {
+            link,
+            form,
+            text: String::new(),
+            text_range: image.start..image.start,
+            text_end: image.start,
+            attributes: image.end..image.end,
+            spaces: Vec::new(),
+            image,
         }
-    });
-    lines.collect()
+    }
+
+    /// `last` is where the last piece of its text ends.
+    fn read_text(&mut self, source: &str, text: String, last: usize) {
+        let start = self.image.start + "![".len();
+        let last = last.max(start);
+        self.text_end = last + source[last..self.image.end].find(']').unwrap_or(0);
+        self.text_range = start..start + without_size(&source[start..self.text_end]).len();
+        self.text = match self.text_range.end == self.text_end {
+            true => text,
+            false => without_size(&text).into(),
+        };
+    }
+
+    /// The edits, in order, that give its line a new sentence and a new picture.
+    pub(super) fn edits(
+        &self,
+        note: &str,
+        sentence: Option<&str>,
+        picture: Option<&str>,
+    ) -> Vec<Edit> {
+        let insert = |at: usize, text: &str| (at..at, text.to_owned());
+        let (start, path) = (self.image.start, picture.unwrap_or_default());
+        let mut edits =
+            Vec::from_iter(sentence.map(|text| (self.text_range.clone(), markdown_text(text))));
+        if matches!(self.form, Form::Bare) {
+            // After an exclamation mark, the link would be an image.
+            if note[..start].ends_with('!') && !note[..start].ends_with("\\!") {
+                edits.push(insert(start - 1, "\\"));
+            }
+            // What followed the image's text now follows that of the link, so the link keeps every byte.
+            let image = format!("]({path}){}", &note[self.attributes.clone()]);
+            edits.extend([insert(start, "["), insert(self.text_end, &image)]);
+            edits.push((self.attributes.clone(), String::new()));
+        } else if let Form::Linked(old) = &self.form
+            && picture.is_some()
+        {
+            let rest = self.text_end + 1..self.image.end;
+            // Unless the old address is written out there, a title or a reference goes with it.
+            edits.push(
+                match note[rest.clone()]
+                    .find(old)
+                    .filter(|_| !old.is_empty() && note[rest.clone()].starts_with('('))
+                {
+                    Some(at) => (rest.start + at..rest.start + at + old.len(), path.into()),
+                    None => (rest, format!("({path})")),
+                },
+            );
+        }
+        edits.extend(self.spaces.iter().map(|at| (*at..at + 1, "%20".into())));
+        edits.sort_by_key(|(range, _)| range.start);
+        edits
+    }
 }

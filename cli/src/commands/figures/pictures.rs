@@ -1,124 +1,101 @@
 //! Draws the picture of each figure, and decides which file it goes into.
+//!
+//! Any other note may use a picture, so none is ever replaced. A file is named after its contents
+//! and its sentence, by which a note alone tells our sentence from its author's.
 
 use super::files::{self, Note};
-use super::markdown::{Form, Found};
-use crate::commands::file::identity;
+use super::markdown::{Edit, Form, Found};
 use crate::commands::runner::Runner;
 use crate::commands::style;
 use percent_encoding::percent_decode_str;
-use quorumscope_core::analysis::outcome::slices::finish;
 use quorumscope_core::export::link;
+use quorumscope_core::systems::{point_of, presets};
 use quorumscope_model::address;
-use quorumscope_model::address::share::markdown_text;
-use quorumscope_model::state::snippet::{Drawn, Snippet, StoredPicture};
-use std::collections::{BTreeMap, BTreeSet};
+use quorumscope_model::state::snippet::{Drawn, Snippet, StoredPicture, fingerprint};
+use std::collections::BTreeMap;
 use std::io::ErrorKind;
-use std::ops::Range;
-use std::path::{Path, PathBuf};
+use std::path::Path;
+use std::rc::Rc;
 
-/// The folder beside a note that gets its new pictures.
+/// The folder beside a note that gets its new pictures, and that of a site with those of all presets.
 const FOLDER: &str = "figures";
 
-/// A range of a note, and what takes its place.
-type Edit = (Range<usize>, String);
 /// Writes a picture.
 type Writer<'a> = &'a mut dyn FnMut(&Path, &str) -> Result<(), String>;
 
-/// The pictures of all notes, by the [identity] of their files.
+/// The pictures of all notes.
 pub(super) struct Pictures {
     runner: Runner,
-    /// Those that the notes name.
-    reserved: BTreeSet<PathBuf>,
-    /// Those that are done.
-    done: BTreeMap<PathBuf, Done>,
+    /// Those that are drawn, by their links.
+    drawn: BTreeMap<String, Rc<Drawn>>,
 }
 
-struct Done {
-    /// The note and the line of the first figure that has it.
-    place: String,
-    svg: String,
-    /// What the file held before.
-    former: Vec<u8>,
+/// What is known of the picture in a line.
+enum Held {
+    /// It is the link's.
+    Right,
+    /// It is missing, or another link's. The flag says whether the line's text was written for it.
+    Wrong(bool),
+    /// It stays without a comparison, for this reason.
+    Unknown(Option<&'static str>),
 }
 
 impl Pictures {
     pub(super) const fn new(runner: Runner) -> Self {
         Self {
             runner,
-            reserved: BTreeSet::new(),
-            done: BTreeMap::new(),
+            drawn: BTreeMap::new(),
         }
     }
 
-    /// Keeps the files of these figures from new ones.
-    pub(super) fn reserve(&mut self, note: &Note, figures: &[Found]) {
-        for figure in figures {
-            if let Form::Linked(picture) = &figure.form {
-                let file = local(picture).map(|path| note.folder().join(path));
-                self.reserved.extend(file.map(|file| identity(&file)));
-            }
-        }
-    }
-
-    /// Writes the picture of a figure if it differs, and returns the edits of its line, in order.
+    /// Gives a figure the picture of its link. Returns the edits of its line, and whether its
+    /// picture was compared.
     pub(super) fn refresh(
         &mut self,
         note: &Note,
         figure: &Found,
         place: &str,
         write: Writer<'_>,
-    ) -> Result<Vec<Edit>, String> {
+    ) -> Result<(Vec<Edit>, bool), String> {
         let warn = |text: &str| style::warn(&format!("{place}: {text}"));
-        let picture = match &figure.form {
-            Form::Unusable(cause) => return Err((*cause).into()),
-            Form::Linked(picture) => Some(picture),
-            Form::Bare => None,
+        if let Form::Unusable(cause) = figure.form {
+            return Err(cause.into());
+        }
+        let drawn = self.draw(&figure.link, &warn)?;
+        let held = match &figure.form {
+            Form::Linked(picture) => self.compare(note, figure, picture, &drawn)?,
+            _ => Held::Wrong(false),
         };
-        let snippet = self.snippet(&figure.link, &warn)?;
-        let path = match picture.map(|picture| (picture, local(picture))) {
-            Some((picture, None)) if picture.contains(':') => return Ok(Vec::new()),
-            Some((picture, None)) => {
-                warn(&format!(
-                    "{picture} is not refreshed: give an SVG file by its path from the note"
-                ));
-                return Ok(Vec::new());
-            }
-            Some((_, path)) => path,
-            None => None,
+        let is_ours = figure.text.is_empty() || matches!(held, Held::Wrong(true));
+        let sentence = Some(&*drawn.sentence).filter(|_| is_ours);
+        if let (Held::Unknown(Some(cause)), Form::Linked(picture)) = (&held, &figure.form) {
+            warn(&format!("{picture} is not refreshed, because {cause}"));
+        }
+        let Held::Wrong(_) = held else {
+            return Ok((
+                figure.edits(&note.text, sentence, None),
+                matches!(held, Held::Right),
+            ));
         };
-        let drawn = finish(snippet.draw("", "en"));
-        let path = path.unwrap_or_else(|| self.new_path(note, &drawn));
-        let file = note.folder().join(&path);
-        let former = self.former(&file, &drawn)?;
-        let stored = StoredPicture::of(&former);
-        if stored.is_none() && !former.is_empty() {
-            warn(&format!(
-                "{path} is not refreshed, because Quorumscope has not drawn it"
-            ));
-            return Ok(Vec::new());
-        } else if stored.is_some_and(|stored| !stored.is_english()) {
-            warn(&format!(
-                "{path} is not refreshed: only Share in the page draws a translation"
-            ));
-            return Ok(Vec::new());
-        } else if let Some(language) = snippet.language.filter(|code| *code != "en") {
+        if language(&figure.link) != "en" {
+            let language = language(&figure.link);
             warn(&format!(
                 "the picture is in English, and only the live figure has lang={language}"
             ));
         }
-        if former != drawn.svg.as_bytes() {
-            write(&file, &drawn.svg)?;
-        }
-        let is_ours = stored.is_some_and(|stored| stored.says(&figure.text));
-        let edits = edits(figure, &drawn.sentence, &path, is_ours);
-        let (place, svg) = (place.into(), drawn.svg);
-        let done = self.done.entry(identity(&file));
-        done.or_insert(Done { place, svg, former });
-        Ok(edits)
+        let path = save(note, &drawn, write)?;
+        let is_new = !matches!(&figure.form, Form::Linked(picture) if *picture == path);
+        Ok((
+            figure.edits(&note.text, sentence, is_new.then_some(&path)),
+            true,
+        ))
     }
 
-    /// The figure of a link, if its run is within the limits.
-    fn snippet(&self, link: &str, warn: &dyn Fn(&str)) -> Result<Snippet, String> {
+    /// The figure of a link, if its runs are within the limits.
+    fn draw(&mut self, link: &str, warn: &dyn Fn(&str)) -> Result<Rc<Drawn>, String> {
+        if let Some(drawn) = self.drawn.get(link) {
+            return Ok(Rc::clone(drawn));
+        }
         let run = address::read(link).map_err(|problem| problem.to_string())?;
         if let Some(notice) = run.notices.first() {
             return Err(notice.to_string());
@@ -130,71 +107,98 @@ impl Pictures {
         {
             warn(warning);
         }
-        let world = self.runner.run(&run.scenario);
+        let world = self.runner.run_figure(&snippet);
         let end = world.map_err(|exceeded| exceeded.to_string())?.now();
         if let Some(at) = snippet.moment.filter(|at| *at > end) {
             warn(&format!("the instant is {at}, but the run ends at {end}"));
         }
-        Ok(snippet)
+        let drawn = self.runner.complete(&run.scenario, snippet.draw("", "en"));
+        let drawn = Rc::new(drawn.map_err(|exceeded| exceeded.to_string())?);
+        self.drawn.insert(link.into(), Rc::clone(&drawn));
+        Ok(drawn)
     }
 
-    /// What the file held before this command; empty if there was none.
-    fn former(&self, file: &Path, drawn: &Drawn) -> Result<Vec<u8>, String> {
-        let name = file.display();
-        match self.done.get(&identity(file)) {
-            Some(Done { place, svg, .. }) if *svg != drawn.svg => Err(format!(
-                "{name} is also the picture of another figure, at {place}: give this one another name"
-            )),
-            Some(done) => Ok(done.former.clone()),
-            None => match files::read(file) {
-                Err(error) if error.kind() == ErrorKind::NotFound => Ok(Vec::new()),
-                read => read.map_err(|error| format!("{name}: {error}")),
-            },
+    fn compare(
+        &mut self,
+        note: &Note,
+        figure: &Found,
+        picture: &str,
+        drawn: &Drawn,
+    ) -> Result<Held, String> {
+        let address = picture.split(['?', '#']).next().unwrap_or_default();
+        let path = percent_decode_str(address).decode_utf8_lossy();
+        let name = path
+            .rsplit('/')
+            .next()
+            .and_then(|name| name.strip_suffix(".svg"));
+        if path.contains(':') || path.starts_with(['/', '\\']) {
+            // The page's own site has the picture of each preset, under the preset's name.
+            let page = figure.link.split(['?', '#']).next().unwrap_or_default();
+            let gallery = format!(
+                "{}/{FOLDER}/",
+                page.trim_end_matches("index.html").trim_end_matches('/')
+            );
+            return Ok(match name.filter(|_| address.starts_with(&gallery)) {
+                Some(name) if name == drawn.name => Held::Unknown(None),
+                Some(name) if presets::find(name).is_some() => {
+                    Held::Wrong(self.has_written(name, &figure.text))
+                }
+                _ => Held::Unknown(Some("it is no file beside the note")),
+            });
+        }
+        let bytes = match (files::read(&note.folder().join(&*path)), name) {
+            (Err(error), Some(name)) if error.kind() == ErrorKind::NotFound => {
+                return Ok(Held::Wrong(self.has_written(name, &figure.text)));
+            }
+            (read, _) => read.map_err(|error| format!("{path}: {error}"))?,
+        };
+        Ok(match StoredPicture::of(&bytes) {
+            None => Held::Unknown(Some("Quorumscope has not drawn it")),
+            Some(_) if bytes == drawn.svg.as_bytes() => Held::Right,
+            Some(stored) if !stored.is_english() => {
+                Held::Unknown(Some("only Share in the page draws a translation"))
+            }
+            Some(stored) => Held::Wrong(stored.says(&figure.text)),
+        })
+    }
+
+    /// Whether a text is the sentence of the picture with this name.
+    fn has_written(&mut self, name: &str, text: &str) -> bool {
+        let point =
+            presets::find(name).and_then(|preset| point_of(preset.scenario().spec.name, name));
+        match point {
+            Some(point) => self
+                .draw(&point.link(), &|_| ())
+                .is_ok_and(|drawn| drawn.sentence == text),
+            None => name.contains(&mark_of(text)),
         }
     }
-
-    /// The path from a note to a file that is free, or that has this very picture.
-    fn new_path(&self, note: &Note, drawn: &Drawn) -> String {
-        let is_free = |path: &String| {
-            let file = identity(&note.folder().join(path));
-            match self.done.get(&file) {
-                Some(done) => done.svg == drawn.svg,
-                None if self.reserved.contains(&file) => false,
-                None => {
-                    files::read(&file).map_or(!file.exists(), |old| old == drawn.svg.as_bytes())
-                }
-            }
-        };
-        let mut paths = (1..).map(|number| match number {
-            1 => format!("{FOLDER}/{}.svg", drawn.name),
-            _ => format!("{FOLDER}/{}-{number}.svg", drawn.name),
-        });
-        paths.find(is_free).unwrap_or_default()
-    }
 }
 
-/// The path of an SVG file from its note; `None` for any other picture.
-fn local(picture: &str) -> Option<String> {
-    let path = picture.split(['?', '#']).next()?;
-    let path = percent_decode_str(path).decode_utf8().ok()?;
-    let is_relative = !path.contains(':') && !path.starts_with(['/', '\\']);
-    (is_relative && path.to_ascii_lowercase().ends_with(".svg")).then(|| path.into())
+fn language(link: &str) -> &'static str {
+    address::read(link)
+        .ok()
+        .and_then(|run| run.view.language)
+        .unwrap_or("en")
 }
 
-/// The edits that give a line its picture, and its sentence unless its text is the author's.
-fn edits(figure: &Found, sentence: &str, path: &str, is_ours: bool) -> Vec<Edit> {
-    let text = figure.text_range.clone();
-    let has_new_text = text.is_empty() || is_ours && figure.text != sentence;
-    let sentence = has_new_text.then(|| (text.clone(), markdown_text(sentence)));
-    if !matches!(figure.form, Form::Bare) {
-        return Vec::from_iter(sentence);
+/// The part of a file's name that stands for its sentence.
+fn mark_of(sentence: &str) -> String {
+    format!("-{:06x}", fingerprint(sentence) >> 8)
+}
+
+/// Writes a picture unless it is there, and returns its path from the note.
+fn save(note: &Note, drawn: &Drawn, write: Writer<'_>) -> Result<String, String> {
+    let (sentence, contents) = (mark_of(&drawn.sentence), fingerprint(&drawn.svg) >> 16);
+    let stem = format!("{FOLDER}/{}{sentence}{contents:04x}", drawn.run);
+    let (mut path, mut number) = (format!("{stem}.svg"), 1);
+    loop {
+        let file = note.folder().join(&path);
+        match files::read(&file) {
+            Ok(bytes) if bytes == drawn.svg.as_bytes() => return Ok(path),
+            _ if !file.exists() => return write(&file, &drawn.svg).map(|()| path),
+            _ => number += 1,
+        }
+        path = format!("{stem}-{number}.svg");
     }
-    // What followed the image's text now follows that of the link, so the link keeps every byte.
-    let opening = (figure.start..figure.start, "[".into());
-    let picture = (text.end..text.end, format!("]({path})"));
-    Vec::from_iter(
-        [Some(opening), sentence, Some(picture)]
-            .into_iter()
-            .flatten(),
-    )
 }

@@ -205,7 +205,8 @@ pub fn handover(system: &str, query: &[(String, String)]) -> Option<String> {
 pub const TWIN_HEIGHT: u16 = 480;
 
 /// A text as the value of a parameter.
-pub(crate) fn encoded(value: &str) -> String {
+#[must_use]
+pub fn encoded(value: &str) -> String {
     String::from_iter(form_urlencoded::byte_serialize(value.as_bytes())).replace('*', "%2A")
 }
 
@@ -378,10 +379,12 @@ pub fn linked_picture(text: &str, picture: &str, link: &str) -> String {
 pub fn markdown_text(text: &str) -> String {
     let mut escaped = String::with_capacity(text.len());
     for letter in replace_chars(text, &[('\n', " "), ('\r', "")]).chars() {
-        if "\\[]<*`_&~$|{".contains(letter) {
-            escaped.push('\\');
+        match letter {
+            // Python-Markdown would show a backslash before these.
+            '<' | '&' | '~' | '$' | '|' => escaped += &format!("&#{};", u32::from(letter)),
+            '\\' | '[' | ']' | '*' | '`' | '_' | '{' => escaped.extend(['\\', letter]),
+            _ => escaped.push(letter),
         }
-        escaped.push(letter);
     }
     escaped
 }

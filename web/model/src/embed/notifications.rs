@@ -9,8 +9,8 @@ use quorumscope_core::engine::trace::{Event, EventKind, event_index};
 use serde_json::{Value, json};
 use std::rc::Rc;
 
-/// The limit on listeners, and on notifications of one kind at once.
-const MAX_ENTRIES: usize = 200;
+/// The limit on listeners.
+const MAX_LISTENERS: usize = 200;
 
 /// A notification topic that a host can subscribe to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -100,7 +100,7 @@ impl Notifier {
     /// Adds a player.js listener.
     pub fn listen(&mut self, event: &'static str, listener: Option<String>) {
         let entry = (event, listener);
-        if self.listeners.len() < MAX_ENTRIES && !self.listeners.contains(&entry) {
+        if self.listeners.len() < MAX_LISTENERS && !self.listeners.contains(&entry) {
             self.listeners.push(entry);
         }
     }
@@ -132,15 +132,21 @@ impl Notifier {
             notifications.push(calls::event("stateChange", &status::state(view)));
         }
         let happened = before.events..now.events;
-        if same && !happened.is_empty() && !self.topics.is_empty() {
+        let wants_events = self.topics.iter().any(|topic| *topic != Topic::StateChange);
+        if same && !happened.is_empty() && wants_events {
             view.reader.event_log(|event_log| {
                 let at = |id| event_index(&event_log.events, id);
                 let events = &event_log.events[at(happened.start)..at(happened.end)];
+                // A long run keeps only its latest events.
+                let first = events.first().map_or(happened.end, |event| event.id);
+                if first > happened.start {
+                    let lost = json!({ "from": happened.start, "to": first - 1 });
+                    notifications.push(calls::event("eventsLost", &lost));
+                }
                 notifications.extend(
                     events
                         .iter()
-                        .flat_map(|event| self.notifications_for(event, view))
-                        .take(MAX_ENTRIES),
+                        .flat_map(|event| self.notifications_for(event, view)),
                 );
             });
         }

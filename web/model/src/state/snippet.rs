@@ -32,7 +32,7 @@ use std::fmt::Write;
 use std::rc::Rc;
 use twin::NamedTwin;
 
-pub use linked::{Drawn, StoredPicture};
+pub use linked::{Drawn, StoredPicture, fingerprint};
 
 /// The greatest width and the height of a figure, in CSS pixels.
 const SIZE: (u16, u16) = (640, 400);

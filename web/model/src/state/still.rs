@@ -9,10 +9,14 @@ use crate::address::link_view::LinkView;
 use crate::address::options::Options;
 use crate::ui::Theme;
 use crate::view::View;
+use quorumscope_core::analysis::outcome::slices::{finish, pause};
 use quorumscope_core::engine::base::time::Span;
 use quorumscope_core::engine::scenario::Scenario;
 use std::cell::Cell;
 use std::rc::Rc;
+
+/// How many batches of steps a session makes in one slice.
+const ROUNDS_PER_SLICE: u32 = 8;
 
 /// No browser. Its clock moves only when it is read, so the work of a frame is the same everywhere.
 #[derive(Default)]
@@ -52,6 +56,11 @@ impl Environment for Headless {
 /// What the page shows of a run alone, with the moment, the selection and the viewpoint of `shown`.
 #[must_use]
 pub fn view_at(scenario: &Scenario, shown: &LinkView, hides_faults: bool) -> Rc<View> {
+    finish(view_in_slices(scenario, shown, hides_faults))
+}
+
+/// [`view_at`], in [slices](quorumscope_core::analysis::outcome::slices).
+pub async fn view_in_slices(scenario: &Scenario, shown: &LinkView, hides_faults: bool) -> Rc<View> {
     let options = Options {
         hides_faults,
         ..Options::default()
@@ -62,8 +71,20 @@ pub fn view_at(scenario: &Scenario, shown: &LinkView, hides_faults: bool) -> Rc<
         ..RequestedRun::default()
     };
     let mut startup = Startup::of(options, Ok(run), &Headless::default());
-    startup.session.continue_move(&mut || true);
-    startup.session.precompute(&mut || true);
+    let session = &mut startup.session;
+    let slice = || {
+        let mut rounds = 0..ROUNDS_PER_SLICE;
+        move || rounds.next().is_some()
+    };
+    while session.busy() {
+        session.continue_move(&mut slice());
+        pause().await;
+    }
+    session.precompute(&mut slice());
+    while session.is_precomputing() {
+        pause().await;
+        session.precompute(&mut slice());
+    }
     let mut state = State::new(startup, Rc::new(Headless::default()));
     let nodes = state.track.scenario.cast.services().end;
     state.ui.selection.focus_on(shown.focus(nodes));

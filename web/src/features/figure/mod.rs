@@ -2,6 +2,7 @@
 //! full page.
 
 mod dots;
+mod printing;
 mod stored;
 mod switch;
 
@@ -22,6 +23,8 @@ use quorumscope_model::state::snippet::LONG_SENTENCE;
 use quorumscope_model::state::{Controller, Signal, State};
 use quorumscope_model::view::View;
 use quorumscope_model::view::figure::{Button, FigureView};
+use wasm_bindgen::JsCast;
+use web_sys::HtmlElement;
 use yew::prelude::*;
 
 pub(super) struct Entry;
@@ -46,6 +49,7 @@ impl Feature for Entry {
         match slot {
             Slot::Notes => Some(sentence(&context.view, figure)),
             Slot::MainSettings => Some(controls(context, figure)),
+            Slot::Dialogs => printing::still(context, figure),
             _ => None,
         }
     }
@@ -121,6 +125,16 @@ fn full_page(view: &View) -> String {
     format!("{base}{query}{handed}{fragment}")
 }
 
+/// *Reset* hides itself, which would lose the focus.
+fn leave_for_play(click: MouseEvent) -> MouseEvent {
+    let play =
+        window::document().and_then(|page| page.query_selector(".figure-controls .play").ok()?);
+    if let Some(play) = play {
+        let _ = play.unchecked_into::<HtmlElement>().focus();
+    }
+    click
+}
+
 fn controls(context: &PageContext, figure: &FigureView) -> Html {
     let view = &context.view;
     let (sign, label) = match view.clock.playing {
@@ -140,7 +154,7 @@ fn controls(context: &PageContext, figure: &FigureView) -> Html {
             <button type="button" class="button strong icon play" data-steady="play" aria-label={label} title={label} onclick={context.on(Navigation::Toggle)}>{ icon(sign) }</button>
             { dots::dots(context, figure) }
             <div class="settings" onpointerover={move |_| prepare(has_buttons)} onfocusin={move |_| prepare(has_buttons)}>{ for all }</div>
-            <button type="button" class={classes!("button", "bare", "icon", reset.is_none().then_some("unused"))} aria-label={t!("Reset")} title={t!("Reset")} onclick={reset}>{ icon("undo") }</button>
+            <button type="button" class={classes!("button", "bare", "icon", reset.is_none().then_some("unused"))} aria-label={t!("Reset")} title={t!("Reset")} onclick={reset.map(|reset| reset.reform(leave_for_play))}>{ icon("undo") }</button>
             <a class="open" href={full_page(view)} target="_blank" rel="noopener" title={t!("Open in Quorumscope")}>{ t!("Open") }{ "\u{a0}↗\u{fe0e}" }</a>
         </section>
     }

@@ -38,7 +38,7 @@ pub(super) fn page(app: &App, retry: Callback<MouseEvent>) -> Html {
     html! {
         <div class="page">
             { notice::notices(context, app.loading.has_failed().then_some(retry)) }
-            <main class="main" tabindex="-1" data-drawn={is_drawn.to_string()} data-events={view.present.events.to_string()}>
+            <main class="main" tabindex="-1" data-keys={view.ui.selection.current.map(|_| "Escape")} data-drawn={is_drawn.to_string()} data-events={view.present.events.to_string()}>
                 <h1 class="visually-hidden">{ view.title() }</h1>
                 <div class="top">{ (!is_stage_hidden && !is_twin).then(|| phase_bar::in_figure(context)) }</div>
                 { picture }

@@ -35,7 +35,7 @@ pub(crate) fn notices(context: &PageContext, retry: Option<Callback<MouseEvent>>
             { encodings }
             <button type="button" class="button" hidden={!offer} onclick={context.on(fresh)}>{ t!("Start with the default run") }</button>
             <button type="button" class="button" hidden={!editable} onclick={context.on(edit)}>{ t!("Correct it in the editor") }</button>
-            if let Some(onclick) = retry { <button type="button" class="button" {onclick}>{ t!("Try again") }</button> }
+            if let Some(onclick) = retry { <button type="button" class="button retry" {onclick}>{ t!("Try again") }</button> }
             <button type="button" class="button" hidden={context.view.notice.is_none()} onclick={context.on(UiAction::Notify(None))}>{ t!("Close") }</button>
         </div>
     }

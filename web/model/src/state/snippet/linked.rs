@@ -20,6 +20,8 @@ pub struct Drawn {
     pub link: String,
     /// The picture file, which holds the sentence too.
     pub svg: String,
+    /// The name of its preset, or else of its system.
+    pub run: &'static str,
     /// A name for that file, without its extension.
     pub name: String,
     /// Whether the site's folder `figures` has the same picture under that name.
@@ -54,6 +56,7 @@ impl Snippet {
         let size = (SIZE.0, self.height());
         Drawn {
             svg: themed::file(&drawing, self.theme, (&still.sentence, language)),
+            run: self.run_name(),
             name: self.file_name(&link),
             is_in_gallery: self.is_in_gallery(),
             drawing_height: top as u16,
@@ -95,19 +98,27 @@ impl Snippet {
         all
     }
 
+    fn run_name(&self) -> &'static str {
+        self.preset
+            .map_or(self.scenario.spec.name, |preset| preset.name)
+    }
+
     /// Different figures get different names, so that an author can save them into one folder.
     fn file_name(&self, link: &str) -> String {
-        let run = self
-            .preset
-            .map_or(self.scenario.spec.name, |preset| preset.name);
+        let run = self.run_name();
         if self.is_in_gallery() {
             return run.into();
         }
         let query = link.split_once('?').map_or("", |(_, query)| query);
-        let mix = |hash: u32, byte: u8| (hash ^ u32::from(byte)).wrapping_mul(0x0100_0193);
-        let fnv = query.bytes().fold(0x811c_9dc5, mix);
-        format!("{run}-{:05x}", fnv >> 12)
+        format!("{run}-{:05x}", fingerprint(query) >> 12)
     }
+}
+
+/// The FNV-1a hash of a text. Names of files hold it, so it never changes.
+#[must_use]
+pub fn fingerprint(text: &str) -> u32 {
+    let mix = |hash: u32, byte: u8| (hash ^ u32::from(byte)).wrapping_mul(0x0100_0193);
+    text.bytes().fold(0x811c_9dc5, mix)
 }
 
 /// A picture file that [`Snippet::draw`] has once written.

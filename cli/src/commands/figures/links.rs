@@ -1,0 +1,36 @@
+//! Tells links to a run from those of other sites, which have parameters of the same names.
+
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::export::link::{is_parameter, query_of};
+use quorumscope_core::systems::{self, presets};
+use quorumscope_model::address::options::options;
+use quorumscope_model::state::snippet::Snippet;
+
+fn value(link: &str, wanted: &str) -> Option<String> {
+    let mut query = query_of(link).into_iter();
+    Some(
+        query
+            .rfind(|(name, _)| name.eq_ignore_ascii_case(wanted))?
+            .1,
+    )
+}
+
+/// Whether a link names a run that exists.
+pub(super) fn names_run(link: &str) -> bool {
+    link.contains("#s=1.")
+        || value(link, "preset").is_some_and(|name| presets::find(&name).is_some())
+        || value(link, "protocol").is_some_and(|name| systems::find(&name).is_some())
+}
+
+/// Whether a link is meant as a figure. It may still have a mistake.
+pub(super) fn is_figure(link: &str) -> bool {
+    let (Some(figure), query) = (value(link, "figure"), query_of(link)) else {
+        return false;
+    };
+    // Journals and plotting services number their figures.
+    let is_numbered = figure.starts_with(|letter: char| letter.is_ascii_digit());
+    let is_bare =
+        || options(&query).unknown.is_empty() && Snippet::of(&Scenario::default(), link).is_ok();
+    names_run(link)
+        || !is_numbered && (query.iter().any(|(name, _)| is_parameter(name)) || is_bare())
+}
