@@ -25,11 +25,8 @@ jobs:
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@v6
-        with:
-          # The compatibility check compiles programs from earlier commits.
-          fetch-depth: 0
       - uses: ./.github/actions/setup
-      - run: cargo xtask test rust unit rust-gate compatibility
+      - run: cargo xtask test rust unit rust-gate package
   browsers:
     runs-on: ubuntu-24.04
     timeout-minutes: 60

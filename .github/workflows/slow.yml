@@ -11,9 +11,6 @@ jobs:
     timeout-minutes: 180
     steps:
       - uses: actions/checkout@v6
-        with:
-          # The compatibility check compiles programs from earlier commits.
-          fetch-depth: 0
       - uses: ./.github/actions/setup
       # The tests install system packages only as root, which the runner is not.
       - run: sudo apt-get update && sudo apt-get install --yes webkit2gtk-driver xvfb

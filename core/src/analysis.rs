@@ -1,7 +1,7 @@
 //! Analysis: what can be measured, plotted or searched in a run of any system.
 //!
 //! It reads a [`World`](crate::engine::world::World) and never changes a trace. Systems build their
-//! metrics, charts, presets and lessons from the types here.
+//! metrics, charts and presets from the types here.
 
 #[doc(hidden)]
 pub use quorumscope_engine::analysis::load;

@@ -11,8 +11,7 @@
 //! | [`export`] | reports, links, recorded traces and file formats |
 //! | [`course`] | the course, the glossary and the search index |
 //!
-//! The other modules at the root are deprecated paths of earlier versions. The layers are implemented
-//! in internal crates, such as `quorumscope-engine`: only the paths of this crate are stable.
+//! The layers are implemented in internal crates, such as `quorumscope-engine`.
 //!
 //! # Write a system, and search for its bug
 //!
@@ -124,7 +123,6 @@
 //!
 #![doc = include_str!("cards.md")]
 #![doc = include_str!("names.md")]
-#![doc(test(attr(deny(deprecated))))]
 
 /// The engine: everything that is needed to run a scenario, for any system.
 ///
@@ -156,9 +154,12 @@ pub mod engine {
 }
 
 pub mod analysis;
-mod compat;
 
-pub use compat::*;
+/// The documented programs of the release keep working.
+#[cfg(doctest)]
+#[doc = include_str!("../../tests/compat/programs.md")]
+struct ReleasedPrograms;
+
 #[doc(inline)]
 pub use quorumscope_engine::{mark_text as text, t};
 #[doc(inline)]

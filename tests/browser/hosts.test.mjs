@@ -105,7 +105,7 @@ for (const [kind, sandbox] of Object.entries({ 'with all rights': undefined, san
     assert.equal(scenario.scenario.seed, 3);
     assert.ok(scenario.link.startsWith('#s=1.'));
     assert.equal((await call(host, 'reset')).result.now_ms, 0);
-    assert.equal((await call(host, 'inject', { order: { do: 'crash', node: 2 } })).error, undefined);
+    assert.equal((await call(host, 'inject', { action: { do: 'crash', node: 2 } })).error, undefined);
     assert.equal((await call(host, 'getScenario')).result.scenario.script.length, 1);
   });
 }
@@ -120,7 +120,7 @@ test('what is malformed changes nothing and gets at most an error', async () => 
   const refusals = [
     ['fly', {}, 'unknown-method', 'method'],
     ['loadScenario', { scenario: { nodes: 0 } }, 'bad-params', 'params.scenario.nodes'],
-    ['inject', { order: { do: 'crash', node: 99 } }, 'refused', 'node'],
+    ['inject', { action: { do: 'crash', node: 99 } }, 'refused', 'node'],
     ['step', { count: 1e9 }, 'bad-params', 'params.count'],
   ];
   for (const [method, params, code, path] of refusals) {

@@ -151,6 +151,6 @@ test('link parameters are fields, and a title reaches the chart, the address and
   await enter(page, '#sweep-title', 'Cost <b>');
   await page.locator('.sweep-chart').getByText('Cost <b>').waitFor();
   await scenarioOf(page, ({ view }) => view?.sweep?.title === 'Cost <b>');
-  const flags = ['--vary', 'n=4,7', '--vary', 'loss=0,5', '--seeds', '2', '--title', 'Cost <b>', '--svg', '--slide'];
+  const flags = ['--vary', 'n=4,7', '--vary', 'loss=0,5', '--seeds', '2', '--title', 'Cost <b>', '--svg', '--size', 'slide'];
   assert.equal(await saved(page, 'Save for a slide'), command('{}', ...flags));
 });

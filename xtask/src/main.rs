@@ -2,10 +2,10 @@
 
 mod browser_tests;
 mod changed;
-mod compatibility;
 mod draft;
 mod gate;
 mod new_system;
+mod packaging;
 mod regenerate;
 mod serve;
 mod steps;

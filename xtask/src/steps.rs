@@ -1,7 +1,7 @@
 //! `cargo xtask test`: the steps of all tiers, their order, and the table at the end.
 
 use crate::{
-    browser_tests, changed, compatibility, draft, gate, new_system, subjects, trunk, unit_tests,
+    browser_tests, changed, draft, gate, new_system, packaging, subjects, trunk, unit_tests,
 };
 use anyhow::{Context, Result, ensure};
 use std::collections::BTreeSet;
@@ -24,7 +24,7 @@ pub(crate) const QUICK: [&str; 6] = ["fmt", "tidy", "rust", "tools", "wasm", "br
 pub(crate) const GATE: [&str; 7] = [
     "js",
     "clippy",
-    "compatibility",
+    "package",
     "unit",
     "rust-gate",
     "weight",
@@ -34,7 +34,7 @@ pub(crate) const GATE: [&str; 7] = [
 pub(crate) const SLOW: [&str; 10] = [
     "js",
     "clippy",
-    "compatibility",
+    "package",
     "differential",
     "weight",
     "unit",
@@ -118,10 +118,10 @@ const STEPS: &[Step] = &[
         help: "see which crate is new in Cargo.lock, or move code into a part that loads later",
     },
     Step {
-        name: "compatibility",
-        description: "programs written for earlier releases compile; the crates can be packaged",
-        run: compatibility::check,
-        help: "restore the public item that is named above, and mark it `#[deprecated]`",
+        name: "package",
+        description: "the crates can be packaged",
+        run: packaging::check,
+        help: "give each dependency of a published crate a version",
     },
     Step {
         name: "differential",

@@ -26,7 +26,7 @@ pub(crate) struct Args {
     #[arg(long, value_name = "NAMES")]
     only: Vec<String>,
     /// Your course keyword: flag codes with another or none, and check all seeds against it
-    #[arg(long, alias = "word", value_name = "WORD")]
+    #[arg(long, value_name = "WORD")]
     keyword: Option<String>,
     /// Print CSV with one row for each student and step
     #[arg(long)]

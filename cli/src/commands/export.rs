@@ -43,7 +43,7 @@ pub(crate) struct Args {
     #[arg(long, value_parser = sizes())]
     size: Option<Size>,
     /// For `figure-html`: the address of the Quorumscope page that runs the figure
-    #[arg(long, alias = "site", value_name = "ADDRESS", value_parser = snippet::page)]
+    #[arg(long, value_name = "ADDRESS", value_parser = snippet::page)]
     page: Option<String>,
     #[command(flatten)]
     limits: Limits,

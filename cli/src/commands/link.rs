@@ -30,7 +30,6 @@ pub(crate) struct Page {
     /// The URL of a Quorumscope page, used as the link's prefix
     #[arg(
         long = "page",
-        alias = "site",
         value_parser = StringValueParser::new().map(without_fragment),
         value_name = "ADDRESS",
         default_value = "",

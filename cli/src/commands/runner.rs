@@ -64,7 +64,7 @@ impl Runner {
         if let Some(twin) = &request.twin {
             self.run(&twin.scenario)?;
         }
-        self.run(&request.scenario)
+        self.run(&request.run)
     }
 
     /// Does work that replays a scenario, such as drawing it, within the limit of memory.

@@ -59,9 +59,6 @@ pub(crate) struct Args {
     /// Fit the SVG to a slide or to an A4 column, on white
     #[arg(long, value_parser = sizes(), requires = "svg", conflicts_with = "link")]
     size: Option<Size>,
-    /// The former name of `--size slide`
-    #[arg(long, hide = true, requires = "svg", conflicts_with_all = ["link", "size"])]
-    slide: bool,
     #[command(flatten)]
     workers: Workers,
     #[command(flatten)]
@@ -138,7 +135,7 @@ impl Args {
             let points = results.points(metric);
             let mut figure = Figure::new(sweep, metric, &points);
             figure.heat_map = self.heat_map;
-            if let Some(size) = self.size.or(self.slide.then_some(Size::Slide)) {
+            if let Some(size) = self.size {
                 figure = figure.for_size(size);
             }
             out.write_all(figure.draw().svg.as_bytes())

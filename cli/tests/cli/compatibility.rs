@@ -45,29 +45,6 @@ fn collect(command: &Command, path: &str, accepted: &mut BTreeSet<(String, Strin
     }
 }
 
-/// Former flags, each with the present one.
-const RENAMED: [(&str, &str); 2] = [("word", "keyword"), ("site", "page")];
-
-#[test]
-fn former_flags_are_hidden_aliases_of_the_present_ones() {
-    let mut pending = vec![quorumscope::commands::definition()];
-    let mut aliased = BTreeSet::new();
-    while let Some(mut command) = pending.pop() {
-        let help = command.render_long_help().to_string();
-        for (former, present) in RENAMED {
-            assert!(!help.contains(&format!("--{former}")), "{help}");
-            let mut arguments = command.get_arguments();
-            if let Some(arg) = arguments.find(|arg| arg.get_long() == Some(present)) {
-                assert_eq!(arg.get_all_aliases(), Some(vec![former]), "{help}");
-                aliased.insert(former);
-            }
-        }
-        assert!(!help.contains("--slide"), "{help}");
-        pending.extend(command.get_subcommands().cloned());
-    }
-    assert_eq!(aliased.len(), RENAMED.len());
-}
-
 #[test]
 fn released_commands_flags_and_values_still_exist() {
     let mut command = quorumscope::commands::definition();

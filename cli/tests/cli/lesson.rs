@@ -192,7 +192,7 @@ fn links_are_made_from_an_address_as_copied_from_the_browser() {
     let page = "https://quorumscope.example/?lang=de";
     for (command, rest) in [
         ("lesson link a.md --page", "#l=1."),
-        ("link --preset normal-case --site", "#s=1."),
+        ("link --preset normal-case --page", "#s=1."),
         (
             "run --preset normal-case --summary --page",
             "&preset=normal-case",

@@ -127,8 +127,8 @@ fn every_dialect_has_its_figures_completed_and_nothing_else_changed() {
         ("toml.md", "+++\ncover = \"CODE\"\n+++\n\nFIGURE\n"),
         (
             "foreign.md",
-            "![A](https://plots.example/render/?figure=1) ![B](https://cdn.example/?preset=thumbnail)\n\
-             [![C](c.png)](https://example.org/paper/?figure=2) FIGURE\n",
+            "FIGURE ![A](https://plots.example/render/?figure=1) ![B](https://cdn.example/?preset=thumbnail)\n\
+             [![C](c.png)](https://example.org/paper/?figure=2)\n",
         ),
     ];
     let bare = format!("![]({LINK})");
@@ -230,7 +230,7 @@ fn an_authors_own_files_are_never_replaced() {
     let root = folder("notes-own", &files);
     let (status, printed) = figures(&root, &[]);
     assert!(
-        status == 0 && printed.contains("a.md:1: my own.svg is not refreshed"),
+        status == 0 && printed.contains("a.md:1: my%20own.svg is not refreshed"),
         "{printed}"
     );
     assert!(read(&root.join("a.md")).contains(&taken.replace(".svg", "-2.svg")));

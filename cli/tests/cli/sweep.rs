@@ -197,7 +197,7 @@ fn bad_input_names_its_flag_and_its_cause() {
         ("--vary n=3 --vary nodes=5", "varied twice"),
         ("--vary loss=101", "loss: must be a percentage"),
         ("--vary f=6", "f: must be a whole number from 0 to 5"),
-        ("--vary n=3 --slide", "--svg"),
+        ("--vary n=3 --size slide", "--svg"),
         (
             "--vary n=3 --svg --title a\u{1}b",
             "--title: must be one line",
@@ -380,7 +380,7 @@ fn a_link_parameter_means_the_same_in_a_sweep() {
 fn a_slide_has_its_title_in_large_type_and_no_marker() {
     let chart = |more: &str| sweep("{}", &format!("--vary n=4,7 --seeds 1 --svg {more}")).out;
     assert!(chart("").contains("this scenario"));
-    let slide = chart("--slide --title R&W");
+    let slide = chart("--size slide --title R&W");
     assert!(slide.contains(r#"640 360" width="1280" height="720""#));
     assert!(slide.contains(">R&amp;W</text>") && slide.contains("Messages per response"));
     assert!(!slide.contains("this scenario") && !slide.contains("incomplete"));

@@ -10,9 +10,16 @@ use std::rc::Rc;
 pub const ID: &str = "labs";
 const PREFIX: &str = "lab-";
 
-/// The names of the first six labs, in order. Its length is part of its type, so [`names`] has more.
-pub const NAMES: [&str; 6] = ["echo", "ids", "broadcast", "gossip", "counter", "register"];
-const LATER: [&str; 2] = ["traitor", "bracha"];
+const NAMES: [&str; 8] = [
+    "echo",
+    "ids",
+    "broadcast",
+    "gossip",
+    "counter",
+    "register",
+    "traitor",
+    "bracha",
+];
 
 /// The tests of a fault that a lab's own starter had: the step, the run's name, and the first
 /// version whose starter passes it.
@@ -31,7 +38,7 @@ pub(crate) fn as_handed_out(step: &Rc<Step>, version: Option<&str>) -> Rc<Step> 
 
 /// The names of all labs, in order.
 pub fn names() -> impl Iterator<Item = &'static str> {
-    NAMES.into_iter().chain(LATER)
+    NAMES.into_iter()
 }
 
 /// The identifiers of the labs' lessons, in order.

@@ -151,14 +151,17 @@ pub(crate) fn curriculum(name: &str) -> Curriculum {
 }
 
 /// Looks up a step by its name in saved progress: among current steps, then retired goals, then by
-/// step number in [`chapters`].
+/// its number.
 #[must_use]
 pub fn step(name: &str) -> Option<Rc<Step>> {
     let find = |id: &str, name: &str| Lesson::parse(file(id)?).ok()?.step(name).cloned();
     let (chapter, _) = name.split_once('.')?;
     source(chapter)?;
     let retired = || find(RETIRED, &format!("{RETIRED}.{name}"));
-    let by_place = || find(chapter, chapters::lesson_step(name)?);
+    let by_place = || {
+        let (_, named) = chapters::numbered_steps().find(|(numbered, _)| numbered == name)?;
+        find(chapter, &named)
+    };
     find(chapter, name).or_else(retired).or_else(by_place)
 }
 
@@ -176,11 +179,9 @@ pub(crate) fn named_steps(lessons: &[Rc<Lesson>]) -> BTreeMap<String, Rc<Step>> 
             )
         })
         .collect();
-    for chapter in chapters::LISTED {
-        for name in (1..=chapter.steps).map(|number| format!("{}.{number}", chapter.name)) {
-            if let Some(step) = chapters::lesson_step(&name).and_then(|it| steps.get(it).cloned()) {
-                steps.entry(name).or_insert(step);
-            }
+    for (numbered, name) in chapters::numbered_steps() {
+        if let Some(step) = steps.get(&name).cloned() {
+            steps.entry(numbered).or_insert(step);
         }
     }
     steps

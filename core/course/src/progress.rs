@@ -1,7 +1,6 @@
 //! A learner's progress: answers and reached goals per step, and their JSON form.
 
 use super::assignment::{Learner, folded_id};
-use super::chapters::{self, LISTED};
 use super::lesson::{Accusation, Lesson, fingerprint};
 use super::library;
 use litemap::LiteMap;
@@ -44,22 +43,7 @@ pub struct Record {
     pub run: Option<String>,
 }
 
-/// The identifier of a step, from the indices of its chapter and of the step in [`chapters`].
-#[must_use]
-pub fn name_of(chapter: usize, step: usize) -> String {
-    let chapter = LISTED.get(chapter).map_or("", |chapter| chapter.name);
-    format!("{chapter}.{}", step + 1)
-}
-
 impl Progress {
-    /// The result of a step, if it was attempted.
-    #[must_use]
-    pub fn of(&self, chapter: usize, step: usize) -> Option<&Record> {
-        let name = name_of(chapter, step);
-        let in_lesson = || self.steps.get(chapters::lesson_step(&name)?);
-        self.steps.get(&name).or_else(in_lesson)
-    }
-
     /// This learner's seed for the runs of a step, if a course key is set. If the learner has a
     /// student id, the seed ignores their name, letter case and the id's leading zeros.
     #[must_use]
@@ -84,11 +68,6 @@ impl Progress {
     #[must_use]
     pub fn owns_seed(&self, step: &str, seed: u64) -> bool {
         [self.seed(step), self.seed_by_name(step)].contains(&Some(seed))
-    }
-
-    /// Records an answer; only the first one is graded.
-    pub fn answer(&mut self, chapter: usize, step: usize, answer: usize, right: bool) {
-        self.record_answer(&name_of(chapter, step), answer, right);
     }
 
     /// Records the option chosen in the step with this name; only the first answer is graded.
@@ -177,11 +156,6 @@ impl Progress {
             .count()
     }
 
-    /// Records an attempt at a goal, and its run if it succeeded.
-    pub fn attempt(&mut self, chapter: usize, step: usize, reached: bool, run: Option<String>) {
-        self.record_attempt(&name_of(chapter, step), reached, run);
-    }
-
     /// Records an attempt at the goal or selection with this name, and its run if it succeeded.
     pub fn record_attempt(&mut self, step: &str, reached: bool, run: Option<String>) {
         let record = self.record(step);
@@ -198,17 +172,6 @@ impl Progress {
         }
         // The entry was inserted above.
         self.steps.get_mut(name).unwrap_or_else(|| unreachable!())
-    }
-
-    /// How many steps of a chapter were done: answered, or their goal reached.
-    #[must_use]
-    pub fn done(&self, chapter: usize) -> usize {
-        let steps = LISTED.get(chapter).map_or(0, |chapter| chapter.steps);
-        let done = |step: &usize| {
-            let record = self.of(chapter, *step);
-            record.is_some_and(|record| record.right || record.first.is_some())
-        };
-        (0..steps).filter(done).count()
     }
 
     /// Serializes the progress as JSON.
@@ -331,18 +294,17 @@ mod tests {
     #[test]
     fn the_first_answer_counts_and_a_goal_is_reached_for_good() {
         let mut progress = Progress::default();
-        progress.answer(0, 1, 2, false);
-        progress.answer(0, 1, 0, true);
-        let record = progress.of(0, 1).unwrap();
+        progress.record_answer("a.2", 2, false);
+        progress.record_answer("a.2", 0, true);
+        let record = progress.steps.get("a.2").unwrap();
         assert_eq!(
             (record.first, record.right, record.tries),
             (Some(2), false, 2)
         );
-        progress.attempt(0, 4, true, Some("1.abc".into()));
-        progress.attempt(0, 4, false, None);
-        let record = progress.of(0, 4).unwrap();
+        progress.record_attempt("a.5", true, Some("1.abc".into()));
+        progress.record_attempt("a.5", false, None);
+        let record = progress.steps.get("a.5").unwrap();
         assert!(record.right && record.run.as_deref() == Some("1.abc"));
-        assert_eq!(progress.done(0), 2);
         progress
             .words
             .insert("one-service".into(), "It may lie.".into());

@@ -69,7 +69,7 @@ impl Entry {
             Self::System(system) => (system.title, system.asks),
             Self::Chapter(index) => {
                 let chapter = chapters::LISTED.get(index);
-                chapter.map_or(("", ""), |chapter| (chapter.title, chapter.story))
+                chapter.map_or(("", ""), |chapter| (chapter.title, chapter.summary))
             }
             Self::Preset(_, preset) => (preset.title, preset.story),
             Self::Setting(_, parameter) => (parameter.title, parameter.says),

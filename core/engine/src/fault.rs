@@ -163,12 +163,6 @@ impl Behaviour {
         let first = t(self.says).split(". ").next().unwrap_or_default();
         sentence::lower(first.trim_end_matches('.'))
     }
-
-    #[doc(hidden)]
-    #[deprecated = "use `predicate_phrase`"]
-    pub fn does(&self) -> String {
-        self.predicate_phrase()
-    }
 }
 
 /// The context in which a script action is applied.
@@ -256,12 +250,6 @@ impl FaultInjection {
     #[must_use]
     pub fn delivers_corruption(&self, spec: &Spec) -> bool {
         self.corrupts_messages() && spec.delivers_corruption()
-    }
-
-    #[doc(hidden)]
-    #[deprecated = "use `corrupts_all_messages`"]
-    pub fn spoils_all(&self) -> bool {
-        self.corrupts_all_messages()
     }
 }
 

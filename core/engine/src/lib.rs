@@ -17,7 +17,6 @@ pub mod base;
 #[forbid(unsafe_code)]
 pub mod check;
 #[forbid(unsafe_code)]
-mod compat;
 #[forbid(unsafe_code)]
 pub mod declarations;
 #[forbid(unsafe_code)]

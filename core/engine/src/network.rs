@@ -12,7 +12,6 @@ use std::ops::Range;
 
 mod byzantine;
 mod clocks;
-mod compat;
 mod connectivity;
 pub(crate) mod drop_reason;
 pub mod latency;

@@ -14,8 +14,7 @@ use crate::audit::{self, Accountability};
 use crate::base::problem::Absent;
 use crate::base::table;
 use crate::declarations::chart::Chart;
-#[allow(deprecated)]
-use crate::declarations::lesson::{Lesson, Reason};
+use crate::declarations::lesson::Reason;
 use crate::declarations::metric::{self, Metric};
 use crate::declarations::preset::Preset;
 use crate::model::spec::Spec;
@@ -134,14 +133,6 @@ pub fn presets_of(name: &str) -> &'static [&'static Preset] {
 #[must_use]
 pub fn reasons_of(name: &str) -> &'static [Reason] {
     latest(name).map_or(&[], |system| system.reasons)
-}
-
-/// The guided lessons of a system, in order. In WebAssembly, the built-in systems have none.
-#[deprecated = "the page and the command line do not show them; write a lesson file"]
-#[allow(deprecated)]
-#[must_use]
-pub fn lessons_of(name: &str) -> &'static [Lesson] {
-    latest(name).map_or(&[], |system| system.lessons)
 }
 
 /// The metrics of a system, in report order.

@@ -67,17 +67,14 @@ pub mod top_level;
 mod workload_defaults;
 mod write;
 
-#[allow(deprecated)]
-pub use action::{action_from_value, action_to_value, order_from_value, order_to_value};
+pub use action::{action_from_value, action_to_value};
 pub use commentary::{Commentary, Note, OwnedNote};
 pub use fifo::is_fifo;
-#[allow(deprecated)]
-pub use names::{MAX_NAME_CHARACTERS, MOST_NAME_CHARACTERS};
+pub use names::MAX_NAME_CHARACTERS;
 pub use parameter::write_value;
 #[doc(hidden)]
 pub use read::FIELDS;
-#[allow(deprecated)]
-pub use seed::{MAX_SEED_CHARACTERS, MOST_SEED_CHARACTERS, parse_seed, seed_of_text};
+pub use seed::{MAX_SEED_CHARACTERS, parse_seed, seed_of_text};
 #[doc(hidden)]
 pub use top_level::TOP_LEVEL_FIELDS;
 
@@ -203,12 +200,6 @@ impl Scenario {
     pub fn byzantine_by(&self, by: Time) -> impl Iterator<Item = NodeId> + '_ {
         let nodes = (0..self.total_nodes()).map(NodeId);
         nodes.filter(move |node| self.behaviour_of(*node, by).is_some())
-    }
-
-    #[doc(hidden)]
-    #[deprecated = "use `byzantine_by`"]
-    pub fn traitors_by(&self, by: Time) -> impl Iterator<Item = NodeId> + '_ {
-        self.byzantine_by(by)
     }
 
     /// The number of servers, that is, of nodes other than clients; they are numbered first.

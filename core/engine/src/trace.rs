@@ -54,12 +54,6 @@ pub fn event_index(events: &[Event], id: EventId) -> usize {
     id.saturating_sub(first).min(events.len() as u64) as usize
 }
 
-#[doc(hidden)]
-#[deprecated = "use `event_index`"]
-pub fn place(events: &[Event], id: EventId) -> usize {
-    event_index(events, id)
-}
-
 /// The kinds of event.
 #[derive(Clone, Debug, PartialEq)]
 pub enum EventKind {

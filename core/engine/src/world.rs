@@ -150,12 +150,6 @@ pub fn issued_requests(world: &dyn World) -> impl Iterator<Item = &RequestRecord
     nodes.flat_map(|node| &world.event_log().asked[node.index()][..world.asked(node)])
 }
 
-#[doc(hidden)]
-#[deprecated = "use `issued_requests`"]
-pub fn asked(world: &dyn World) -> impl Iterator<Item = &RequestRecord> {
-    issued_requests(world)
-}
-
 /// A running simulation.
 pub trait World: Any {
     /// The scenario; its script includes all actions injected so far.
@@ -198,14 +192,7 @@ pub trait World: Any {
     fn facts(&self, node: NodeId) -> Facts;
 
     /// A node's current status: its faults, queues, load and clock.
-    fn node_status(&self, node: NodeId) -> NodeStatus {
-        #[expect(deprecated)]
-        self.condition(node)
-    }
-
-    /// The former name of [`World::node_status`], and the method to implement.
-    #[deprecated(since = "0.5.0", note = "call `node_status`")]
-    fn condition(&self, node: NodeId) -> NodeStatus;
+    fn node_status(&self, node: NodeId) -> NodeStatus;
 
     /// The largest difference so far between true time and a node's clock, if it synchronizes one.
     fn worst_clock_error(&self, _node: NodeId) -> Option<Span> {
@@ -275,14 +262,7 @@ pub trait World: Any {
     fn contents(&self, message: MessageId) -> Option<serde_json::Value>;
 
     /// The history so far: events (if recorded), executions, requests and their results.
-    fn event_log(&self) -> &EventLog {
-        #[expect(deprecated)]
-        self.chronicle()
-    }
-
-    /// The former name of [`World::event_log`], and the method to implement.
-    #[deprecated(since = "0.5.0", note = "call `event_log`")]
-    fn chronicle(&self) -> &EventLog;
+    fn event_log(&self) -> &EventLog;
 
     /// Starts or stops the recording of events; executions are always kept.
     fn record(&mut self, on: bool);
@@ -302,14 +282,7 @@ pub trait World: Any {
     fn stats(&self) -> &Stats;
 
     /// The properties, with their violations so far.
-    fn properties(&self) -> &[PropertyStatus] {
-        #[expect(deprecated)]
-        self.promises()
-    }
-
-    /// The former name of [`World::properties`], and the method to implement.
-    #[deprecated(since = "0.5.0", note = "call `properties`")]
-    fn promises(&self) -> &[PropertyStatus];
+    fn properties(&self) -> &[PropertyStatus];
 
     /// Why the property at this index is not currently checked, if its checker gives a reason.
     fn why_unchecked(&self, _property: usize) -> Option<String> {

@@ -70,12 +70,6 @@ impl AdversarySearch {
         self.outcome
     }
 
-    #[doc(hidden)]
-    #[deprecated = "use `outcome`"]
-    pub const fn so_far(&self) -> SearchOutcome {
-        self.outcome()
-    }
-
     /// Continues the search until it ends or `more` returns `false`.
     pub fn resume(&mut self, more: &mut dyn FnMut() -> bool) {
         while !self.outcome.over {
@@ -85,12 +79,6 @@ impl AdversarySearch {
                 return;
             }
         }
-    }
-
-    #[doc(hidden)]
-    #[deprecated = "use `resume`"]
-    pub fn go_on(&mut self, more: &mut dyn FnMut() -> bool) {
-        self.resume(more);
     }
 
     /// Runs to the end, taking the first choice at each intercepted message.

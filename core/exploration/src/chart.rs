@@ -99,12 +99,6 @@ impl Sweeping {
         }
     }
 
-    #[doc(hidden)]
-    #[deprecated = "use `resume`"]
-    pub fn go_on(&mut self, more: &mut dyn FnMut() -> bool) {
-        self.resume(more);
-    }
-
     fn slice(&mut self) {
         let next = &self.runs[self.measurements.len()];
         let mut run = self.current.take().unwrap_or_else(|| Execution::new(next));

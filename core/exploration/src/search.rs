@@ -48,10 +48,6 @@ use serde_json::{Value, json};
 /// The step limit of one run. A longer run is stopped there and checked up to that point.
 pub const MAX_STEPS: u64 = 300_000;
 
-#[doc(hidden)]
-#[deprecated = "use `MAX_STEPS`"]
-pub const MOST_STEPS: u64 = MAX_STEPS;
-
 /// What to search for, and within which faults.
 #[derive(Clone, Debug)]
 #[non_exhaustive]

@@ -14,16 +14,13 @@ mod row;
 mod sizes;
 mod values;
 
-#[allow(deprecated)]
-pub use execution::{Execution, MAX_EVENTS, MOST_EVENTS};
+pub use execution::{Execution, MAX_EVENTS};
 pub use field::{SweepField, fields};
 #[doc(inline)]
 pub use quorumscope_engine::declarations::closed_form::ClosedForm;
-#[allow(deprecated)]
-pub use results::{MAX_PLOTTED_RUNS, MOST_PLOTTED_RUNS, Point, Results};
+pub use results::{MAX_PLOTTED_RUNS, Point, Results};
 pub use row::{Row, Status};
-#[allow(deprecated)]
-pub use values::{MAX_VALUES, MOST_VALUES, written};
+pub use values::{MAX_VALUES, written};
 
 use parameter::LinkParameter;
 use quorumscope_engine::base::json::{Field, MAX_WHOLE, quoted};
@@ -41,39 +38,19 @@ use serde_json::{Value, json};
 /// The most fields that one sweep varies.
 pub const MAX_FIELDS: usize = 4;
 
-#[doc(hidden)]
-#[deprecated = "use `MAX_FIELDS`"]
-pub const MOST_FIELDS: usize = MAX_FIELDS;
-
 /// The most combinations of values.
 pub const MAX_CELLS: u64 = 100_000;
-
-#[doc(hidden)]
-#[deprecated = "use `MAX_CELLS`"]
-pub const MOST_CELLS: u64 = MAX_CELLS;
 
 /// The most seeds for each combination.
 pub const MAX_SEEDS: u64 = 1_000_000;
 
-#[doc(hidden)]
-#[deprecated = "use `MAX_SEEDS`"]
-pub const MOST_SEEDS: u64 = MAX_SEEDS;
-
 /// The most runs of one sweep.
 pub const MAX_RUNS: u64 = 100_000_000;
-
-#[doc(hidden)]
-#[deprecated = "use `MAX_RUNS`"]
-pub const MOST_RUNS: u64 = MAX_RUNS;
 
 /// The most characters of a title.
 const MAX_TITLE: usize = 120;
 /// The number of seeds if none is given.
 pub const DEFAULT_SEEDS: u64 = 20;
-
-#[doc(hidden)]
-#[deprecated = "use `DEFAULT_SEEDS`"]
-pub const USUAL_SEEDS: u64 = DEFAULT_SEEDS;
 
 /// Whether a run violates a property. A cell has the mean of its runs, not their median.
 pub const VIOLATIONS: Metric = Metric {

@@ -17,18 +17,10 @@ use serde_json::Value;
 /// The maximum size of a file.
 pub const MAX_BYTES: usize = 64_000_000;
 
-#[doc(hidden)]
-#[deprecated = "use `MAX_BYTES`"]
-pub const MOST_BYTES: usize = MAX_BYTES;
-
 /// The maximum size of a scenario document or a report.
 const MAX_DOCUMENT: usize = 1_000_000;
 /// The maximum number of events in a replay.
 pub const MAX_EVENTS: u64 = 3_000_000;
-
-#[doc(hidden)]
-#[deprecated = "use `MAX_EVENTS`"]
-pub const MOST_EVENTS: u64 = MAX_EVENTS;
 
 /// An imported file.
 #[derive(Clone, Debug, PartialEq)]

@@ -5,8 +5,7 @@ mod lines;
 mod scale;
 mod svg;
 
-#[allow(deprecated)]
-pub use lines::{MAX_LINES, MOST_LINES};
+pub use lines::MAX_LINES;
 pub use svg::{Drawing, Figure, shown};
 
 use crate::formats::csv::text_cell;

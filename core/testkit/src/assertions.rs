@@ -1,23 +1,20 @@
-//! Assertions shared by all systems, on their presets, properties, lessons and planted bugs.
+//! Assertions shared by all systems, on their presets, properties and planted bugs.
 
 use crate::sample;
 use crate::{broken, read, run};
 use proptest::prelude::*;
 use proptest::test_runner::{Config, RngAlgorithm, TestRng, TestRunner};
 use quorumscope_engine::analysis::verdict::{Status, verdicts};
-use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::check::assumptions::FaultAssumptions;
 use quorumscope_engine::check::property::Guarantee;
 use quorumscope_engine::declarations::metric::ANSWERED;
 use quorumscope_engine::declarations::preset::Preset;
 use quorumscope_engine::model::removable::{self, RemovableRule};
 use quorumscope_engine::model::spec::Spec;
-#[allow(deprecated)]
-use quorumscope_engine::registry::lessons_of;
 use quorumscope_engine::registry::presets::find;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::trace::DropReason;
-use quorumscope_engine::world::{World, open};
+use quorumscope_engine::world::World;
 use std::cell::Cell;
 
 /// The value of a metric in a run.
@@ -246,24 +243,6 @@ fn unmet_expectation(
         return Some(format!("loses nothing to {}", reason.name()));
     }
     (!shows(preset.name, world)).then(|| "does not show what it is about".into())
-}
-
-/// Checks that each lesson of the scenario's system reaches its goal, and has not reached it at the
-/// start.
-///
-/// # Panics
-/// With the name of the failing lesson.
-#[allow(deprecated)]
-pub fn assert_lessons(scenario: &Scenario) {
-    for lesson in lessons_of(scenario.spec.name) {
-        let (mut document, name) = (scenario.to_value(), lesson.button);
-        document["script"] = (lesson.script)(scenario).into();
-        let mut world = open(&crate::read(&document));
-        assert!(!(lesson.shown)(world.as_ref()), "{name}: shown at once");
-        world.run_until(Time::ZERO + Span::from_ms(20_000), u64::MAX);
-        assert!((lesson.shown)(world.as_ref()), "{name}: {document}");
-        assert!(!(lesson.watch)(scenario).is_empty() && !(lesson.taught)(scenario).is_empty());
-    }
 }
 
 /// Checks that each preset is found by name, and expects a different number of violations than its

@@ -101,13 +101,12 @@ fn each_field_has_a_limit_and_errors_name_the_field() {
 }
 
 #[test]
-#[expect(deprecated, reason = "compares the old accessor with the new ones")]
 fn a_scenario_owns_its_commentary() {
     use quorumscope_core::engine::model::knob::Value::{Name, Names};
     let document = r#"{ "title": "Größe", "description": "🦀", "notes": [
         { "at_ms": 2, "text": "two", "pause": true }, { "at_ms": 1, "text": "一" }] }"#;
     let scenario = Scenario::parse(document).unwrap();
-    let mut plain = scenario.unannotated();
+    let plain = scenario.unannotated();
     assert!(scenario.has_commentary() && !plain.has_commentary());
     let static_texts = |it: &Scenario| {
         let values = it.settings.0.values();
@@ -117,8 +116,6 @@ fn a_scenario_owns_its_commentary() {
     assert_eq!([scenario.title(), scenario.description()], ["Größe", "🦀"]);
     assert!(scenario.notes().iter().map(|it| &it.text).eq(["一", "two"]));
     assert!(scenario.note_times().eq([Time(1000), Time(2000)]));
-    plain.set_commentary(&scenario.commentary());
-    assert_eq!(plain, scenario);
 }
 
 #[test]

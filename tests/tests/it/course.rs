@@ -3,7 +3,6 @@
 mod generate;
 mod plots;
 mod stored;
-mod tables;
 
 use quorumscope_core::course::glossary;
 use quorumscope_core::course::lesson::{

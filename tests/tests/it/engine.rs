@@ -4,7 +4,6 @@ mod actions;
 mod assumptions;
 mod bounds;
 mod causality;
-mod classes;
 mod deeds;
 mod event_log;
 mod forecast;

@@ -23,7 +23,6 @@ use quorumscope_core::export::report::{report, without_outcome};
 use quorumscope_core::export::{self, Stretch, export};
 use quorumscope_core::systems::{charts_of, presets, presets_of};
 use quorumscope_tests::arbitrary::{applicable, scenarios_of, scenarios_with};
-use quorumscope_tests::assertions::assert_lessons;
 use quorumscope_tests::expected::expected;
 use quorumscope_tests::sample;
 use quorumscope_tests::{broken, read, run, systems};
@@ -114,13 +113,6 @@ fn last_action_matters(scenario: &Scenario, fault: &Fault, behaviour: Option<&st
     action.fault.name == fault.name
         && action.args.name("behaviour") == behaviour
         && observed_events(scenario, byzantine) != observed_events(&without, byzantine)
-}
-
-#[test]
-fn every_lesson_reaches_its_goal() {
-    for spec in systems() {
-        assert_lessons(&read(&json!({ "protocol": spec.name })));
-    }
 }
 
 #[test]

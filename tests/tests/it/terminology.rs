@@ -35,15 +35,6 @@ fn texts(system: &System) -> Vec<String> {
     for preset in system.presets {
         add(&[preset.title, preset.story, preset.watch]);
     }
-    #[allow(deprecated)]
-    for lesson in system.lessons {
-        add(&[
-            lesson.asks,
-            lesson.button,
-            &(lesson.watch)(&usual),
-            &(lesson.taught)(&usual),
-        ]);
-    }
     system
         .reasons
         .iter()

@@ -28,7 +28,7 @@ const FOLDERS: [&str; 10] = [
     "course",
 ];
 /// Path prefixes whose strings are machine-readable or belong to file formats.
-const IGNORED_FILES: [&str; 13] = [
+const IGNORED_FILES: [&str; 12] = [
     "core/course/src/search/primer/block.rs",
     "core/course/src/marking/intake/headings.rs",
     "core/course/src/marking/intake/html.rs",
@@ -37,7 +37,6 @@ const IGNORED_FILES: [&str; 13] = [
     "core/course/src/chapters",
     "core/course/src/lesson/keywords.rs",
     "core/course/src/lesson/template.md",
-    "core/engine/src/compat",
     "core/engine/src/registry/linked.rs",
     "core/export/src/formats",
     "core/export/src/writing",
@@ -95,10 +94,6 @@ pub(super) fn texts() -> Result<Vec<Text>> {
     }
     for file in files {
         if IGNORED_FILES.iter().any(|prefix| file.starts_with(prefix)) {
-            continue;
-        }
-        // The systems' deprecated lessons are shown nowhere.
-        if file.starts_with("core/systems/") && file.ends_with("/spec/lessons.rs") {
             continue;
         }
         let source = fs::read_to_string(project::root().join(&file))?;

@@ -24,10 +24,10 @@ pub(crate) struct Args {
     #[arg(value_parser = wildcards::one)]
     class_list: String,
     /// Your course keyword; give `check` the same one
-    #[arg(long, alias = "word", value_name = "WORD")]
+    #[arg(long, value_name = "WORD")]
     keyword: String,
     /// The URL of a Quorumscope page, used as the links' prefix
-    #[arg(long, alias = "site", value_name = "ADDRESS")]
+    #[arg(long, value_name = "ADDRESS")]
     page: Option<String>,
     /// The path of your file from that page: the links then name it, and do not contain it
     #[arg(long, value_name = "PATH", conflicts_with = "withhold")]

@@ -417,18 +417,6 @@ pub(crate) fn outcome(
     Ok(outcome)
 }
 
-/// Whether finished runs meet all conditions of a step's goal.
-pub(crate) fn meets_goal(step: &Step, worlds: &[&dyn World]) -> Option<bool> {
-    let unmet = step.goal()?.unmet(&scope(step, worlds).ok()?);
-    Some(unmet.ok()?.is_none())
-}
-
-/// Evaluates the quantity by which a step's goal is scored, such as the number of crashes.
-pub(crate) fn score(step: &Step, worlds: &[&dyn World]) -> Option<f64> {
-    let count = &step.goal()?.score.as_ref()?.count;
-    scope(step, worlds).ok()?.read(count, Value::number).ok()?
-}
-
 impl Outcome {
     /// The events whose selection earns the point: those of [`Self::accepted`], the rule that
     /// produces one, and what an accepted rule produces.

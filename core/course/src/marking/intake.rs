@@ -27,8 +27,7 @@ mod scan;
 mod table;
 
 pub use record::{Ambiguity, Column};
-#[allow(deprecated)]
-pub use roster::{ClassList, Listed, MAX_STUDENTS, MOST_STUDENTS};
+pub use roster::{ClassList, Listed, MAX_STUDENTS};
 
 /// Finds the entries in the rows of a file.
 type Finder = fn(&str, &[table::Row]) -> Vec<Submission>;

@@ -1,11 +1,8 @@
 //! Exports a learner's progress as Experience API statements (ADL, xAPI 1.0.3).
 
 use crate::assignment::Learner;
-use crate::chapters::LISTED;
-use crate::curriculum::Curriculum;
 use crate::lesson::{Figures, Lesson, Prose, Step, Task};
-use crate::library;
-use crate::progress::{Progress, Record, name_of};
+use crate::progress::{Progress, Record};
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use serde_json::{Value, json};
 use sha1::{Digest, Sha1};
@@ -97,18 +94,6 @@ fn site(home: &str) -> &str {
     }
 }
 
-/// The statement about one step of the built-in course, if it was attempted; `home` is the URL of
-/// the page.
-#[must_use]
-pub fn statement(progress: &Progress, chapter: usize, at: usize, home: &str) -> Option<Value> {
-    let (record, name) = (progress.of(chapter, at)?, name_of(chapter, at));
-    let (lesson, step) = (
-        library::chapter(LISTED.get(chapter)?.name)?,
-        library::step(&name)?,
-    );
-    Some(about(progress, record, &lesson, &step, at, home))
-}
-
 /// The statement about the step of a lesson at this index, if it was attempted.
 #[must_use]
 pub fn lesson_statement(
@@ -175,34 +160,10 @@ fn about(
     })
 }
 
-/// A statement for each attempted step of a curriculum, in order.
-#[must_use]
-pub fn curriculum_statements(
-    progress: &Progress,
-    curriculum: &Curriculum,
-    home: &str,
-) -> Vec<Value> {
-    let lessons = curriculum.lessons.iter().map(|entry| &entry.lesson);
-    let steps =
-        lessons.flat_map(|lesson| (0..lesson.steps.len()).map(move |index| (lesson, index)));
-    steps
-        .filter_map(|(lesson, index)| lesson_statement(progress, lesson, index, home))
-        .collect()
-}
-
-/// A statement for each attempted step of the tables of the built-in course, in course order.
-#[must_use]
-pub fn statements(progress: &Progress, home: &str) -> Vec<Value> {
-    let all = LISTED.iter().enumerate();
-    let steps = all.flat_map(|(chapter, one)| (0..one.steps).map(move |at| (chapter, at)));
-    steps
-        .filter_map(|(chapter, at)| statement(progress, chapter, at, home))
-        .collect()
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::library;
 
     #[test]
     fn pinned_versions_and_file_names_are_one_site() {
@@ -234,9 +195,12 @@ mod tests {
     #[test]
     fn a_statement_says_who_answered_what_and_how() {
         let mut progress = Progress::default();
-        progress.answer(0, 1, 2, false);
-        progress.attempt(0, 4, true, None);
-        let said = statements(&progress, "https://q.example/");
+        let lesson = library::chapter("one-service").unwrap();
+        progress.record_answer("one-service.messages", 2, false);
+        progress.record_attempt("one-service.5", true, None);
+        let said = (0..lesson.steps.len())
+            .filter_map(|index| lesson_statement(&progress, &lesson, index, "https://q.example/"));
+        let said = Vec::from_iter(said);
         assert_eq!(said.len(), 2);
         assert_eq!(
             said[0]["result"],

@@ -84,12 +84,6 @@ pub fn in_flight_bytes(world: &dyn World) -> usize {
     world.in_flight_count() * BYTES_PER_MESSAGE
 }
 
-#[doc(hidden)]
-#[deprecated = "use `in_flight_bytes`"]
-pub fn under_way(world: &dyn World) -> usize {
-    in_flight_bytes(world)
-}
-
 /// A lower bound on the memory that a run's history takes without recorded events, in bytes.
 #[must_use]
 pub fn history_bytes(world: &dyn World) -> u64 {

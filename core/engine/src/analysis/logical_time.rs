@@ -66,12 +66,6 @@ impl LogicalTime {
         }
     }
 
-    #[doc(hidden)]
-    #[deprecated = "use `update`"]
-    pub fn look(&mut self, events: &[Event], nodes: usize) {
-        self.update(events, nodes);
-    }
-
     fn add(&mut self, event: &Event) {
         let own = self.by_node[event.node.index()].last().copied();
         let last = own.map_or(0, |stamp| stamp.number);
@@ -140,12 +134,6 @@ impl LogicalTime {
     #[must_use]
     pub const fn is_complete(&self) -> bool {
         !self.has_gap && self.count <= MAX_EVENTS
-    }
-
-    #[doc(hidden)]
-    #[deprecated = "use `is_complete`"]
-    pub const fn whole(&self) -> bool {
-        self.is_complete()
     }
 
     /// The timestamps of a node between two instants, inclusive.
@@ -219,10 +207,4 @@ pub fn name_of(
 pub fn format_vector(vector: &[usize]) -> String {
     let parts: Vec<String> = vector.iter().map(ToString::to_string).collect();
     format!("[{}]", parts.join(","))
-}
-
-#[doc(hidden)]
-#[deprecated = "use `format_vector`"]
-pub fn written(vector: &[usize]) -> String {
-    format_vector(vector)
 }

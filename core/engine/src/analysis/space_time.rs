@@ -178,10 +178,6 @@ pub struct Marker {
     pub over: bool,
 }
 
-#[doc(hidden)]
-#[deprecated = "use `Marker`"]
-pub type Sign = Marker;
-
 impl Marker {
     /// The marker for an event, if it has one.
     #[must_use]
@@ -307,16 +303,6 @@ pub fn marker_texts(
         }
         _ => return None,
     })
-}
-
-#[doc(hidden)]
-#[deprecated = "use `marker_texts`"]
-pub fn words(
-    event: &Event,
-    scenario: &Scenario,
-    properties: &[PropertyStatus],
-) -> Option<(String, String)> {
-    marker_texts(event, scenario, properties)
 }
 
 fn claim_texts(claim: &Claim, scenario: &Scenario) -> Option<(String, String)> {

@@ -105,12 +105,6 @@ impl Stall {
             waiting = self.waiting
         )
     }
-
-    #[doc(hidden)]
-    #[deprecated = "use `description`"]
-    pub fn says(&self) -> String {
-        self.description()
-    }
 }
 
 /// A shorter wait may be an election or a retry that the end of the run cuts short.

@@ -26,7 +26,7 @@ pub struct Details {
 pub enum Absent {
     /// The code that runs the named system.
     System(&'static str),
-    /// All of the named system, including its presets and lessons.
+    /// All of the named system, including its presets.
     Whole(&'static str),
 }
 

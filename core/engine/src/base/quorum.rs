@@ -134,22 +134,10 @@ impl Quorums {
         self.weak() > faulty
     }
 
-    #[doc(hidden)]
-    #[deprecated = "use `weak_certificate_sound_with`"]
-    pub const fn vouches_with(self, faulty: u32) -> bool {
-        self.weak_certificate_sound_with(faulty)
-    }
-
     /// Whether every quorum includes f + 1 correct replicas, with `faulty` Byzantine replicas.
     #[must_use]
     pub const fn has_correct_weak_quorum_with(self, faulty: u32) -> bool {
         self.quorum as i64 - faulty as i64 >= self.weak() as i64
-    }
-
-    #[doc(hidden)]
-    #[deprecated = "use `has_correct_weak_quorum_with`"]
-    pub const fn keeps_with(self, faulty: u32) -> bool {
-        self.has_correct_weak_quorum_with(faulty)
     }
 
     /// Whether `responsive` correct replicas can form a quorum on their own.

@@ -82,12 +82,6 @@ impl Span {
         Self((self.0 + fine / 2) / fine * fine)
     }
 
-    #[doc(hidden)]
-    #[deprecated = "use `rounded`"]
-    pub const fn about(self) -> Self {
-        self.rounded()
-    }
-
     /// Saturating multiplication by `times`.
     #[must_use]
     pub fn times(self, times: u64) -> Self {
@@ -130,12 +124,6 @@ impl Span {
 pub fn format_float(number: f64) -> String {
     serde_json::Number::from_f64(number)
         .map_or_else(|| "no number".into(), |number| number.to_string())
-}
-
-#[doc(hidden)]
-#[deprecated = "use `format_float`"]
-pub fn written(number: f64) -> String {
-    format_float(number)
 }
 
 impl Add<Span> for Time {

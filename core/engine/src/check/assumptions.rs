@@ -214,12 +214,6 @@ impl FaultAssumptions {
         }
     }
 
-    #[doc(hidden)]
-    #[deprecated = "use `with_byzantine`"]
-    pub fn with_liars(scenario: &Scenario, active_byzantine: u32) -> Self {
-        Self::with_byzantine(scenario, active_byzantine)
-    }
-
     /// Whether theory guarantees a property under these assumptions.
     #[must_use]
     pub fn guarantee(&self, property: &Property) -> Guarantee {
@@ -227,12 +221,6 @@ impl FaultAssumptions {
             Some(why) => Guarantee::Never(t(why).into()),
             None => self.allowing_for_overload(property),
         }
-    }
-
-    #[doc(hidden)]
-    #[deprecated = "use `guarantee`"]
-    pub fn gives(&self, property: &Property) -> Guarantee {
-        self.guarantee(property)
     }
 
     /// How many servers may contradict their earlier messages.
@@ -290,23 +278,11 @@ impl FaultAssumptions {
             .map_or(Guarantee::Promised, Guarantee::NotNow)
     }
 
-    #[doc(hidden)]
-    #[deprecated = "use `reply_guarantee`"]
-    pub fn answer(&self) -> Guarantee {
-        self.reply_guarantee()
-    }
-
     /// Whether theory guarantees that every request gets a response.
     #[must_use]
     pub fn liveness_guarantee(&self) -> Guarantee {
         let why = self.safety_warning().or_else(|| self.liveness_warning());
         why.map_or(Guarantee::Promised, Guarantee::NotNow)
-    }
-
-    #[doc(hidden)]
-    #[deprecated = "use `liveness_guarantee`"]
-    pub fn progress_given(&self) -> Guarantee {
-        self.liveness_guarantee()
     }
 
     /// Why correct nodes may execute different requests.

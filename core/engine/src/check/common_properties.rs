@@ -18,8 +18,6 @@ use crate::check::property::{Guarantee, Property};
 pub use agreement::AGREEMENT;
 pub use answer::ANSWER;
 #[doc(hidden)]
-#[allow(deprecated)]
-pub use answer::correct_replies;
 #[doc(hidden)]
 pub use answer::reply_checker;
 pub use exactly_once::EXACTLY_ONCE;

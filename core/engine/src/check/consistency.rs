@@ -154,12 +154,6 @@ pub fn check(history: &[Operation], model: Model) -> Conformance {
     }
 }
 
-#[doc(hidden)]
-#[deprecated = "use `check`"]
-pub fn judge(history: &[Operation], model: Model) -> Conformance {
-    check(history, model)
-}
-
 /// Checks one key; `places` holds the indices of its operations in invocation order.
 fn check_key(history: &[Operation], places: &[usize], model: Model) -> Conformance {
     if model == Model::Eventual {
@@ -261,12 +255,6 @@ fn eventual(history: &[Operation], places: &[usize]) -> Conformance {
 #[must_use]
 pub const fn write_id(client: NodeId, number: u32) -> u64 {
     (client.0 as u64) << 32 | number as u64
-}
-
-#[doc(hidden)]
-#[deprecated = "use `write_id`"]
-pub const fn name_of(client: NodeId, number: u32) -> u64 {
-    write_id(client, number)
 }
 
 /// The low 48 bits of a result, which identify a write. Systems may use the rest for metadata.

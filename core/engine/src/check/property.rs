@@ -65,12 +65,6 @@ impl Property {
     pub const fn is_state_based(&self) -> bool {
         self.hears.is_empty()
     }
-
-    #[doc(hidden)]
-    #[deprecated = "use `is_state_based`"]
-    pub const fn settles(&self) -> bool {
-        self.is_state_based()
-    }
 }
 
 impl Debug for Property {
@@ -96,12 +90,6 @@ impl Guarantee {
     #[must_use]
     pub const fn is_guaranteed(&self) -> bool {
         matches!(self, Self::Promised)
-    }
-
-    #[doc(hidden)]
-    #[deprecated = "use `is_guaranteed`"]
-    pub const fn promised(&self) -> bool {
-        self.is_guaranteed()
     }
 
     /// Why the property is not guaranteed, if it is not.
@@ -207,12 +195,6 @@ impl CheckContext<'_> {
     pub const fn sender(&self) -> AuthenticatedSender {
         AuthenticatedSender::new(self.node)
     }
-
-    #[doc(hidden)]
-    #[deprecated = "use `sender`"]
-    pub const fn stamp(&self) -> AuthenticatedSender {
-        self.sender()
-    }
 }
 
 /// The faults and the load in effect from an instant on.
@@ -308,10 +290,6 @@ pub enum ByzantineEvent<'a> {
     /// It fires a timer before its time.
     EarlyTimer,
 }
-
-#[doc(hidden)]
-#[deprecated = "use `ByzantineEvent`"]
-pub type Deed<'a> = ByzantineEvent<'a>;
 
 /// Checks one property in one run.
 ///
@@ -457,12 +435,6 @@ impl PropertyStatus {
     #[must_use]
     pub fn is_satisfied(&self) -> bool {
         self.judged && self.holds()
-    }
-
-    #[doc(hidden)]
-    #[deprecated = "use `is_satisfied`"]
-    pub fn kept(&self) -> bool {
-        self.is_satisfied()
     }
 }
 

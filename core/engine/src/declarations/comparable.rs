@@ -33,10 +33,6 @@ pub struct ClassifiedBehaviour {
     pub leader_only: bool,
 }
 
-#[doc(hidden)]
-#[deprecated = "use `ClassifiedBehaviour`"]
-pub type Lie = ClassifiedBehaviour;
-
 impl ClassifiedBehaviour {
     /// A behaviour that any node can show.
     #[must_use]
@@ -91,12 +87,6 @@ impl Comparable {
     pub fn classify(&self, behaviour: &str) -> Option<ClassifiedBehaviour> {
         let mut behaviours = self.lies.iter();
         behaviours.find(|lie| lie.behaviour == behaviour).copied()
-    }
-
-    #[doc(hidden)]
-    #[deprecated = "use `classify`"]
-    pub fn lie(&self, behaviour: &str) -> Option<ClassifiedBehaviour> {
-        self.classify(behaviour)
     }
 }
 

@@ -33,8 +33,6 @@ enum Change {
     Action(fn(&Scenario) -> Option<Value>),
     /// The fields of the document to replace.
     Fields(fn(&Scenario) -> Option<Value>),
-    /// The same, where they do not depend on the scenario.
-    Constant(fn() -> Option<Value>),
     /// The whole changed scenario.
     Scenario(fn(&Scenario) -> Option<Scenario>),
 }
@@ -52,7 +50,6 @@ impl Change {
         let whole = match self {
             Self::Action(_) => return None,
             Self::Fields(fields) => patched(fields(scenario)?),
-            Self::Constant(fields) => patched(fields()?),
             Self::Scenario(edit) => edit(&original)?.to_value(),
         };
         let changed = Scenario::from_value(&whole)
@@ -121,16 +118,6 @@ impl Experiment {
     pub const fn after_editing(self, setup: fn(&Scenario) -> Option<Scenario>) -> Self {
         Self {
             setup: Some(Change::Scenario(setup)),
-            ..self
-        }
-    }
-
-    /// Replaces these fields before the action is injected.
-    #[deprecated = "use `after_editing`, which can keep a run that needs no change"]
-    #[must_use]
-    pub const fn after_replacing(self, fields: fn() -> Option<Value>) -> Self {
-        Self {
-            setup: Some(Change::Constant(fields)),
             ..self
         }
     }
@@ -329,12 +316,4 @@ pub fn last_uncrashed(scenario: &Scenario) -> Option<u16> {
 pub fn is_named(scenario: &Scenario, node: NodeId) -> bool {
     let mut script = scenario.script.iter();
     script.any(|it| it.args.node("node") == Some(node))
-}
-
-/// A script in which the first `count` nodes are Byzantine, and nothing else fails.
-#[deprecated = "use `Experiment::edit` with `Attacks::with_only_traitors`"]
-#[must_use]
-pub fn first_nodes_byzantine(count: u32, behaviour: &str) -> Value {
-    let corrupt = |node| json!({ "do": "corrupt", "node": node, "behaviour": behaviour });
-    json!({ "script": Value::from_iter((0..count).map(corrupt)) })
 }

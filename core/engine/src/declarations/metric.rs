@@ -11,9 +11,8 @@ use crate::base::time::{Span, Time};
 use crate::check::consistency::{of_run, stale};
 use crate::scenario::Scenario;
 use crate::t;
+pub use crate::world::issued_requests;
 use crate::world::{Device, World};
-#[allow(deprecated)]
-pub use crate::world::{asked, issued_requests};
 use std::fmt::{self, Debug};
 
 /// A numeric measurement of a run so far.
@@ -327,10 +326,6 @@ pub const DEFAULTS: &[&Metric] = &[
     &DROPPED,
 ];
 
-#[doc(hidden)]
-#[deprecated = "use `DEFAULTS`"]
-pub const USUAL: &[&Metric] = DEFAULTS;
-
 /// The latency of each response accepted so far.
 #[doc(hidden)]
 pub fn response_times(world: &dyn World) -> impl Iterator<Item = Span> {
@@ -339,12 +334,6 @@ pub fn response_times(world: &dyn World) -> impl Iterator<Item = Span> {
         let (at, _) = asked.answered.filter(|(at, _)| *at <= now)?;
         Some(at.since(asked.at))
     })
-}
-
-#[doc(hidden)]
-#[deprecated = "use `response_times`"]
-pub fn took(world: &dyn World) -> impl Iterator<Item = Span> {
-    response_times(world)
 }
 
 /// The latency of each response accepted so far, in ascending order.

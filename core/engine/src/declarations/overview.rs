@@ -19,9 +19,6 @@ use crate::trace::event_log::EventLog;
 use crate::world::World;
 use crate::{t, text};
 
-/// Gives the instant that shows the point of a finished run, and that point in whole sentences.
-pub type Summarize = fn(&dyn World) -> Option<(Time, String)>;
-
 /// The first screen of a system.
 #[derive(Clone, Copy, Debug)]
 pub struct Overview {
@@ -43,9 +40,6 @@ pub struct Overview {
     pub figures: Option<[&'static str; 2]>,
     /// Its demos. The first is its opening run.
     pub demos: &'static [Demo],
-    /// What a figure says about a finished run that no written account fits.
-    #[deprecated = "declare an account in `Extras::accounts`"]
-    pub summary: Option<Summarize>,
     /// For a property, the name of a violation: "Stale read" for "No stale reads".
     pub violations: &'static [(&'static str, &'static str)],
 }
@@ -62,7 +56,6 @@ impl Overview {
 
     /// An overview with only a topic; a base for struct updates.
     #[must_use]
-    #[expect(deprecated, reason = "a literal names every field")]
     pub const fn of(topic: Topic) -> Self {
         Self {
             topic,
@@ -72,7 +65,6 @@ impl Overview {
             bound: |_| None,
             figures: None,
             demos: &[],
-            summary: None,
             violations: &[],
         }
     }
@@ -425,10 +417,4 @@ fn too_few(left: u32, quorum: u32) -> String {
 pub fn byzantine_count(scenario: &Scenario) -> u32 {
     let all = scenario.byzantine_by(Time::ZERO);
     all.filter(|node| !scenario.cast.is_client(*node)).count() as u32
-}
-
-#[doc(hidden)]
-#[deprecated = "use `byzantine_count`"]
-pub fn traitors(scenario: &Scenario) -> u32 {
-    byzantine_count(scenario)
 }

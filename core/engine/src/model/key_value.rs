@@ -78,10 +78,6 @@ impl WrittenValue {
     /// The maximum length of a text, in characters.
     pub const MAX_CHARACTERS: usize = 16;
 
-    #[doc(hidden)]
-    #[deprecated = "use `MAX_CHARACTERS`"]
-    pub const MOST_CHARACTERS: usize = Self::MAX_CHARACTERS;
-
     /// The value among the arguments of a script action, if there is one.
     #[must_use]
     pub fn of(args: &Args) -> Option<Self> {

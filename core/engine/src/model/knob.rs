@@ -31,10 +31,6 @@ pub struct Parameter {
     pub breaks: &'static str,
 }
 
-#[doc(hidden)]
-#[deprecated = "use `Parameter`"]
-pub type Knob = Parameter;
-
 impl Parameter {
     /// A parameter to chain the builder methods to. It is required unless it gets a default value.
     #[must_use]
@@ -136,12 +132,6 @@ impl Parameter {
         matches!(self.usual, DefaultValue::Required)
     }
 
-    #[doc(hidden)]
-    #[deprecated = "use `is_required`"]
-    pub const fn must(&self) -> bool {
-        self.is_required()
-    }
-
     /// Its default value given the other `args`, if it has one.
     #[must_use]
     pub fn default(&self, args: &Args) -> Option<Value> {
@@ -240,10 +230,6 @@ pub enum ParameterType {
     Flag,
 }
 
-#[doc(hidden)]
-#[deprecated = "use `ParameterType`"]
-pub use self::ParameterType as KnobType;
-
 impl ParameterType {
     /// Free text of 1 to [`MAX_CHARACTERS`] characters: a choice that lists no names.
     ///
@@ -265,10 +251,6 @@ impl ParameterType {
 
 /// The maximum length of a [`ParameterType::TEXT`], in characters.
 pub const MAX_CHARACTERS: usize = 2000;
-
-#[doc(hidden)]
-#[deprecated = "use `MAX_CHARACTERS`"]
-pub const MOST_CHARACTERS: usize = MAX_CHARACTERS;
 
 /// The largest number that encodes a sequence: fifteen digits.
 pub(crate) const MAX_DIGITS: i64 = 999_999_999_999_999;
@@ -432,12 +414,6 @@ pub fn defaults(parameters: &[Parameter]) -> Args {
     let mut args = Args::default();
     parameters.iter().for_each(|parameter| args.fill(parameter));
     args
-}
-
-#[doc(hidden)]
-#[deprecated = "use `defaults`"]
-pub fn filled(parameters: &[Parameter]) -> Args {
-    defaults(parameters)
 }
 
 /// Sets one value, or resets it for `None`. Values that were at their defaults are recomputed.

@@ -9,10 +9,6 @@ use std::ops::Range;
 /// The most roles that a system may have.
 pub const MAX_ROLES: usize = 6;
 
-#[doc(hidden)]
-#[deprecated = "use `MAX_ROLES`"]
-pub const MOST_ROLES: usize = MAX_ROLES;
-
 /// A role that nodes can have, such as replica or client.
 #[derive(Clone, Copy, Debug)]
 pub struct Role {
@@ -169,10 +165,6 @@ impl Membership {
         has_former_fault_model: false,
     };
 
-    #[doc(hidden)]
-    #[deprecated = "use `EMPTY`"]
-    pub const NOBODY: Self = Self::EMPTY;
-
     /// The default number of nodes in each role.
     #[must_use]
     pub fn with_default_counts(roles: &'static [Role]) -> Self {
@@ -181,12 +173,6 @@ impl Membership {
             *count = role.usual;
         }
         Self::of(roles, counts)
-    }
-
-    #[doc(hidden)]
-    #[deprecated = "use `with_default_counts`"]
-    pub fn usual(roles: &'static [Role]) -> Self {
-        Self::with_default_counts(roles)
     }
 
     fn of(roles: &'static [Role], counts: [u16; MAX_ROLES]) -> Self {
@@ -361,12 +347,6 @@ impl Membership {
         self.roles.iter().zip(nodes)
     }
 
-    #[doc(hidden)]
-    #[deprecated = "use `role_ranges`"]
-    pub fn parts(&self) -> impl Iterator<Item = (&'static Role, Range<u16>)> + '_ {
-        self.role_ranges()
-    }
-
     /// The node IDs of the largest server role; the last such role in a tie.
     #[must_use]
     pub fn peers(&self) -> Range<u16> {
@@ -460,12 +440,6 @@ impl Membership {
         (0..self.total())
             .map(NodeId)
             .filter(move |node| self.allows(*node, among))
-    }
-
-    #[doc(hidden)]
-    #[deprecated = "use `matching`"]
-    pub fn those(&self, among: NodeFilter) -> impl Iterator<Item = NodeId> + '_ {
-        self.matching(among)
     }
 
     /// The singular and plural noun for the servers: `node` and `nodes` if they have several roles.

@@ -109,12 +109,6 @@ pub const fn parameter(values: &'static [&'static str]) -> Parameter {
     }
 }
 
-#[doc(hidden)]
-#[deprecated = "use `parameter`"]
-pub const fn knob(values: &'static [&'static str]) -> Parameter {
-    parameter(values)
-}
-
 /// The values for [`knob`]; `COUNT` is one more than the number of rules. Computed at compile time,
 /// they do not link the rules' texts into a program.
 #[must_use]

@@ -200,12 +200,6 @@ pub const fn default_machine(_: &Scenario, _: NodeId) -> Machine {
     }
 }
 
-#[doc(hidden)]
-#[deprecated = "use `default_machine`"]
-pub const fn usual_machine(scenario: &Scenario, node: NodeId) -> Machine {
-    default_machine(scenario, node)
-}
-
 /// A system's terms for generic concepts; `None` if it lacks the concept.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Words {
@@ -445,12 +439,6 @@ impl Spec {
     #[must_use]
     pub fn defaults(&self) -> Args {
         knob::defaults(self.knobs)
-    }
-
-    #[doc(hidden)]
-    #[deprecated = "use `defaults`"]
-    pub fn usual(&self) -> Args {
-        self.defaults()
     }
 
     /// Sets one setting, or resets it for `None`. Settings that were at their defaults are

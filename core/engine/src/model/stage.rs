@@ -125,12 +125,6 @@ impl<'a, P> Observer<'a, P> {
         &self.world.scenario().cast
     }
 
-    #[doc(hidden)]
-    #[deprecated = "use `membership`"]
-    pub fn cast(&self) -> &'a Membership {
-        self.membership()
-    }
-
     /// True time.
     #[must_use]
     pub fn now(&self) -> Time {

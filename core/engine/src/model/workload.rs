@@ -285,12 +285,6 @@ impl ServiceTime {
         }
     }
 
-    #[doc(hidden)]
-    #[deprecated = "use `sample`"]
-    pub fn drawn(self, bits: u64) -> Span {
-        self.sample(bits)
-    }
-
     /// The mean, in microseconds.
     #[must_use]
     pub const fn mean(self) -> f64 {
@@ -430,12 +424,6 @@ impl Workload {
                 self.bits(client, Attribute::Arrival, number),
             )),
         }
-    }
-
-    #[doc(hidden)]
-    #[deprecated = "use `inter_arrival_time`"]
-    pub fn distance(&self, client: NodeId, number: u32) -> Option<Span> {
-        self.inter_arrival_time(client, number)
     }
 }
 

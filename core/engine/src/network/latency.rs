@@ -19,8 +19,7 @@ mod regions;
 
 pub use document::MODELS;
 pub(crate) use document::{read, write};
-#[allow(deprecated)]
-pub use regions::{KNOWN_REGIONS, PLACES, Regions};
+pub use regions::{KNOWN_REGIONS, Regions};
 
 /// The distribution of message latency on every link.
 #[derive(Clone, Debug, PartialEq)]
@@ -111,12 +110,6 @@ impl Latency {
             Self::Normal { .. } | Self::Exponential { .. } => None,
             Self::Regions(regions) => Some(regions.upper_bound()),
         }
-    }
-
-    #[doc(hidden)]
-    #[deprecated = "use `upper_bound`"]
-    pub fn longest(&self) -> Option<Span> {
-        self.upper_bound()
     }
 
     /// Whether every message takes equally long.

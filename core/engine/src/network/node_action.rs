@@ -122,12 +122,6 @@ impl MessagePattern {
             && self.view.is_none_or(|view| view == label.view)
             && self.sequence.is_none_or(|number| number == label.sequence)
     }
-
-    #[doc(hidden)]
-    #[deprecated = "use `matches`"]
-    pub fn fits(&self, from: NodeId, kind: u8, label: Label) -> bool {
-        self.matches(from, kind, label)
-    }
 }
 
 /// What can be done to one message in flight.

@@ -21,10 +21,6 @@ impl Partition {
     /// The most groups that one partition may have.
     pub const MAX_GROUPS: usize = 64;
 
-    #[doc(hidden)]
-    #[deprecated = "use `MAX_GROUPS`"]
-    pub const MOST_GROUPS: usize = Self::MAX_GROUPS;
-
     /// A partition into `groups`, in a run of `nodes` nodes.
     ///
     /// With `one_way`, messages from an earlier group to a later one pass; only the opposite

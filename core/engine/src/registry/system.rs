@@ -11,8 +11,7 @@ use crate::declarations::cue::Cue;
 use crate::declarations::experiment::Experiment;
 use crate::declarations::facts::{Facts, Violation};
 use crate::declarations::failover::Failover;
-#[allow(deprecated)]
-use crate::declarations::lesson::{Lesson, Reason};
+use crate::declarations::lesson::Reason;
 use crate::declarations::log_format::LogFormat;
 use crate::declarations::meaning::Meaning;
 use crate::declarations::metric::{self, Metric};
@@ -30,14 +29,11 @@ use crate::text::display_names::DisplayNames;
 
 /// A complete system: its specification, with its presets, metrics and charts.
 #[derive(Clone, Copy, Debug)]
-#[allow(deprecated)]
 pub struct System {
     /// Its specification.
     pub spec: &'static Spec,
     /// Its presets, in gallery order.
     pub presets: &'static [&'static Preset],
-    /// Its guided lessons, which are deprecated: leave it empty.
-    pub lessons: &'static [Lesson],
     /// Its metrics, in report order.
     pub metrics: &'static [&'static Metric],
     /// Its charts, in tab order.
@@ -53,7 +49,6 @@ impl System {
         Self {
             spec,
             presets: &[],
-            lessons: &[],
             metrics: metric::DEFAULTS,
             charts: &[],
             reasons: &[],

@@ -38,16 +38,6 @@ pub fn action_from_value(
     read_action(Field::new(value, path), &context, &of.settings, &of.script)
 }
 
-#[doc(hidden)]
-#[deprecated = "use `action_from_value`"]
-pub fn order_from_value(
-    value: &Value,
-    of: &Scenario,
-    path: &str,
-) -> Result<FaultInjection, Problem> {
-    action_from_value(value, of, path)
-}
-
 /// Reads an action that follows the `earlier` ones in the script.
 pub(super) fn read_action(
     field: Field<'_>,
@@ -296,12 +286,6 @@ pub fn action_to_value(action: &FaultInjection) -> Value {
         entry.insert((*name).into(), written);
     }
     Value::Object(entry)
-}
-
-#[doc(hidden)]
-#[deprecated = "use `action_to_value`"]
-pub fn order_to_value(action: &FaultInjection) -> Value {
-    action_to_value(action)
 }
 
 /// Replaces each placeholder node number with the name of its `NodeReference`, such as `"leader"`.

@@ -8,7 +8,6 @@ use super::parameter::free_text;
 use crate::base::json::{self, Field, Object};
 use crate::base::problem::Problem;
 use crate::base::time::Time;
-use crate::model::knob::interned;
 use crate::model::reserved::{DESCRIPTION, NOTE_INDEX, NOTE_TEXTS, TITLE};
 use serde_json::Map;
 
@@ -39,10 +38,6 @@ pub struct Note<'a> {
 impl<'a> Note<'a> {
     /// The maximum length of a note, in characters.
     pub const MAX_CHARACTERS: usize = 500;
-
-    #[doc(hidden)]
-    #[deprecated = "use `MAX_CHARACTERS`"]
-    pub const MOST_CHARACTERS: usize = Self::MAX_CHARACTERS;
 
     /// A note at a moment.
     #[must_use]
@@ -95,23 +90,11 @@ impl<'a> Commentary<'a> {
     /// The maximum length of a title, in characters.
     pub const MAX_TITLE_CHARACTERS: usize = 120;
 
-    #[doc(hidden)]
-    #[deprecated = "use `MAX_TITLE_CHARACTERS`"]
-    pub const MOST_TITLE_CHARACTERS: usize = Self::MAX_TITLE_CHARACTERS;
-
     /// The maximum length of a description, in characters.
     pub const MAX_DESCRIPTION_CHARACTERS: usize = 2000;
 
-    #[doc(hidden)]
-    #[deprecated = "use `MAX_DESCRIPTION_CHARACTERS`"]
-    pub const MOST_DESCRIPTION_CHARACTERS: usize = Self::MAX_DESCRIPTION_CHARACTERS;
-
     /// The maximum number of notes.
     pub const MAX_NOTES: usize = 100;
-
-    #[doc(hidden)]
-    #[deprecated = "use `MAX_NOTES`"]
-    pub const MOST_NOTES: usize = Self::MAX_NOTES;
 
     /// Whether there is no title, description or note.
     #[must_use]
@@ -179,19 +162,6 @@ impl Scenario {
     pub fn has_commentary(&self) -> bool {
         let settings = &self.settings;
         TITLE.is_set(settings) || DESCRIPTION.is_set(settings) || NOTE_INDEX.is_set(settings)
-    }
-
-    /// The author's title, description and notes. Each distinct text stays in memory for ever.
-    #[deprecated(since = "0.7.0", note = "use `title`, `description` and `notes`")]
-    #[must_use]
-    pub fn commentary(&self) -> Commentary<'static> {
-        let mut notes = Vec::new();
-        self.for_each_note(|note| notes.push(Note::new(note.at, interned(note.text), note.pause)));
-        Commentary {
-            title: interned(&self.title()),
-            description: interned(&self.description()),
-            notes,
-        }
     }
 
     /// Replaces the commentary. It is not validated: input from users goes through the parser.

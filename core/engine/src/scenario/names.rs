@@ -12,10 +12,6 @@ use serde_json::{Map, Value};
 /// The maximum length of a node's name, in characters.
 pub const MAX_NAME_CHARACTERS: usize = 24;
 
-#[doc(hidden)]
-#[deprecated = "use `MAX_NAME_CHARACTERS`"]
-pub const MOST_NAME_CHARACTERS: usize = MAX_NAME_CHARACTERS;
-
 /// The field that names requests, its most entries, and the most characters of each.
 pub(super) const REQUESTS: &str = "request_names";
 const MAX_REQUESTS: usize = 20;

@@ -7,10 +7,6 @@ use serde_json::Value;
 /// The maximum length of a seed given as text, in characters.
 pub const MAX_SEED_CHARACTERS: usize = 200;
 
-#[doc(hidden)]
-#[deprecated = "use `MAX_SEED_CHARACTERS`"]
-pub const MOST_SEED_CHARACTERS: usize = MAX_SEED_CHARACTERS;
-
 /// The seed that a text stands for. Links and marking rely on it, so it must never change.
 ///
 /// White space around the text is ignored. A whole number from 0 to 2^53 - 1 is itself. Any other

@@ -43,12 +43,6 @@ impl<'a> Connectivity<'a> {
         sends(one, other) && sends(other, one)
     }
 
-    #[doc(hidden)]
-    #[deprecated = "use `connected`"]
-    pub fn joins(&self, one: NodeId, other: NodeId) -> bool {
-        self.connected(one, other)
-    }
-
     /// How many members a node is connected to, itself included.
     pub fn reach(&self, node: NodeId, members: &[NodeId]) -> usize {
         members

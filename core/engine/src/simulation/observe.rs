@@ -81,7 +81,7 @@ impl World for Simulation {
         self.nodes.facts(node)
     }
 
-    fn condition(&self, node: NodeId) -> NodeStatus {
+    fn node_status(&self, node: NodeId) -> NodeStatus {
         let state = &self.run.state.nodes[node.index()];
         let network = &self.run.state.network;
         NodeStatus {
@@ -223,7 +223,7 @@ impl World for Simulation {
         self.nodes.contents(self.run.state.envelopes.find(message)?)
     }
 
-    fn chronicle(&self) -> &EventLog {
+    fn event_log(&self) -> &EventLog {
         &self.run.event_log
     }
 
@@ -260,7 +260,7 @@ impl World for Simulation {
         &self.run.state.counters.stats
     }
 
-    fn promises(&self) -> &[PropertyStatus] {
+    fn properties(&self) -> &[PropertyStatus] {
         self.run.state.monitor.statuses()
     }
 

@@ -115,12 +115,6 @@ pub fn load_catalogue(code: &str, bytes: Vec<u8>) -> bool {
     found.is_some()
 }
 
-#[doc(hidden)]
-#[deprecated = "use `load_catalogue`"]
-pub fn speak(code: &str, bytes: Vec<u8>) -> bool {
-    load_catalogue(code, bytes)
-}
-
 /// A language that is current only on request, for a program whose other output stays English.
 #[derive(Debug)]
 pub struct Translator(Language);

@@ -71,10 +71,6 @@ pub struct Rendered {
     pub told: Vec<(&'static str, Arg)>,
 }
 
-#[doc(hidden)]
-#[deprecated = "use `Rendered`"]
-pub type Said = Rendered;
-
 impl<'a> Fields<'a> {
     /// An empty set of fields; the membership provides the node names.
     #[must_use]

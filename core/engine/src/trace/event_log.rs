@@ -74,10 +74,6 @@ impl RequestRecord {
     }
 }
 
-#[doc(hidden)]
-#[deprecated = "use `RequestRecord`"]
-pub type Asked = RequestRecord;
-
 /// The first execution of a sequence number by a correct replica.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Decided {
@@ -514,12 +510,6 @@ impl EventLog {
     /// The causal chain of an event, from the event itself back to its root cause.
     pub fn causal_chain(&self, id: u64) -> impl Iterator<Item = &Event> + '_ {
         std::iter::successors(self.event(id), |event| self.event(event.cause))
-    }
-
-    #[doc(hidden)]
-    #[deprecated = "use `causal_chain`"]
-    pub fn why(&self, id: u64) -> impl Iterator<Item = &Event> + '_ {
-        self.causal_chain(id)
     }
 }
 

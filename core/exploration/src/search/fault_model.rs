@@ -117,12 +117,6 @@ impl FaultClass {
         }
     }
 
-    #[doc(hidden)]
-    #[deprecated = "use `max_limit`"]
-    pub fn most(self, scenario: &Scenario) -> u16 {
-        self.max_limit(scenario)
-    }
-
     /// The class of a script action; `None` if it is no fault.
     pub(super) fn of(action: &FaultInjection) -> Option<Self> {
         let args = &action.args;

@@ -11,10 +11,6 @@ const PROGRAM_SLICE: u64 = 4;
 /// A run that exceeds this many events is stopped, and measured up to that point.
 pub const MAX_EVENTS: u64 = 3_000_000;
 
-#[doc(hidden)]
-#[deprecated = "use `MAX_EVENTS`"]
-pub const MOST_EVENTS: u64 = MAX_EVENTS;
-
 /// A run in progress, whose events are not recorded.
 pub struct Execution {
     world: Box<dyn World>,

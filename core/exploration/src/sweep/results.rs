@@ -8,10 +8,6 @@ use quorumscope_engine::t;
 /// The most runs of a sweep that is plotted: a median needs all values at once.
 pub const MAX_PLOTTED_RUNS: u64 = 50_000;
 
-#[doc(hidden)]
-#[deprecated = "use `MAX_PLOTTED_RUNS`"]
-pub const MOST_PLOTTED_RUNS: u64 = MAX_PLOTTED_RUNS;
-
 /// The most cells of a sweep that is plotted.
 const MAX_POINTS: u64 = 2_500;
 /// The percentiles at which the band begins and ends.

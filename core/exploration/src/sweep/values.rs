@@ -7,10 +7,6 @@ use serde_json::Value;
 /// The most values of one field.
 pub const MAX_VALUES: usize = 1000;
 
-#[doc(hidden)]
-#[deprecated = "use `MAX_VALUES`"]
-pub const MOST_VALUES: usize = MAX_VALUES;
-
 /// The maximum length of a value that is a name.
 const MAX_LETTERS: usize = 60;
 /// The largest magnitude of a number.

@@ -10,10 +10,6 @@ use std::collections::BTreeSet;
 /// The most lines of a chart; a second field with more values gives a heat map.
 pub const MAX_LINES: usize = 6;
 
-#[doc(hidden)]
-#[deprecated = "use `MAX_LINES`"]
-pub const MOST_LINES: usize = MAX_LINES;
-
 /// The colour of each line, and its marker as a relative path.
 const SERIES: [(Ink, &str); MAX_LINES] = [
     (ACCENT, "m-3.5 0a3.5 3.5 0 1 0 7 0a3.5 3.5 0 1 0-7 0"),

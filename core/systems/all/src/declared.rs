@@ -4,10 +4,7 @@
 //! The functions defined here answer whether or not the system is loaded; those of
 //! [`deferred`](crate::deferred) need the system.
 
-mod compat;
-
 pub use crate::deferred::{after_edit, attacks, facts, timeouts};
-pub use compat::*;
 use quorumscope_engine::declarations::case::Cases;
 use quorumscope_engine::declarations::closed_form::ClosedForm;
 use quorumscope_engine::declarations::failover::Failover;

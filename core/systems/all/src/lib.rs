@@ -42,8 +42,6 @@ pub use list::{ALL, FIRST, LISTED, Listed, absent_deciders, first, titles, unsee
 #[doc(hidden)]
 pub use presentation::Presentation;
 pub use quorumscope_engine::base::problem::Absent;
-#[allow(deprecated)]
-pub use quorumscope_engine::registry::lessons_of;
 #[doc(hidden)]
 pub use quorumscope_engine::registry::{AUDITOR, absent_auditor, add_accountability};
 pub use quorumscope_engine::registry::{

@@ -42,11 +42,10 @@ use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::registry::{Extras, System};
 pub use spec::{SPEC, Settings};
 
-/// The caching system, with its presets, lessons, metrics and charts.
+/// The caching system, with its presets, metrics and charts.
 pub const SYSTEM: System = System {
     presets: presets::ALL,
     reasons: reasons::REASONS,
-    lessons: spec::LESSONS,
     metrics: spec::METRICS,
     charts: charts::ALL,
     ..System::bare(SPEC)

@@ -1,6 +1,5 @@
 //! The specification of the caching system: roles, message kinds, settings and properties.
 
-mod lessons;
 pub(crate) mod metrics;
 mod properties;
 mod settings;
@@ -13,7 +12,6 @@ use quorumscope_engine::model::spec::{Sentences, Spec, Stage, Words};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::text;
 
-pub(super) use lessons::ALL as LESSONS;
 pub(super) use metrics::ALL as METRICS;
 pub(super) use settings::Coherence;
 pub use settings::Settings;

@@ -32,18 +32,15 @@ mod stage;
 pub use average::average;
 pub use message::Msg;
 #[doc(hidden)]
-#[allow(deprecated)]
-pub use node::Timepiece;
 pub use node::{ClockNode, Timer};
 use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::registry::{Extras, System};
 pub use spec::{Config, Mode, SPEC, Settings};
 
-/// Clock synchronization, with its presets, lessons, metrics and charts.
+/// Clock synchronization, with its presets, metrics and charts.
 pub const SYSTEM: System = System {
     presets: presets::ALL,
     reasons: reasons::REASONS,
-    lessons: spec::LESSONS,
     metrics: spec::METRICS,
     charts: charts::ALL,
     ..System::bare(SPEC)

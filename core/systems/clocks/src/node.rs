@@ -80,10 +80,6 @@ pub struct ClockNode {
     pub(crate) offsets: Offsets,
 }
 
-#[doc(hidden)]
-#[deprecated = "use `ClockNode`"]
-pub type Timepiece = ClockNode;
-
 impl Protocol for ClockNode {
     type Msg = Msg;
     type Timer = Timer;

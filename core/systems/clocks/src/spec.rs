@@ -1,6 +1,5 @@
 //! The specification of clock synchronization: roles, message kinds, settings and properties.
 
-mod lessons;
 mod metrics;
 mod properties;
 mod settings;
@@ -11,7 +10,6 @@ use quorumscope_engine::model::membership::{Place, Role};
 use quorumscope_engine::model::spec::{Spec, Uses, Words};
 use quorumscope_engine::text;
 
-pub(super) use lessons::ALL as LESSONS;
 pub(super) use metrics::{ALL as METRICS, error, skew_and_offset};
 pub(super) use settings::read as settings;
 pub use settings::{Config, Mode, Settings};

@@ -19,10 +19,6 @@ pub struct MembershipUpdate {
     pub suspected: bool,
 }
 
-#[doc(hidden)]
-#[deprecated = "use `MembershipUpdate`"]
-pub type News = MembershipUpdate;
-
 /// The updates piggybacked on a message: a suspicion of its recipient, and the least disseminated
 /// other update.
 pub type Gossip = [Option<MembershipUpdate>; 2];

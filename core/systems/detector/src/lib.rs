@@ -31,8 +31,7 @@ mod spec;
 mod stage;
 mod story;
 
-#[allow(deprecated)]
-pub use gossip::{Gossip, MembershipUpdate, News};
+pub use gossip::{Gossip, MembershipUpdate};
 pub use heartbeats::threshold;
 use labels::period_label;
 pub use message::Msg;
@@ -42,11 +41,10 @@ use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::registry::{Extras, System};
 pub use spec::{Config, Mode, SPEC, Settings};
 
-/// The failure detectors, with their presets, lessons, metrics and charts.
+/// The failure detectors, with their presets, metrics and charts.
 pub const SYSTEM: System = System {
     presets: presets::ALL,
     reasons: reasons::REASONS,
-    lessons: spec::LESSONS,
     metrics: spec::METRICS,
     charts: charts::ALL,
     ..System::bare(SPEC)

@@ -1,6 +1,5 @@
 //! The specification of the failure detectors: roles, message kinds, settings and properties.
 
-mod lessons;
 pub(super) mod metrics;
 mod properties;
 mod settings;
@@ -11,7 +10,6 @@ use quorumscope_engine::fault::behaviours::{DELAY, SILENT, WITHHOLD};
 use quorumscope_engine::model::membership::Role;
 use quorumscope_engine::model::spec::{Sentences, Spec, Uses, Words};
 
-pub(super) use lessons::ALL as LESSONS;
 pub(super) use metrics::{ALL as METRICS, false_positives_per_hour, suspicions};
 pub(super) use settings::read as settings;
 pub use settings::{Config, Mode, Settings};

@@ -44,11 +44,10 @@ use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::registry::{Extras, System};
 pub use spec::{Algorithm, SPEC, Settings, Tie, messages};
 
-/// The Byzantine generals with their presets, lessons, metrics and charts.
+/// The Byzantine generals with their presets, metrics and charts.
 pub const SYSTEM: System = System {
     presets: presets::ALL,
     reasons: reasons::REASONS,
-    lessons: spec::LESSONS,
     metrics: spec::METRICS,
     charts: charts::ALL,
     ..System::bare(SPEC)

@@ -71,16 +71,8 @@ pub struct SignedOrder<O = Order> {
     pub path: Path,
 }
 
-#[doc(hidden)]
-#[deprecated = "use `SignedOrder`"]
-pub use self::SignedOrder as Sealed;
-
 /// The signatures on an order, the commander's first.
 pub type SignatureChain<O = Order> = Rc<[Signed<SignedOrder<O>>]>;
-
-#[doc(hidden)]
-#[deprecated = "use `SignatureChain`"]
-pub use self::SignatureChain as Seals;
 
 /// An order with its round, relay path and signatures.
 #[derive(Clone, Debug)]

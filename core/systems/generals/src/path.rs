@@ -8,16 +8,8 @@ const BITS: u32 = 6;
 /// The maximum length of a path.
 pub const MAX_NAMES: usize = 10;
 
-#[doc(hidden)]
-#[deprecated = "use `MAX_NAMES`"]
-pub const MOST_NAMES: usize = MAX_NAMES;
-
 /// The maximum number of generals.
 pub const MAX_GENERALS: u16 = 40;
-
-#[doc(hidden)]
-#[deprecated = "use `MAX_GENERALS`"]
-pub const MOST_GENERALS: u16 = MAX_GENERALS;
 
 /// A relay path, packed into one integer.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]

@@ -1,7 +1,6 @@
 //! The specification of the Byzantine generals: roles, message kinds, settings and properties.
 
 mod behaviours;
-mod lessons;
 mod metrics;
 pub(crate) mod properties;
 mod settings;
@@ -16,7 +15,6 @@ use quorumscope_engine::model::membership::Role;
 use quorumscope_engine::model::spec::{Choice, Sentences, Spec, Stage, Words};
 use quorumscope_engine::{t, text};
 
-pub(super) use lessons::ALL as LESSONS;
 pub(super) use metrics::ALL as METRICS;
 pub(crate) use settings::is_signed;
 pub(super) use settings::read as settings;

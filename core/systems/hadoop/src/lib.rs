@@ -43,7 +43,6 @@ pub use spec::{SPEC, Settings};
 /// Hadoop, with its presets, metrics and charts.
 pub const SYSTEM: System = System {
     presets: presets::ALL,
-    lessons: spec::LESSONS,
     metrics: spec::METRICS,
     charts: charts::ALL,
     ..System::bare(SPEC)

@@ -308,10 +308,6 @@ pub struct HeartbeatStatus {
     pub blocks: Rc<[Block]>,
 }
 
-#[doc(hidden)]
-#[deprecated = "use `HeartbeatStatus`"]
-pub type Beat = HeartbeatStatus;
-
 impl Msg {
     /// The message that brings a reduce its partition of a map's output.
     pub(super) fn partition(attempt: Attempt, map: u32, words: WordCounts) -> Self {

@@ -10,10 +10,6 @@ pub type Block = u32;
 /// Identifies a client's operation, and with it its files and job.
 pub type OperationId = (NodeId, u32);
 
-#[doc(hidden)]
-#[deprecated = "use `OperationId`"]
-pub type Course = OperationId;
-
 /// One submission of a job.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Job {

@@ -29,9 +29,6 @@ pub enum Msg {
     Reply(Op, u64),
     /// The sender has entered this view, and has this high QC.
     NewView(u32, Qc),
-    /// The sender asks for this view, and has a log of this length.
-    #[deprecated(since = "0.13.0", note = "replicas send `TimedOut`")]
-    Timeout(u32, u64),
     /// The sender asks for the next leader.
     TimedOut(Rc<Timeout>),
 }
@@ -91,7 +88,6 @@ pub(crate) const fn view_label(view: u32) -> Label {
     }
 }
 
-#[allow(deprecated, reason = "programs can still make a `Msg::Timeout`")]
 impl Message for Msg {
     #[inline]
     fn kind(&self) -> usize {
@@ -102,7 +98,7 @@ impl Message for Msg {
             Self::Decide(_) => kinds::DECIDE,
             Self::Reply(..) => kinds::REPLY,
             Self::NewView(..) => kinds::NEW_VIEW,
-            Self::Timeout(..) | Self::TimedOut(_) => kinds::TIMEOUT,
+            Self::TimedOut(_) => kinds::TIMEOUT,
         }
     }
 
@@ -125,10 +121,6 @@ impl Message for Msg {
             Self::TimedOut(ref it) => Label {
                 sequence: it.executed,
                 ..view_label(it.view)
-            },
-            Self::Timeout(view, sequence) => Label {
-                sequence,
-                ..view_label(view)
             },
         }
     }
@@ -173,7 +165,6 @@ impl Message for Msg {
                 object!({ "operation": op.to_string(), "result": hex(*result) })
             }
             Self::NewView(view, _) => object!({ "view": view }),
-            Self::Timeout(view, length) => object!({ "view": view, "executed": length }),
             Self::TimedOut(it) => object!({ "view": it.view, "executed": it.executed,
                 "pacemaker_view": it.certificate.opens(),
                 "requests": op_names(&mut it.requests.iter().copied()) }),

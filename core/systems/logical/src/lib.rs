@@ -32,17 +32,14 @@ pub use message::Msg;
 use message::format_vector;
 pub use node::Process;
 #[doc(hidden)]
-#[allow(deprecated)]
-pub use node::Stamper;
 use node::{Event, EventType, Origin};
 use quorumscope_engine::registry::{Extras, System};
 pub use spec::{SPEC, Settings};
 
-/// Logical clocks, with their presets, lessons, metrics and charts.
+/// Logical clocks, with their presets, metrics and charts.
 pub const SYSTEM: System = System {
     presets: presets::ALL,
     reasons: reasons::REASONS,
-    lessons: spec::LESSONS,
     metrics: spec::METRICS,
     charts: charts::ALL,
     ..System::bare(SPEC)

@@ -41,10 +41,6 @@ pub struct Process {
     events_left: u32,
 }
 
-#[doc(hidden)]
-#[deprecated = "use `Process`"]
-pub type Stamper = Process;
-
 #[derive(Clone, Debug)]
 pub(crate) struct Event {
     pub(crate) kind: EventType,

@@ -76,7 +76,6 @@ mod cases;
 mod certificate;
 mod client;
 mod comparable;
-mod compat;
 mod display;
 mod facts;
 pub mod flaw;
@@ -105,12 +104,11 @@ use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::registry::{Extras, System};
 pub use spec::{SPEC, Settings};
 
-/// pBFT with its presets, lessons, metrics and charts.
+/// pBFT with its presets, metrics and charts.
 pub const SYSTEM: System = System {
     spec: SPEC,
     presets: presets::ALL,
     reasons: reasons::REASONS,
-    lessons: spec::LESSONS,
     metrics: spec::METRICS,
     charts: &[&HISTORY, &COST],
 };

@@ -1,7 +1,6 @@
 //! The specification of pBFT: roles, message kinds, settings and properties.
 
 mod behaviours;
-mod lessons;
 mod metrics;
 mod properties;
 mod settings;
@@ -12,7 +11,6 @@ use quorumscope_engine::model::membership::Role;
 use quorumscope_engine::model::spec::{Choice, Sentences, Spec, Stage, Words};
 use quorumscope_engine::text;
 
-pub(super) use lessons::ALL as LESSONS;
 pub(super) use metrics::ALL as METRICS;
 pub(crate) use metrics::CLOSED_FORMS;
 pub(crate) use quorumscope_engine::fault::behaviours::SPLIT_CLIENTS;

@@ -50,11 +50,10 @@ use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::registry::{Extras, System};
 pub use spec::{SPEC, Settings};
 
-/// Raft with its presets, lessons, metrics and charts.
+/// Raft with its presets, metrics and charts.
 pub const SYSTEM: System = System {
     presets: presets::ALL,
     reasons: reasons::REASONS,
-    lessons: spec::LESSONS,
     metrics: spec::METRICS,
     charts: charts::ALL,
     ..System::bare(SPEC)

@@ -1,7 +1,6 @@
 //! The specification of Raft: roles, message kinds, settings and properties.
 
 mod behaviours;
-mod lessons;
 mod metrics;
 mod properties;
 mod settings;
@@ -16,7 +15,6 @@ use quorumscope_engine::model::workload::{
 };
 use quorumscope_engine::text;
 
-pub(super) use lessons::ALL as LESSONS;
 pub(super) use metrics::ALL as METRICS;
 pub(super) use settings::Reads;
 pub use settings::Settings;

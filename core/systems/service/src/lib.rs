@@ -45,7 +45,6 @@ pub use spec::{SPEC, Settings};
 pub const SYSTEM: System = System {
     presets: presets::ALL,
     reasons: reasons::REASONS,
-    lessons: spec::LESSONS,
     metrics: spec::METRICS,
     charts: charts::ALL,
     ..System::bare(SPEC)

@@ -1,7 +1,6 @@
 //! The specification of the load-balanced service: roles, message kinds, settings and properties.
 
 mod behaviours;
-mod lessons;
 mod load;
 pub(crate) mod metrics;
 mod properties;
@@ -14,7 +13,6 @@ use quorumscope_engine::model::spec::{Machine, Sentences, Spec, Uses, Words};
 use quorumscope_engine::model::workload;
 use quorumscope_engine::scenario::Scenario;
 
-pub(super) use lessons::LESSONS;
 pub(super) use metrics::{ALL as METRICS, RENTED};
 pub use settings::Settings;
 pub(super) use settings::read as settings;

@@ -1,7 +1,6 @@
 //! The specification of the key-value store: roles, message kinds, settings and properties.
 
 mod behaviours;
-mod lessons;
 mod metrics;
 mod properties;
 
@@ -14,7 +13,6 @@ use quorumscope_engine::model::membership::Role;
 use quorumscope_engine::model::spec::{Sentences, Spec, Uses, Words};
 use quorumscope_engine::text;
 
-pub(super) use lessons::LESSONS;
 pub(super) use metrics::ALL as METRICS;
 pub(super) use settings::read as settings;
 pub(super) use settings::{Acks, Versioning};

@@ -32,11 +32,10 @@ pub use node::Voter;
 use quorumscope_engine::registry::{Extras, System};
 pub use spec::{SPEC, Settings};
 
-/// The vote with its presets, lessons, metrics and charts.
+/// The vote with its presets, metrics and charts.
 pub const SYSTEM: System = System {
     presets: presets::ALL,
     reasons: reasons::REASONS,
-    lessons: spec::LESSONS,
     metrics: spec::METRICS,
     charts: charts::ALL,
     ..System::bare(SPEC)

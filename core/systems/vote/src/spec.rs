@@ -1,6 +1,5 @@
 //! The specification of the FLP vote: roles, message kinds, settings and properties.
 
-mod lessons;
 mod metrics;
 mod properties;
 pub(crate) mod settings;
@@ -11,7 +10,6 @@ use quorumscope_engine::model::membership::Role;
 use quorumscope_engine::model::spec::{Sentences, Spec, Stage, Uses, Words};
 use quorumscope_engine::text;
 
-pub(super) use lessons::ALL as LESSONS;
 pub(super) use metrics::ALL as METRICS;
 pub use settings::Settings;
 pub(super) use settings::read as settings;

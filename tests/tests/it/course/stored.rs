@@ -115,3 +115,14 @@ fn chapter_numbers_and_names_lead_to_the_topics_that_they_led_to() {
         }
     }
 }
+
+#[test]
+fn a_number_in_stored_data_still_names_its_step() {
+    for (numbered, name) in [
+        ("one-service.2", "one-service.messages"),
+        ("challenges.15", "challenges.traitor"),
+        ("questions.8", "questions.raft"),
+    ] {
+        assert_eq!(library::step(numbered).unwrap().name, name);
+    }
+}

@@ -9,7 +9,7 @@ use quorumscope_tidy::items::{Item, items};
 use quorumscope_tidy::{files, has_name, read, root, sources};
 use std::collections::BTreeSet;
 
-/// All code but the systems, their list, and the facade with its deprecated paths.
+/// All code but the systems, their list, and the facade.
 const GENERIC: [&str; 10] = [
     "cli",
     "core/bft",

@@ -34,7 +34,7 @@ const ENGINE: &[&[&str]] = &[
         "trace",
         "world",
     ],
-    &["compat", "shared"],
+    &["shared"],
     &["analysis"],
     &["declarations"],
     &["outcome"],
@@ -105,25 +105,6 @@ fn module<'a>(source: &'a Source, folder: &str) -> &'a str {
 fn imports_are_found_in_paths_and_groups() {
     let text = "use crate::{a, b::{c, d}, e}; crate::f::g(); other::h";
     assert!(imports(text, "crate").into_iter().eq(["a", "b", "e", "f"]));
-}
-
-#[test]
-fn nothing_uses_a_deprecated_path() {
-    let compat = read("core/src/compat.rs");
-    let old: Vec<&str> = (compat.lines())
-        .filter_map(|line| line.strip_prefix("pub mod ")?.split([' ', ';']).next())
-        .collect();
-    assert!(old.contains(&"promise"), "{old:?}");
-    for source in sources(&["core", "cli", "web", "tests"]) {
-        let root = match source.path.as_str() {
-            path if path.starts_with("core/src/compat") => continue,
-            path if path.starts_with("core/src/") => "crate",
-            _ => "quorumscope_core",
-        };
-        let imported = imports(&source.text, root);
-        let used = old.iter().find(|name| imported.contains(**name));
-        assert_eq!(used, None, "{}", source.path);
-    }
 }
 
 #[test]

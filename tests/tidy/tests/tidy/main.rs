@@ -5,7 +5,6 @@ mod docs;
 mod generic;
 mod layers;
 mod manual;
-mod names;
 mod workflows;
 
 /// The names of all systems.

@@ -47,8 +47,8 @@ pub enum Call {
     GetScenario,
     /// Returns the run's state.
     GetState,
-    /// Injects a script action at the current time; the text is the name of its parameter.
-    Inject(&'static str, Value),
+    /// Injects a script action at the current time.
+    Inject(Value),
     /// Steps forward or backward by a number of units.
     Step(StepUnit, StepDirection, u32),
     /// Rewinds to the start.
@@ -70,11 +70,6 @@ pub enum Call {
 /// The only method whose parameters can name a system.
 pub(super) const LOAD: &str = "loadScenario";
 
-/// The only method whose parameter has a former name.
-const INJECT: &str = "inject";
-/// That name, which existing host pages send in place of `action`.
-const FORMER_ACTION: &str = "order";
-
 type ParamsParser = fn(&Object<'_>) -> Result<Call, Problem>;
 
 /// Each method's name, parameter names and parameter parser.
@@ -82,7 +77,7 @@ pub const METHODS: [(&str, &[&str], ParamsParser); 13] = [
     (LOAD, &["scenario", "link"], parse_load),
     ("getScenario", &[], |_| Ok(Call::GetScenario)),
     ("getState", &[], |_| Ok(Call::GetState)),
-    (INJECT, &["action"], |params| parse_inject(params, "action")),
+    ("inject", &["action"], parse_inject),
     ("step", &["unit", "count"], parse_step),
     ("reset", &[], |_| Ok(Call::Reset)),
     ("play", &[], |_| Ok(Call::Play(true))),
@@ -179,10 +174,6 @@ fn parse_call(message: &Value) -> Result<Call, CallError> {
         .get("params")
         .unwrap_or_else(|| Field::new(&none, "params"));
     let read = params.object().and_then(|params| {
-        if name == INJECT && params.get(FORMER_ACTION).is_some() && params.get("action").is_none() {
-            params.only(&[FORMER_ACTION])?;
-            return parse_inject(&params, FORMER_ACTION);
-        }
         params.only(known)?;
         read(&params)
     });
@@ -220,13 +211,13 @@ fn parse_load(params: &Object<'_>) -> Result<Call, Problem> {
     Ok(Call::Load(Box::new(scenario)))
 }
 
-fn parse_inject(params: &Object<'_>, name: &'static str) -> Result<Call, Problem> {
+fn parse_inject(params: &Object<'_>) -> Result<Call, Problem> {
     let action = params.need(
-        name,
+        "action",
         text!("an action of the script, such as {\"do\": \"crash\", \"node\": 0}"),
     )?;
     action.clone().object()?;
-    Ok(Call::Inject(name, action.value.clone()))
+    Ok(Call::Inject(action.value.clone()))
 }
 
 fn parse_step(params: &Object<'_>) -> Result<Call, Problem> {

@@ -72,11 +72,9 @@ fn every_method_parses() {
             matches!(call("loadScenario", &params), Ok(Call::Load(scenario)) if scenario.servers() == 7)
         );
     }
-    for name in ["action", "order"] {
-        let crash = json!({ "do": "crash", "node": 1 });
-        let inject = call("inject", &json!({ name: crash }));
-        assert_eq!(inject, Ok(Call::Inject(name, crash)));
-    }
+    let crash = json!({ "do": "crash", "node": 1 });
+    let inject = call("inject", &json!({ "action": crash }));
+    assert_eq!(inject, Ok(Call::Inject(crash)));
     assert!(matches!(
         call("getMetrics", &json!({ "to_ms": 100 })),
         Ok(Call::GetMetrics(_))
@@ -117,8 +115,8 @@ fn a_bad_call_is_refused_with_code_and_path() {
         ),
         (
             "inject",
-            json!({ "order": 7 }),
-            ("bad-params", "params.order"),
+            json!({ "action": 7 }),
+            ("bad-params", "params.action"),
         ),
         (
             "loadScenario",

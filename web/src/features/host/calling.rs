@@ -70,11 +70,11 @@ impl Calling<'_> {
                 quorumscope_model::edit::setup::check(&scenario).map_err(refused)?;
                 Action::Change(Change::Propose(Rc::new(*scenario)))
             }
-            Call::Inject(parameter, _) if self.page.ui.mode.locked => {
+            Call::Inject(_) if self.page.ui.mode.locked => {
                 let message = t!("is refused: this run is read-only");
-                return Err(refused(Problem::new(parameter, message)));
+                return Err(refused(Problem::new("action", message)));
             }
-            Call::Inject(_, entry) => Action::Change(Change::Inject(entry)),
+            Call::Inject(entry) => Action::Change(Change::Inject(entry)),
             Call::Step(unit, direction, count) => {
                 Action::Navigation(Navigation::Step(unit, direction, count))
             }

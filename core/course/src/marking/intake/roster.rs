@@ -12,10 +12,6 @@ use std::collections::BTreeMap;
 /// The maximum number of students in a class list.
 pub const MAX_STUDENTS: usize = 5_000;
 
-#[doc(hidden)]
-#[deprecated = "use `MAX_STUDENTS`"]
-pub const MOST_STUDENTS: usize = MAX_STUDENTS;
-
 /// The students of a class.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]

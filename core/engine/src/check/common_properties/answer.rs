@@ -30,13 +30,6 @@ pub const ANSWER: Property = Property {
 /// How many of the latest accepted results can wait for a correct node.
 const MAX_UNCONFIRMED: usize = 256;
 
-#[doc(hidden)]
-#[deprecated = "use `ANSWER`, which needs no list of behaviours"]
-#[must_use]
-pub fn correct_replies(_truthful: &'static [&str]) -> Box<dyn Checker> {
-    Box::new(CorrectReplies::default())
-}
-
 /// The checker of [`ANSWER`] for a system whose early replies to reads may be tentative. If it
 /// `orders_reads`, none of them bypasses the log, and none is exempt.
 #[doc(hidden)]

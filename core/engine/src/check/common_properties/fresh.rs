@@ -116,12 +116,6 @@ impl Fresh {
         Box::new(Self { done, longest })
     }
 
-    #[doc(hidden)]
-    #[deprecated = "use `checker`"]
-    pub fn judge(longest: Span) -> Box<dyn Checker> {
-        Self::checker(longest)
-    }
-
     /// Records an acknowledged write.
     fn record_write(&mut self, op: Op, began: Time, now: Time) {
         if !self.done.contains_key(&op.key) {

@@ -34,10 +34,6 @@ pub struct AdjustableSetting {
     pub reach: fn(&Scenario) -> [Span; 2],
 }
 
-#[doc(hidden)]
-#[deprecated = "use `AdjustableSetting`"]
-pub type Turn = AdjustableSetting;
-
 impl Debug for Sweep {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str("Sweep")

@@ -158,22 +158,10 @@ impl<S> NodeContext<S> {
         regions.map_or(Span::ZERO, |regions| regions.one_way_latency(self.id, to))
     }
 
-    #[doc(hidden)]
-    #[deprecated = "use `latency_to`"]
-    pub fn way(&self, to: NodeId) -> Span {
-        self.latency_to(to)
-    }
-
     /// This node as an authenticated sender, for counting its own votes.
     #[must_use]
     pub const fn sender(&self) -> AuthenticatedSender {
         AuthenticatedSender(self.id)
-    }
-
-    #[doc(hidden)]
-    #[deprecated = "use `sender`"]
-    pub const fn stamp(&self) -> AuthenticatedSender {
-        self.sender()
     }
 
     /// Signs a body in this node's name.

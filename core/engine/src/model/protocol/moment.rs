@@ -46,12 +46,6 @@ impl Moment {
         self.monotonic
     }
 
-    #[doc(hidden)]
-    #[deprecated = "use `monotonic`"]
-    pub const fn steady(&self) -> i64 {
-        self.monotonic()
-    }
-
     /// The `k`-th 64 random bits of this step.
     #[must_use]
     pub const fn bits(&self, k: u32) -> u64 {

@@ -43,12 +43,6 @@ impl Latency {
         shares.into_iter().enumerate().map(point).collect()
     }
 
-    #[doc(hidden)]
-    #[deprecated = "use `histogram`"]
-    pub fn sketch(&self, points: usize) -> Vec<(Span, f64)> {
-        self.histogram(points)
-    }
-
     /// The 99.9th percentile of the latency.
     #[must_use]
     pub fn p999(&self) -> Span {
@@ -63,12 +57,6 @@ impl Latency {
         let slower = DRAWS - 1 - DRAWS * 999 / 1000;
         let max = std::iter::from_fn(|| samples.pop()).nth(slower as usize);
         Span(max.unwrap_or_default())
-    }
-
-    #[doc(hidden)]
-    #[deprecated = "use `p999`"]
-    pub fn typical_most(&self) -> Span {
-        self.p999()
     }
 
     /// Samples in microseconds, over all pairs of distinct nodes.

@@ -43,12 +43,6 @@ impl Regions {
         Span(round_trip.map_or(0, |span| span.0 / 2))
     }
 
-    #[doc(hidden)]
-    #[deprecated = "use `one_way_latency`"]
-    pub fn way(&self, from: NodeId, to: NodeId) -> Span {
-        self.one_way_latency(from, to)
-    }
-
     /// The maximum one-way latency between any two regions, jitter included.
     pub(super) fn upper_bound(&self) -> Span {
         let ways = self.round_trip.iter().flatten().map(|span| span.0 / 2);
@@ -64,23 +58,11 @@ impl Regions {
         self.of[node.index()] = place;
     }
 
-    #[doc(hidden)]
-    #[deprecated = "use `assign`"]
-    pub fn settle(&mut self, node: NodeId, place: u16) {
-        self.assign(node, place);
-    }
-
     /// The index of a node's region.
     #[must_use]
     pub fn region_of(&self, node: NodeId) -> usize {
         let given = self.of.get(node.index()).map(|place| usize::from(*place));
         given.unwrap_or(node.index() % self.places.len().max(1))
-    }
-
-    #[doc(hidden)]
-    #[deprecated = "use `region_of`"]
-    pub fn place(&self, node: NodeId) -> usize {
-        self.region_of(node)
     }
 
     /// Samples a latency from 64 random bits.
@@ -101,10 +83,6 @@ pub const KNOWN_REGIONS: [&str; 8] = [
     "tokyo",
     "sydney",
 ];
-
-#[doc(hidden)]
-#[deprecated = "use `KNOWN_REGIONS`"]
-pub const PLACES: [&str; 8] = KNOWN_REGIONS;
 
 /// Round-trip times between [`KNOWN_REGIONS`] in milliseconds, as seen between data centres.
 ///

@@ -66,12 +66,6 @@ impl Settings {
         }
     }
 
-    #[doc(hidden)]
-    #[deprecated = "use `lifetime`"]
-    pub fn counts(&self) -> Option<Span> {
-        self.lifetime()
-    }
-
     /// The longest time after expiry that an entry may be served. The stale-if-error and
     /// stale-while-revalidate windows both start at expiry, so they overlap [6, 9].
     pub(crate) fn grace(&self) -> Span {

@@ -37,12 +37,6 @@ impl Algorithm {
         }
     }
 
-    #[doc(hidden)]
-    #[deprecated = "use `rounds_per_phase`"]
-    pub const fn phase(self) -> u32 {
-        self.rounds_per_phase()
-    }
-
     /// The numbers a and b in its bound n ≥ af + b.
     pub(crate) const fn bound(self) -> (u32, u32) {
         match self {
@@ -64,12 +58,6 @@ impl Algorithm {
             Self::King2 => 4,
             _ => 3,
         }
-    }
-
-    #[doc(hidden)]
-    #[deprecated = "use `generals_per_traitor`"]
-    pub const fn of(self) -> u32 {
-        self.generals_per_traitor()
     }
 }
 

@@ -4,7 +4,6 @@ mod cases;
 mod charts;
 mod exact;
 mod flaws;
-mod lessons;
 mod presets;
 mod properties;
 mod rules;

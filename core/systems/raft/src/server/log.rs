@@ -182,12 +182,6 @@ impl SharedLog {
         self.0.len()
     }
 
-    #[doc(hidden)]
-    #[deprecated = "use `last_index`"]
-    pub fn last(&self) -> u64 {
-        self.last_index()
-    }
-
     /// The entry at `index`.
     #[must_use]
     pub fn get(&self, index: u64) -> Option<&Entry> {

@@ -71,22 +71,10 @@ impl Settings {
         self.heartbeat.min(self.repeat)
     }
 
-    #[doc(hidden)]
-    #[deprecated = "use `tick_interval`"]
-    pub fn beat(&self) -> Span {
-        self.tick_interval()
-    }
-
     /// A server's election timeout, if it is not randomized.
     #[must_use]
     pub fn fixed_timeout_of(&self, node: NodeId) -> Option<Span> {
         self.fixed_timeouts.get(node.index()).copied()
-    }
-
-    #[doc(hidden)]
-    #[deprecated = "use `fixed_timeout_of`"]
-    pub fn patience_of(&self, node: NodeId) -> Option<Span> {
-        self.fixed_timeout_of(node)
     }
 
     /// The terms of the entries that a server begins with.

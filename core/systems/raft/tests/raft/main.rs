@@ -4,7 +4,6 @@ mod byzantine;
 mod cases;
 mod figures;
 mod flaws;
-mod lessons;
 mod numbers;
 mod presets;
 mod properties;

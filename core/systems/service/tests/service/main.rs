@@ -5,7 +5,6 @@ mod cases;
 mod charts;
 mod closed_forms;
 mod flaws;
-mod lessons;
 mod presets;
 mod properties;
 mod rpc;

@@ -3,7 +3,6 @@
 mod cases;
 mod closed_forms;
 mod flaws;
-mod lessons;
 mod presets;
 mod properties;
 mod stage;

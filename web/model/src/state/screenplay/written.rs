@@ -5,11 +5,11 @@ use crate::narration::account;
 use crate::run::session::point::{self, Point};
 use crate::state::features::links::preset_of;
 use crate::visibility::Fact;
-use quorumscope_core::analysis::account::{Account, Step};
+use quorumscope_core::analysis::account::Account;
 use quorumscope_core::analysis::point::PresetPoint;
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::systems::{Presentation, overview, point_of};
+use quorumscope_core::systems::{Presentation, point_of};
 
 impl Screenplay {
     /// The account of a figure. It has one sentence at rest, so a preset's own point comes first.
@@ -30,10 +30,8 @@ impl Screenplay {
         if Presentation::of(scenario).plays_whole() {
             return reader.with_world(account::fitting);
         }
-        #[expect(deprecated, reason = "a system outside this repository may have one")]
-        let summary = overview(scenario.spec.name).summary;
         let mut candidates = account::candidates(scenario).iter();
-        if summary.is_none() && candidates.all(|written| written.endings.is_empty()) {
+        if candidates.all(|written| written.endings.is_empty()) {
             return None;
         }
         let mut world = Point::End.replay(scenario).await?;
@@ -41,10 +39,7 @@ impl Screenplay {
         if world.events() <= account::MAX_EVENTS {
             world = point::recorded(scenario);
         }
-        account::fitting(&*world).or_else(|| {
-            let (at, sentence) = summary?(&*world)?;
-            Account::of(vec![Step::new(at, sentence)])
-        })
+        account::fitting(&*world)
     }
 }
 
