@@ -44,7 +44,7 @@ pub(crate) struct Args {
     /// Change the fault model, as in `byzantine=2,partitions=no`
     ///
     /// `crashes`, `byzantine` and `state-loss` take a number of nodes. `loss`, `delays`,
-    /// `duplication`, `partitions`, `clocks` and `membership` take `yes` or `no`.
+    /// `duplication`, `partitions`, `clocks`, `membership` and `pauses` take `yes` or `no`.
     #[arg(long, value_name = "CLASS=LIMIT", value_delimiter = ',', value_parser = limit)]
     faults: Vec<(String, Value)>,
     /// Continue after a counterexample, and print one line for each

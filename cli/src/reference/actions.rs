@@ -36,8 +36,8 @@ const NOTES: &[(&str, &str)] = &[
     ),
     (
         "pause",
-        "The node's clock runs on, and its work stands still. When it resumes, it handles the \
-         waiting messages and then its overdue timers. An action that would make it take a step \
+        "The node's clock runs on, and its work stands still. Of overlapping pauses, the \
+         last to end sets the order. An action that would make it take a step \
          meanwhile gets a warning. A restart does not end the pause.",
     ),
     (

@@ -323,6 +323,12 @@ pub trait World: Any {
     #[doc(alias = "request_count")]
     fn asked(&self, node: NodeId) -> usize;
 
+    /// How many requests of the workload client `node` has yet to make.
+    #[doc(hidden)]
+    fn requests_left(&self, _node: NodeId) -> usize {
+        0
+    }
+
     /// The times at which operations were processed so far, in order.
     fn worked(&self) -> &[Time];
 

@@ -3,6 +3,7 @@
 mod bracha;
 mod given;
 mod mutation;
+mod pauses;
 mod services;
 mod shortage;
 

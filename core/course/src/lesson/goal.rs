@@ -27,6 +27,8 @@ pub struct Goal {
     pub(super) test_at_ms: u32,
     /// In a lab, the number of runs of the search that follows the fixed runs.
     pub(super) search_runs: u32,
+    /// In a lab, whether that search also pauses servers.
+    pub(super) searches_pauses: bool,
     /// In a lab, the names of the files that the learner cannot change.
     pub(super) given: Vec<String>,
     pub(super) solution: Option<Run>,

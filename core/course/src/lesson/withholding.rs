@@ -18,7 +18,7 @@ use std::rc::Rc;
 /// The fields of a task block that apply before the answer.
 const QUESTION_FIELDS: [&str; 6] = ["start", "terms", "start_view", "through", "seeds", "unit"];
 /// A goal also keeps its rules: students must see whether they have reached it.
-const GOAL_FIELDS: [&str; 13] = [
+const GOAL_FIELDS: [&str; 14] = [
     "goal",
     "stop",
     "view",
@@ -28,6 +28,7 @@ const GOAL_FIELDS: [&str; 13] = [
     "test",
     "test_at_ms",
     "search",
+    "pauses",
     "given",
     "score",
     "stars",

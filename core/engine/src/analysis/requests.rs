@@ -2,7 +2,7 @@
 
 use crate::base::time::{Span, Time};
 use crate::check::condition::Condition;
-use crate::fault::{ActionKind, names};
+use crate::fault::{ActionKind, FaultInjection, names};
 use crate::model::knob::NodeFilter;
 use crate::model::protocol::NodeId;
 use crate::model::workload::REQUESTS;
@@ -73,6 +73,25 @@ fn per_client(world: &dyn World) -> usize {
     world.scenario().workload.number(REQUESTS.name).unwrap_or(0) as usize
 }
 
+/// How many requests a client is to make in all, as far as the workload tells at present.
+#[doc(hidden)]
+#[must_use]
+pub fn planned(world: &dyn World, client: NodeId) -> usize {
+    let mut script = world.scenario().script.iter();
+    match script.any(FaultInjection::prolongs_workload) {
+        true => world.asked(client) + world.requests_left(client),
+        false => per_client(world),
+    }
+}
+
+/// The same for all clients together.
+#[doc(hidden)]
+#[must_use]
+pub fn all_planned(world: &dyn World) -> usize {
+    let clients = world.scenario().cast.matching(NodeFilter::Asking);
+    clients.fold(0, |sum, client| sum.saturating_add(planned(world, client)))
+}
+
 /// Whether the workload is a steady load.
 #[must_use]
 pub fn is_steady(world: &dyn World) -> bool {
@@ -118,7 +137,7 @@ pub(super) fn are_more_planned(world: &dyn World) -> bool {
         .script
         .iter()
         .filter(|action| action.at >= world.now());
-    clients.any(|client| world.asked(client) < per_client(world))
+    clients.any(|client| world.asked(client) < planned(world, client))
         || later.any(|action| action.kind() == ActionKind::Input)
 }
 
@@ -146,5 +165,6 @@ pub fn unissued(world: &dyn World) -> usize {
     let each = per_client(world);
     let clients = world.scenario().cast.matching(NodeFilter::Asking);
     let clients = clients.filter(|it| each < STEADY_LOAD && world.node_status(*it).honest);
-    clients.map(|it| each.saturating_sub(world.asked(it))).sum()
+    let left = |client| planned(world, client).saturating_sub(world.asked(client));
+    clients.map(left).sum()
 }

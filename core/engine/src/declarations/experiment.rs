@@ -2,11 +2,10 @@
 //!
 //! Each states its outcome as a query, which a test evaluates wherever the page offers it.
 
-use crate::analysis::requests::Requests;
+use crate::analysis::requests::{Requests, all_planned};
 use crate::base::time::Time;
 use crate::fault::names;
 use crate::model::protocol::NodeId;
-use crate::model::workload::REQUESTS;
 use crate::scenario::{Scenario, action_from_value};
 use crate::text;
 use crate::world::{World, issued_requests};
@@ -253,12 +252,11 @@ pub fn has_leader(world: &dyn World) -> bool {
 #[must_use]
 pub fn has_requests_left(world: &dyn World) -> bool {
     let scenario = world.scenario();
-    let each = scenario.workload.number(REQUESTS.name).unwrap_or(0) as usize;
     let scripted = scenario
         .script
         .iter()
-        .filter(|action| action.fault.name == names::REQUEST);
-    let planned = (each.saturating_mul(scenario.clients().into())).saturating_add(scripted.count());
+        .filter(|action| action.fault.name == names::REQUEST && !action.prolongs_workload());
+    let planned = all_planned(world).saturating_add(scripted.count());
     planned == 0 || issued_requests(world).count() <= planned - planned.div_ceil(5)
 }
 

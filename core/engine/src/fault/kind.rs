@@ -2,6 +2,7 @@
 
 use super::{Family, FaultInjection, names};
 use crate::base::time::{Span, Time};
+use crate::model::workload::PER_CLIENT;
 use crate::scenario::Scenario;
 
 /// The start of an action that is not to begin.
@@ -45,6 +46,13 @@ impl FaultInjection {
     #[must_use]
     pub fn is_failure(&self) -> bool {
         self.kind() == ActionKind::Failure
+    }
+
+    /// Whether it gives the clients more of their workload.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn prolongs_workload(&self) -> bool {
+        self.fault.name == names::REQUEST && self.args.number(PER_CLIENT.name).is_some()
     }
 
     /// Whether [`Scenario::without_faults_after`] has moved it.

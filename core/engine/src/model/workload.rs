@@ -32,6 +32,16 @@ pub const REQUESTS: Parameter = Parameter::setting(
     DefaultValue::Number(5),
 );
 
+/// The field with which the action `request` prolongs the workload. Its limit keeps the added load
+/// from being a steady one.
+#[doc(hidden)]
+pub const PER_CLIENT: Parameter = Parameter::optional(
+    "per_client",
+    ParameterType::Number { min: 1, max: 99 },
+    "In place of one request: the workload goes on at its own rate, for at least this many more \
+        requests of each client.",
+);
+
 /// The think time of a closed loop.
 pub const GAP: Parameter = Parameter::setting(
     "gap_ms",

@@ -6,7 +6,9 @@
 use super::item::Item;
 use super::run::Run;
 use crate::base::time::Span;
+use crate::model::knob::{Args, NodeFilter};
 use crate::model::protocol::NodeId;
+use crate::model::workload::PER_CLIENT;
 
 impl Run {
     /// Schedules a client's next request, which would come after `wait` at the normal rate.
@@ -16,6 +18,21 @@ impl Run {
             self.schedule(at, Item::Request(client));
         } else {
             self.state.paused_requests.push((client, wait));
+        }
+    }
+
+    /// Leaves each client at least as many requests as an action asks for. Those that had finished
+    /// begin again as they did at the start.
+    pub(super) fn prolong_workload(&mut self, args: &Args) {
+        let count = args.number(PER_CLIENT.name).unwrap_or(0) as u32;
+        let membership = self.scenario.cast;
+        for (place, client) in (0..).zip(membership.matching(NodeFilter::Asking)) {
+            let left = &mut self.state.nodes[client.index()].requests_left;
+            let has_finished = *left == 0;
+            *left = count.max(*left);
+            if has_finished {
+                self.schedule_request(client, self.workload.first(client, place));
+            }
         }
     }
 

@@ -286,6 +286,10 @@ impl World for Simulation {
         self.run.state.counters.requests[node.index()] as usize
     }
 
+    fn requests_left(&self, node: NodeId) -> usize {
+        self.run.state.nodes[node.index()].requests_left as usize
+    }
+
     fn worked(&self) -> &[Time] {
         &self.run.event_log.worked[..self.run.state.counters.worked as usize]
     }

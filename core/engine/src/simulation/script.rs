@@ -284,6 +284,10 @@ impl Run {
                 self.start_byzantine_program(nodes, node, event);
                 None
             }
+            NodeAction::Request { .. } if injection.prolongs_workload() => {
+                self.prolong_workload(args);
+                None
+            }
             NodeAction::Request {
                 client,
                 read,

@@ -183,10 +183,13 @@ impl Record {
     }
 
     /// The running leader whose office the only fault has cost. A script of several faults forces
-    /// such a change in order to show something else.
+    /// such a change in order to show something else. Traitors are one fault, since they collude.
     pub(super) fn deposed(&self) -> Option<NodeId> {
         let (leader, _) = self.leaders.deposed.first()?;
-        (self.acted().count() == 1).then_some(*leader)
+        let is_traitor = |fault: &Fault| fault.action.fault.name == names::CORRUPT;
+        let traitors = usize::from(self.acted().any(is_traitor));
+        let others = self.acted().filter(|fault| !is_traitor(fault)).count();
+        (traitors + others == 1).then_some(*leader)
     }
 
     /// Whether work waits at the end, and too few correct voters answer.

@@ -36,6 +36,8 @@ pub enum FaultClass {
     Clocks,
     /// The cluster's membership or leader is changed by command.
     Membership,
+    /// Processes pause, and resume.
+    Pauses,
 }
 
 impl FaultClass {
@@ -50,6 +52,7 @@ impl FaultClass {
         Self::Partitions,
         Self::Clocks,
         Self::Membership,
+        Self::Pauses,
     ];
 
     const fn names(self) -> (&'static str, &'static str) {
@@ -64,6 +67,7 @@ impl FaultClass {
             // Not a system: a class of faults.
             Self::Clocks => ("clocks", text!("Clock faults")),
             Self::Membership => ("membership", text!("Membership changes")),
+            Self::Pauses => ("pauses", text!("Process pauses")),
         }
     }
 
@@ -91,6 +95,7 @@ impl FaultClass {
             Self::Partitions => t!("partitions"),
             Self::Clocks => t!("clock faults"),
             Self::Membership => t!("membership changes"),
+            Self::Pauses => t!("pauses"),
         }
     }
 
@@ -136,6 +141,7 @@ impl FaultClass {
             (names::DUPLICATE, _) => Self::Duplication,
             (names::DRIFT | names::SET_CLOCK, _) => Self::Clocks,
             (names::MEMBERS | names::HAND_OVER, _) => Self::Membership,
+            (names::PAUSE, _) => Self::Pauses,
             (names::REORDER, _) | (_, Family::Timing) => Self::Delays,
             (names::SILENCE, _) | (_, Family::Omission) => Self::Loss,
             (names::DICTATE, _) | (_, Family::Control) => return None,
@@ -171,7 +177,8 @@ impl FaultModel {
     ///
     /// The model allows as many Byzantine nodes as all guarantees tolerate, crashes of a minority,
     /// and each other fault class under which some guarantee remains. No node loses persistent
-    /// state.
+    /// state. Only a user's program is paused: the built-in systems meet the same as delays and early
+    /// timeouts.
     #[must_use]
     pub fn tolerated(scenario: &Scenario) -> Self {
         if scenario.spec.is_programmable() {
@@ -215,7 +222,7 @@ impl FaultModel {
             let limit = match class {
                 FaultClass::Crashes => crashes,
                 FaultClass::Byzantine => byzantine,
-                FaultClass::StateLoss => 0,
+                FaultClass::StateLoss | FaultClass::Pauses => 0,
                 _ => survives(class).into(),
             };
             model.set(class, limit.min(class.max_limit(scenario)));
@@ -273,7 +280,11 @@ impl FaultModel {
     /// Whether a scenario's script stays within this model.
     #[must_use]
     pub fn admits(&self, scenario: &Scenario) -> bool {
-        let needed = Self::needed(scenario).limits;
+        let mut needed = Self::needed(scenario).limits;
+        // A model that does not draw pauses still covers a written one, as a delay.
+        if self.limit(FaultClass::Delays) > 0 {
+            needed[FaultClass::Pauses as usize] = 0;
+        }
         needed.iter().zip(self.limits).all(|(is, most)| *is <= most)
     }
 

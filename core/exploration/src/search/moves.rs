@@ -42,6 +42,9 @@ pub(super) const REBOOT: Move = (Some(FaultClass::Crashes), reboot);
 /// Crashes a node in mid-broadcast. Fault models with partitions get this from a `cut` and a crash.
 pub(super) const PARTIAL_SEND: Move = (Some(FaultClass::Crashes), crash_while_sending);
 
+/// Pauses a server for a while.
+pub(super) const PAUSE: Move = (Some(FaultClass::Pauses), pause);
+
 /// A move for fault models with several Byzantine nodes.
 pub(super) const COLLUSION: Move = (Some(FaultClass::Byzantine), collude);
 
@@ -280,6 +283,16 @@ fn time_out(placement: &mut Placement<'_>) -> Vec<Value> {
     vec![
         json!({ "at_ms": placement.start(), "do": "time-out", "node": placement.rng.choose([victim, any]) }),
     ]
+}
+
+/// A user's program resumes as it would under Node.js, and a built-in system either way.
+fn pause(placement: &mut Placement<'_>) -> Vec<Value> {
+    let timers_first = placement.scenario.spec.is_programmable() || placement.rng.one_in(2);
+    let mut action = json!({ "do": "pause", "node": placement.victim() });
+    if timers_first {
+        action["first"] = "timers".into();
+    }
+    placement.lasting(action)
 }
 
 fn duplicate(placement: &mut Placement<'_>) -> Vec<Value> {

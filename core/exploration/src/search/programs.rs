@@ -18,13 +18,13 @@ pub(super) const PROBE_INTERVAL: Span = Span::from_ms(1000);
 
 /// The faults that the program claims to tolerate.
 pub(super) fn tolerated(scenario: &Scenario) -> FaultModel {
-    use FaultClass::{Byzantine, Crashes, Delays, Duplication, Loss, Partitions};
+    use FaultClass::{Byzantine, Crashes, Delays, Duplication, Loss, Partitions, Pauses};
     let mut model = FaultModel::default();
     let may_lose = reliable_links(scenario).is_none();
-    for class in [Loss, Delays, Duplication, Partitions] {
+    for class in [Loss, Delays, Duplication, Partitions, Pauses] {
         model.set(
             class,
-            (may_lose || matches!(class, Delays | Duplication)).into(),
+            (may_lose || matches!(class, Delays | Duplication | Pauses)).into(),
         );
     }
     let system = scenario.spec.extensions().programmable;

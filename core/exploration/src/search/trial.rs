@@ -28,6 +28,8 @@ use std::task::Poll;
 pub const RUNS_PER_TRIAL: u64 = 16;
 /// The number of initial trials with only simple faults; after them, every second trial is simple.
 const SIMPLE_TRIALS: u64 = 64;
+/// One in this many trials draws pauses, if the fault model allows them.
+const PAUSING_TRIALS: u64 = 4;
 /// With more moves than this, one is dropped before the next is added.
 const MAX_MOVES: usize = 8;
 /// How often a move is drawn again if the system or the fault model rejects it.
@@ -141,6 +143,9 @@ impl Trial {
             let count = repertoire.len().div_ceil(rng.choose([1, 2, 4]));
             repertoire.extend(vec![moves::OWN; count.max(1)]);
             repertoire.extend(Some(moves::REBOOT).filter(allowed));
+        }
+        if number % PAUSING_TRIALS == 2 {
+            repertoire.extend([moves::PAUSE; 2].into_iter().filter(allowed));
         }
         let base = base.with_timeouts_following(&search.scenario);
         let elects = number > 0

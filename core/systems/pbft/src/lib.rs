@@ -48,7 +48,7 @@
 //! - A backup extends its timer while the primary works through a backlog: `may_extend_timer`.
 //! - VIEW-CHANGEs for higher views also start the timer for NEW-VIEW. That timer restarts when the
 //!   replica enters the view, where the paper lets it run until a new request executes.
-//! - A replaced primary relays its pending requests: `relay_pending`.
+//! - On entering a view, a backup relays the requests that the primary may lack: `relay_pending`.
 //! - After NEW-VIEW, a replica prepares a digest whose request it lacks. Only execution needs that.
 //! - A checkpoint becomes stable only once the replica itself has reached it.
 //! - During a view change, a replica still takes requests and state, and keeps early votes.

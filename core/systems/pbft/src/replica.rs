@@ -57,6 +57,9 @@ pub struct Replica {
     pub(super) service: Service,
     /// Received requests that are not executed yet, oldest first.
     pub(super) pending: Vec<Op>,
+    /// Each client's last request that it has sent here while this replica could not order it. The
+    /// client then sends to all, so a new primary has it too.
+    pub(super) from_clients: Vec<Op>,
     /// As primary: the next sequence number to propose at.
     pub(super) next_sequence: u64,
     /// As primary: each client's highest request timestamp proposed in this view.
@@ -139,6 +142,7 @@ impl Replica {
             last_executed: 0,
             service,
             pending: Vec::new(),
+            from_clients: Vec::new(),
             next_sequence: 1,
             proposed: vec![0; clients],
             checkpoints: Checkpoints::new(Rc::new(Snapshot::initial(clients))),

@@ -67,8 +67,7 @@ pub(super) const RESEND_REPLY: &Rule = &Rule::new(text!("resend-reply"), Request
 
 pub(super) const RELAY: &Rule = &Rule::new(text!("relay"), Request)
     .description(
-        "{Who}, a backup, received the request directly from the client and forwards it to the \
-         primary.",
+        "{Who}, a backup, forwards a request to the primary, which may not have received it.",
     )
     .source("OSDI'99 §4.1");
 

@@ -1,9 +1,11 @@
 //! Result codes, saved progress and links from before the course was Markdown still work.
 
 use quorumscope_core::course::code::{self, Finding, Marker};
+use quorumscope_core::course::lesson::{Evaluation, Task};
 use quorumscope_core::course::progress::Progress;
 use quorumscope_core::course::{chapters, library};
 use serde_json::json;
+use std::collections::BTreeSet;
 
 /// Asserts that the codes give the results in `table`, the output of `check --csv` from when the
 /// chapters were Rust code. `version` overrides the engine version in the codes.
@@ -50,6 +52,37 @@ fn every_goal_of_version_0_3_0_is_judged_as_before() {
         include_str!("../../../compat/numbered-goals.csv"),
         Some(env!("CARGO_PKG_VERSION")),
     );
+}
+
+/// The code holds the right option, number or event of each question, and the solution of each goal.
+/// Answers are graded by today's key, whatever version made them, so a question whose answer changes
+/// needs a new identifier.
+#[test]
+#[ignore = "slow tier"]
+fn the_right_answers_of_version_0_21_0_are_still_right() {
+    let (mut marker, mut wrong, mut kinds) = (Marker::default(), Vec::new(), BTreeSet::new());
+    for line in include_str!("../../../compat/answers-0.21.0.txt").lines() {
+        let (progress, engine) = code::decode(line).unwrap();
+        assert_eq!(engine, "0.21.0");
+        for (name, record) in &progress.steps {
+            // A question that has left the course counts as it was answered.
+            let Some(step) = marker.step(name) else {
+                continue;
+            };
+            let key = || Evaluation::of_learner(&step, None).unwrap().finish().unwrap();
+            let typed = progress.typed(name).unwrap_or_default();
+            let is_right = match &step.task {
+                Task::Choice(_) => step.correct_option(Some(&key())) == record.first.map(usize::from),
+                Task::Number(number) => number.accepts(typed, key().number.unwrap()),
+                Task::Point(_) => key().right_selections().any(|event| event.to_string() == typed),
+                _ => matches!(marker.check(&progress, name, record, &engine), Finding::Reproduced(_)),
+            };
+            wrong.extend((!is_right).then(|| format!("{}: {name}", progress.who)));
+            kinds.insert(step.task.name());
+        }
+    }
+    assert_eq!(wrong, [""; 0]);
+    assert_eq!(kinds.len(), 4, "{kinds:?}");
 }
 
 #[test]

@@ -64,6 +64,53 @@ fn a_raft_leader_keeps_its_term_when_a_follower_stops_for_five_seconds() {
 }
 
 #[test]
+fn a_follower_that_resumes_with_its_timers_starts_an_election() {
+    let document = json!({ "protocol": "raft", "nodes": 3, "latency": { "model": "constant", "ms": 1 },
+        "workload": { "requests": 30 } });
+    let calm = terms(&*play(document.clone(), &json!([])));
+    for (first, keeps_term) in [("messages", true), ("timers", false)] {
+        let script = json!([{ "do": "pause", "node": "follower", "at_ms": 2000, "until_ms": 5000,
+            "first": first }]);
+        let after = terms(&*play(document.clone(), &script));
+        assert_eq!(after == calm, keeps_term, "{first}");
+    }
+}
+
+#[test]
+fn every_node_resumes_in_the_order_that_its_pause_names() {
+    let mut differing = 0;
+    for (scenario, node, from) in busy_nodes() {
+        let until = Time(from.0 + 2_000_000);
+        let pause =
+            json!({ "do": "pause", "node": node.0, "at_ms": from.ms(), "until_ms": until.ms() });
+        let starts_with_timer = |fields: Value| {
+            let world = with_actions(&scenario, &[with(pause.clone(), &fields)]);
+            assert_guarantees_kept(&*world);
+            let own = world.event_log().events.iter();
+            let mut own = own.filter(|event| event.node == node && event.at == until);
+            own.find_map(|event| match event.what {
+                EventKind::TimerFired { .. } => Some(true),
+                EventKind::Delivered(_) => Some(false),
+                _ => None,
+            })
+        };
+        let [stored, messages, timers] = [
+            json!({}),
+            json!({ "first": "messages" }),
+            json!({ "first": "timers" }),
+        ]
+        .map(starts_with_timer);
+        assert!(
+            stored == messages && messages <= timers,
+            "{}",
+            scenario.spec.name
+        );
+        differing += usize::from(messages < timers);
+    }
+    assert!(differing > 3, "{differing}");
+}
+
+#[test]
 fn a_raft_leader_loses_its_office_only_to_a_stop_that_outlasts_the_timeout() {
     let document = json!({ "protocol": "raft", "nodes": 3, "latency": { "model": "constant", "ms": 1 },
         "workload": { "requests": 30 },

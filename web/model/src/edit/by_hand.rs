@@ -12,10 +12,13 @@ use quorumscope_core::engine::base::time::{Span, Time};
 use quorumscope_core::engine::fault::{Family, FaultInjection, actions, names};
 use quorumscope_core::engine::model::knob::NodeFilter;
 use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::model::workload::READS;
+use quorumscope_core::engine::model::workload::{
+    ARRIVALS, PER_CLIENT, RATE, READS, REQUESTS as WORKLOAD_SIZE,
+};
 use quorumscope_core::engine::scenario::{Scenario, action_from_value};
 use quorumscope_core::engine::trace::{Event, EventKind};
 use quorumscope_core::engine::world::{World, issued_requests};
+use quorumscope_core::systems::Presentation;
 use quorumscope_core::t;
 use serde_json::{Value, json};
 
@@ -24,6 +27,8 @@ const REQUESTS: usize = 3;
 /// The message delays before the first of them, and between two.
 const LEAD_DELAYS: u64 = 2;
 const GAP_DELAYS: u64 = 15;
+/// How long an open loop goes on after a fault, in seconds.
+const LOAD_SECONDS: usize = 3;
 /// Of more clients, only so many get requests.
 const MAX_CLIENTS: usize = 8;
 /// A run lasts at least this many message delays after a fault.
@@ -105,7 +110,7 @@ pub fn offers(node: NodeId, scenario: &Scenario, world: Option<&dyn World>) -> V
         return all;
     }
     let repair = |names, title, description| repair(world?, (node, names), title, description);
-    let fault = |fault: NodeFault| offer(&fault.description(), fault.entry(node));
+    let fault = |fault: NodeFault| offer(&fault.description(), fault.entry(node, scenario));
     let is_up = world.is_none_or(|it| it.node_status(node).up);
     all.extend(if is_up {
         fault(NodeFault::Crash)
@@ -300,7 +305,42 @@ fn asking_clients(world: &dyn World) -> Vec<NodeId> {
 /// The requests to add, so that the clients go on after a fault at the present instant.
 #[must_use]
 pub fn further_requests(world: &dyn World, at: Time) -> Vec<FaultInjection> {
-    requests(world, at, missing_requests(world, at), Spacing::Together)
+    let missing = missing_requests(world, at);
+    further_load(world, at, missing)
+        .unwrap_or_else(|| requests(world, at, missing, Spacing::Together))
+}
+
+/// What lets an open loop go on at its own rate, for at least `count` requests; `None` for other
+/// workloads. Single requests at fixed times would not follow a change of that rate.
+pub(crate) fn further_load(
+    world: &dyn World,
+    at: Time,
+    count: usize,
+) -> Option<Vec<FaultInjection>> {
+    let scenario = world.scenario();
+    let number = |name| Some(scenario.workload.number(name)?.unsigned_abs() as usize);
+    let (each, rate) = (number(WORKLOAD_SIZE.name)?, number(RATE.name)?);
+    let clients = scenario.cast.matching(NodeFilter::Asking).count();
+    let is_open_loop = scenario.workload.name(ARRIVALS.name) != Some("closed");
+    if !is_open_loop || each * clients == 0 || is_steady(world) || scenario.spec.is_programmable() {
+        return None;
+    }
+    // An overload shows only once the queues are full. Where the load is the subject, the remaining
+    // servers get the whole workload, as the points of the chart do.
+    let mut sliders = Presentation::of(scenario).sliders.iter();
+    let (is_short, wanted) = match sliders.any(|slider| slider.name == RATE.name) {
+        true => (unissued(world) < (each - 1) * clients, each),
+        false => (false, each.min((LOAD_SECONDS * rate).div_ceil(clients))),
+    };
+    let mut script = scenario.script.iter();
+    let is_planned = script.any(|action| action.prolongs_workload() && action.at == at);
+    let mut entry = json!({ "do": "request" });
+    entry[PER_CLIENT.name] = wanted.max(count.div_ceil(clients)).into();
+    let action = action_from_value(&entry, scenario, "").ok()?;
+    let is_needed = (is_short || count > 0) && !is_planned;
+    Some(Vec::from_iter(
+        is_needed.then_some(FaultInjection { at, ..action }),
+    ))
 }
 
 /// How many those are.

@@ -16,6 +16,8 @@ const SLOW_DELAYS: u64 = 50;
 /// The share of its messages that a node or a link loses.
 pub(crate) const LOSS_PERCENT: u16 = 50;
 const _: () = assert!(LOSS_PERCENT == 50, "the descriptions say \"half\"");
+/// What a user's program handles first after a pause, as it would under Node.js.
+const PROGRAM_RESUMES_WITH: &str = "timers";
 
 /// A fault of one node that needs no further input.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -28,10 +30,13 @@ pub(crate) enum NodeFault {
 }
 
 impl NodeFault {
-    /// Its script action for a node.
-    pub(crate) fn entry(self, NodeId(node): NodeId) -> Value {
+    /// Its script action for a node of a scenario.
+    pub(crate) fn entry(self, NodeId(node): NodeId, scenario: &Scenario) -> Value {
         match self {
             Self::Crash => json!({ "do": "crash", "node": node }),
+            Self::Pause if scenario.spec.is_programmable() => {
+                json!({ "do": "pause", "node": node, "first": PROGRAM_RESUMES_WITH })
+            }
             Self::Pause => json!({ "do": "pause", "node": node }),
             Self::CutOff => json!({ "do": "isolate", "node": node }),
             Self::SlowDown(extra) => json!({ "do": "slow", "from": node, "extra_ms": extra.ms() }),
@@ -74,6 +79,9 @@ pub(crate) fn strength(fault: &Fault, scenario: &Scenario) -> Option<(&'static s
     match fault.name {
         names::SLOW => Some(("extra_ms", slowdown(scenario).ms().to_string())),
         names::OMIT => Some(("per_mille", LOSS_PERCENT.to_string())),
+        names::PAUSE if scenario.spec.is_programmable() => {
+            Some(("first", PROGRAM_RESUMES_WITH.into()))
+        }
         _ => None,
     }
 }

@@ -142,7 +142,7 @@ impl Class {
     /// Its faults, the mildest first, each with its size in a few words.
     fn faults(self, base: &Scenario, plan: &Plan) -> Vec<(String, Vec<Value>)> {
         let (node, long) = (plan.node.0, duration(plan.long));
-        let entry = |fault: NodeFault| fault.entry(plan.node);
+        let entry = |fault: NodeFault| fault.entry(plan.node, base);
         let only = |fault: String, entries: Vec<Value>| vec![(fault, entries)];
         match self {
             Self::None => only(String::new(), Vec::new()),

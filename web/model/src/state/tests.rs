@@ -54,6 +54,7 @@ mod systems;
 mod three_runs;
 mod timeline;
 mod tour;
+mod true_endings;
 mod twins;
 mod two_actions;
 mod verdict;

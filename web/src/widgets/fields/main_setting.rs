@@ -43,11 +43,8 @@ pub(crate) fn fitted(
 ) -> Option<Control> {
     Some(match control_of(context, field)? {
         Control::Number(mut props) => {
-            // A slider spans its curve, and the number beside it takes other values too. The latency
-            // has one range in all runs.
-            let slider = field
-                .slider(&context.view.scenario)
-                .filter(|_| field != Field::Latency);
+            // A slider spans its curve, and the number beside it takes other values too.
+            let slider = field.slider(&context.view.scenario);
             let of_curve = slider.and_then(|slider| match *slider.values {
                 [first, .., last] => Some([first, last].map(u32::from)),
                 _ => None,

@@ -17,7 +17,7 @@ use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::scenario::code::Code;
 use quorumscope_engine::t;
 use quorumscope_engine::world::{World, open};
-use quorumscope_exploration::search::{Finding, RUNS_PER_TRIAL, Search, Trial};
+use quorumscope_exploration::search::{FaultClass, Finding, RUNS_PER_TRIAL, Search, Trial};
 use quorumscope_export::source::SourceError;
 use std::rc::Rc;
 use std::task::Poll;
@@ -99,7 +99,9 @@ impl Tests {
             world
         };
         let is_compared = |run: &Run| goal_queries(step).any(|it| it.reads_run(&run.name));
-        let search = Search::new(&fixed[0]);
+        let mut search = Search::new(&fixed[0]);
+        let pauses = step.goal().is_some_and(|goal| goal.searches_pauses);
+        search.faults.set(FaultClass::Pauses, pauses.into());
         Ok(Self {
             step: Rc::clone(step),
             worlds: fixed.iter().enumerate().map(start).collect(),

@@ -29,7 +29,7 @@ const MAX_SEARCH_RUNS: u32 = 2000;
 
 /// The fields that every step may have, then those of a number, a selection, an accusation, a goal
 /// and the plain layout.
-const FIELDS: [&str; 38] = [
+const FIELDS: [&str; 39] = [
     "start",
     "stop",
     "evidence",
@@ -56,6 +56,7 @@ const FIELDS: [&str; 38] = [
     "test",
     "test_at_ms",
     "search",
+    "pauses",
     "given",
     "solution",
     "score",
@@ -339,6 +340,8 @@ fn goal(conditions: Fragment, fields: &mut Fragment, run: &Run) -> Result<Goal, 
         true => lab(fields, &conditions)?,
         false => (0, Vec::new()),
     };
+    let pauses = is_lab.then(|| fields.take("pauses")).flatten();
+    let pauses = pauses.map(|field| field.name(&["true", "false"]));
     let solution = fields.take("solution").map(Fragment::object).transpose()?;
     Ok(Goal {
         max_faults,
@@ -349,6 +352,7 @@ fn goal(conditions: Fragment, fields: &mut Fragment, run: &Run) -> Result<Goal, 
         hint: text(fields.take("hint"))?,
         is_lab,
         search_runs,
+        searches_pauses: pauses.transpose()? == Some("true"),
         given,
         conditions,
         allowed,

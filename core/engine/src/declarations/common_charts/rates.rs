@@ -1,5 +1,6 @@
 //! Load chart: offered load, work done, throughput and failures over time.
 
+use crate::analysis::requests::planned;
 use crate::base::time::Time;
 use crate::declarations::chart::{
     Axis, Chart, Curve, Curves, Key, Look, Plot, Shape, Source, Stroke, rate,
@@ -7,7 +8,6 @@ use crate::declarations::chart::{
 use crate::declarations::metric::throughput_caveat;
 use crate::declarations::metric::{Unit, issued_requests};
 use crate::model::protocol::NodeId;
-use crate::model::workload::REQUESTS;
 use crate::text::language::decimal;
 use crate::trace::event_log::RequestRecord;
 use crate::world::World;
@@ -130,10 +130,9 @@ impl LoadPeriod {
     #[must_use]
     pub fn is_over(world: &dyn World) -> bool {
         let (scenario, now) = (world.scenario(), world.now());
-        let planned = scenario.workload.number(REQUESTS.name).unwrap_or(0);
         let mut clients = (scenario.cast.servers()..scenario.cast.total()).map(NodeId);
         world.ended()
-            || clients.all(|node| world.asked(node) as i64 >= planned)
+            || clients.all(|node| world.asked(node) >= planned(world, node))
                 && scenario.script.iter().all(|action| action.at < now)
                 && issued_requests(world)
                     .all(|request| outcome(request).is_some_and(|at| at <= now))

@@ -1,21 +1,24 @@
 //! A paused process takes no step, while its clock runs on.
 //!
 //! A queue entry for it is set aside when it comes up, and its work stands still. When the pause
-//! ends, it handles the waiting messages before its overdue timers, as an event loop does. So a
-//! follower that finds its leader's heartbeats starts no election.
+//! ends, the action says whether the waiting messages or the overdue timers come first. That decides
+//! whether a follower finds its leader's heartbeats, or starts an election.
 
 use crate::model::protocol::NodeId;
 use crate::simulation::item::Item;
 use crate::simulation::run::Run;
 
+const LAST_TURN: u8 = 4;
+
 /// The place of an entry among those that a node handles when its pause ends.
-const fn turn(item: Item) -> u8 {
+const fn turn(item: Item, timers_first: bool) -> u8 {
     match item {
         Item::Start(_) => 0,
         // These have passed the receive buffer, and so came before those that have not.
-        Item::LeaveBuffer { .. } => 1,
-        Item::Arrive { .. } => 2,
-        _ => 3,
+        Item::LeaveBuffer { .. } => 2,
+        Item::Arrive { .. } => 3,
+        _ if timers_first => 1,
+        _ => LAST_TURN,
     }
 }
 
@@ -46,10 +49,11 @@ impl Run {
         let Some(node) = args.fixed_node("node") else {
             return;
         };
+        let timers_first = args.name("first") == Some("timers");
         let is_paused = self.state.network.is_paused(node);
         if is_paused != self.state.nodes[node.index()].paused {
             self.state.change(node, |state| state.paused = is_paused);
-            self.requeue_deferred(node);
+            self.requeue_in_order(node, timers_first);
         }
     }
 
@@ -57,12 +61,16 @@ impl Run {
     ///
     /// Call it also before stopping the timers of a paused node, which must be in the queue then.
     pub(super) fn requeue_deferred(&mut self, node: NodeId) {
+        self.requeue_in_order(node, false);
+    }
+
+    fn requeue_in_order(&mut self, node: NodeId, timers_first: bool) {
         let state = &mut self.state;
         let mut entries = Vec::new();
-        for wanted in 0..=turn(Item::Request(node)) {
+        for wanted in 0..=LAST_TURN {
             let own = state.deferred.iter().filter(|(owner, _)| *owner == node);
             let items = own.map(|(_, item)| *item);
-            let due = items.filter(|item| turn(*item) == wanted);
+            let due = items.filter(|item| turn(*item, timers_first) == wanted);
             entries.extend(due.map(|item| (state.now, item.packed())));
         }
         if entries.is_empty() {

@@ -5,6 +5,7 @@ use super::super::{EDGES, How, ORIGIN, SPEC};
 use super::clients::{completion, is_stale};
 use super::{Run, settings};
 use crate::spec::metrics::percentage;
+use quorumscope_engine::analysis::requests;
 use quorumscope_engine::base::sorted::few_ascending;
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::check::consistency;
@@ -38,11 +39,6 @@ struct Recent {
 
 fn recent(run: &Run<'_>) -> Recent {
     let (membership, now, mut sum) = (run.membership(), run.now(), Recent::default());
-    let planned = run
-        .world
-        .scenario()
-        .workload
-        .number(workload::REQUESTS.name);
     let ended = run.world.ended();
     let each = match ended {
         true => usize::MAX,
@@ -51,7 +47,7 @@ fn recent(run: &Run<'_>) -> Recent {
     let searched = each.saturating_mul(SEARCHED);
     for node in (membership.servers()..membership.total()).map(NodeId) {
         let asked = &run.world.event_log().asked[node.index()][..run.world.asked(node)];
-        sum.unserved |= (asked.len() as i64) < planned.unwrap_or(0);
+        sum.unserved |= asked.len() < requests::planned(run.world, node);
         sum.partial |= asked.len() > searched;
         let mut left = each;
         for request in asked.iter().rev().take(searched) {
@@ -120,7 +116,7 @@ pub(super) fn headline(run: &Run<'_>) -> Headline {
 
 pub(super) fn has_writes(scenario: &Scenario) -> bool {
     let writes = |action: &FaultInjection| match action.fault.name {
-        names::REQUEST => !action.args.flag("read"),
+        names::REQUEST => !action.args.flag("read") && !action.prolongs_workload(),
         name => name == names::WRITE,
     };
     scenario.workload.number(workload::READS.name) < Some(1000)

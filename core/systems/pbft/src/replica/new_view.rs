@@ -164,18 +164,20 @@ impl Replica {
         self.retransmit_checkpoints(out);
         self.update_view_timer(out);
         self.propose_pending(out);
-        if was_primary {
-            self.relay_pending(out);
+        if !self.is_primary() {
+            self.relay_pending(was_primary, out);
         }
     }
 
-    /// Relays pending requests to the new primary. This is not in the paper: the old primary may be
-    /// the only replica that received them, and their clients would have to time out first.
-    fn relay_pending(&self, out: &mut Out<Pbft>) {
+    /// Relays the pending requests that the new primary may lack. This is not in the paper.
+    ///
+    /// A client sends to the primary alone at first, and a faulty one passes the request on to only
+    /// some backups. Their timers would depose the new primary for a request that it never got.
+    fn relay_pending(&self, was_primary: bool, out: &mut Out<Pbft>) {
         for op in &self.pending {
             let client = self.service.client_index(*op);
             let is_carried_over = client.is_some_and(|client| self.proposed[client] >= op.number);
-            if is_carried_over {
+            if is_carried_over || !was_primary && self.from_clients.contains(op) {
                 continue;
             }
             out.because(rules::RELAY, request_label(*op));

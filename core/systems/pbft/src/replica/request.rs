@@ -58,6 +58,10 @@ impl Replica {
             self.request_state(out);
         }
 
+        if from_client && !(self.active && self.is_primary()) {
+            enqueue(&mut self.from_clients, op);
+        }
+
         // During a view change the request stays pending, and `enter_view` takes it up.
         if self.active {
             if self.context.settings.without_pre_prepare {

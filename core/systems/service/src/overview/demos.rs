@@ -8,7 +8,7 @@ pub(crate) use scaling::capacity_bound;
 
 use super::accounts::last_arrival;
 use crate::spec::{metrics, settings};
-use crate::{BALANCERS, SERVERS};
+use crate::{BALANCERS, PROVIDERS, SERVERS};
 use quorumscope_engine::analysis::requests::Requests;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::check::condition::Struck;
@@ -18,6 +18,9 @@ use quorumscope_engine::declarations::experiment::{Experiment, is_under_way, on_
 use quorumscope_engine::declarations::metric::Metric;
 use quorumscope_engine::fault::names;
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::duration;
+use quorumscope_engine::network::latency::Latency;
+use quorumscope_engine::text::template::{Fields, say};
 use quorumscope_engine::world::{World, issued_requests};
 use quorumscope_engine::{t, text};
 
@@ -50,15 +53,62 @@ const fn first_request(speed: u32) -> WrittenStep {
     .passage(speed)
 }
 
-/// A demo's point. Without a fault, its instant is one at which the servers still work: at the end
+/// A demo's point: a timeout that is too short, since it hides all else, or else the `conclusion`.
+/// Without a fault, its instant is one at which the servers still work: at the end
 /// of the run, every queue is empty.
-fn point(world: &dyn World, outcome: &str) -> Option<Step> {
-    let mut point = Step::closing(world, outcome);
+fn point(world: &dyn World, conclusion: fn(&dyn World) -> Option<String>) -> Option<Step> {
+    let outcome = short_timeout(world).or_else(|| conclusion(world))?;
+    let mut point = Step::closing(world, &outcome);
     if world.scenario().script.is_empty() {
         let failures = issued_requests(world).filter_map(|request| Some(request.failed?.0));
         point.at = failures.fold(last_arrival(world)?, Time::max);
     }
     Some(point)
+}
+
+/// The timeout that even an idle, healthy node cannot meet, if requests have failed.
+fn short_timeout(world: &dyn World) -> Option<String> {
+    let scenario = world.scenario();
+    let Latency::Constant(delay) = scenario.latency else {
+        return None;
+    };
+    let own = settings(&scenario.settings, &scenario.cast);
+    let has = |role| scenario.cast.count(role) > 0;
+    let round_trip = delay.times(2);
+    let call = has(PROVIDERS).then(|| round_trip + own.provider_work);
+    let request = round_trip.times(1 + u64::from(has(BALANCERS)))
+        + scenario.workload.span("work_ms")?
+        + call.unwrap_or_default();
+    let waits = [
+        (
+            text!(
+                "A health check takes {time}, but the load balancer waits only {limit}: healthy servers count as down"
+            ),
+            own.probe
+                .filter(|_| has(BALANCERS))
+                .map(|limit| (round_trip, limit)),
+        ),
+        (
+            text!(
+                "A call takes {time}, but the server waits only {limit}: even a healthy provider is too late"
+            ),
+            call.map(|time| (time, own.call_timeout)),
+        ),
+        (
+            text!(
+                "A request takes {time}, but a client waits only {limit}: even a healthy server is too late"
+            ),
+            Some((request, own.timeout)),
+        ),
+    ];
+    let missed = waits.into_iter().find_map(|(template, wait)| {
+        let (time, limit) = wait.filter(|(time, limit)| time > limit)?;
+        let fields = Fields::new(&scenario.cast)
+            .text("time", duration(time))
+            .text("limit", duration(limit));
+        Some(say(template, &fields).text)
+    });
+    missed.filter(|_| Requests::of(world).failed > 0)
 }
 
 /// What a fault of the load balancer, or of servers, has done to the requests.

@@ -7,11 +7,11 @@ use super::super::{BALANCERS, PROVIDERS, SERVERS, Service};
 use super::balancer::policy;
 use super::clients::Traffic;
 use super::{Run, per_second, rpc, settings};
+use quorumscope_engine::analysis::requests;
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::declarations::common_charts::LoadPeriod;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::{Headline, Text, Tone};
-use quorumscope_engine::model::workload;
 use quorumscope_engine::shared::stage::Connectivity;
 use quorumscope_engine::t;
 use quorumscope_engine::world::World;
@@ -76,12 +76,10 @@ pub(crate) fn recent_rates(world: &dyn World) -> Option<String> {
 }
 
 fn alert(run: &Run<'_>, clients: &[NodeId], traffic: &Traffic) -> Option<Text> {
-    let per_client = run
-        .world
-        .scenario()
-        .workload
-        .number(workload::REQUESTS.name);
-    let planned = per_client.unwrap_or(0).unsigned_abs() * clients.len() as u64;
+    let each = clients
+        .iter()
+        .map(|client| requests::planned(run.world, *client));
+    let planned = each.sum::<usize>() as u64;
     let served = traffic.total.answered + traffic.total.degraded;
     if served >= planned && traffic.outstanding == 0 && traffic.total.failed == 0 {
         return None;

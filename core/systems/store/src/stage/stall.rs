@@ -3,6 +3,7 @@
 use super::super::Store;
 use super::super::client::Client;
 use super::{Run, is_up, replicas, settings};
+use quorumscope_engine::analysis::requests;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::Text;
 use quorumscope_engine::model::workload;
@@ -52,7 +53,7 @@ struct Cause {
 
 fn demand(run: &Run<'_>, node: NodeId, client: &Client) -> Option<Demand> {
     let number = |name| run.world.scenario().workload.number(name).unwrap_or(0);
-    let more = (run.world.asked(node) as i64) < number(workload::REQUESTS.name);
+    let more = run.world.asked(node) < requests::planned(run.world, node);
     let share = number(workload::READS.name);
     let pending = |read| {
         client

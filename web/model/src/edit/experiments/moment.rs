@@ -1,8 +1,8 @@
 //! Finds the instant at which an experiment's action joins a run, and the work that it needs there.
 
 use crate::edit::by_hand::{
-    Spacing, further_requests, has_story, missing_requests, needed_limit, next_instant, requests,
-    time_limit,
+    Spacing, further_load, further_requests, has_story, missing_requests, needed_limit,
+    next_instant, requests, time_limit,
 };
 use crate::run::session::Session;
 use quorumscope_core::analysis::experiment::{Experiment, has_leader, has_time_left};
@@ -87,8 +87,9 @@ impl Addition<'_> {
         let quarter = issued_requests(world).count().div_ceil(4);
         let count = quarter.max(missing_requests(world, at)).min(MAX_REQUESTS);
         let mut busy = world.scenario().clone();
+        let load = further_load(world, at, count);
         busy.script
-            .extend(requests(world, at, count, Spacing::Even));
+            .extend(load.unwrap_or_else(|| requests(world, at, count, Spacing::Even)));
         busy.until = time_limit(&busy, at);
         (self.gains_from_work() && busy != *world.scenario()).then_some(busy)
     }

@@ -14,7 +14,7 @@ use quorumscope_core::engine::fault::FaultInjection;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::engine::trace::event_log::RequestRecord;
 use quorumscope_core::engine::world::{World, issued_requests};
-use quorumscope_core::systems::Presentation;
+use quorumscope_core::systems::{Presentation, overview};
 use quorumscope_core::t;
 use std::rc::Rc;
 
@@ -81,7 +81,10 @@ pub(super) async fn until(
         ));
     }
     // An unchanged time reads as if the run had come to no harm, which only responses can show.
-    let is_harmless = is_only_fault && !is_behind && so_far.answered > 0;
+    // They cannot if too many traitors have given them.
+    let bound = (overview(faulty.spec.name).bound)(faulty);
+    let is_trusted = !matches!(cause, Cause::Traitors) || bound.is_none_or(|bound| bound.holds);
+    let is_harmless = is_only_fault && is_trusted && !is_behind && so_far.answered > 0;
     let usual = own_time(&*with, &*without).or_else(|| time(&LATENCY_MEAN, &*with, &*without))?;
     (is_harmless && !usual.differs()).then(|| usual.says(cause))
 }

@@ -1,18 +1,25 @@
-//! The `request` action: one client request in addition to the workload.
+//! The `request` action: one client request in addition to the workload, or more of the workload.
 
-use crate::fault::actions::{CLIENT, always_valid, client};
+use crate::fault::actions::{CLIENT, client};
 use crate::fault::{Family, Fault, names};
-use crate::model::knob::{Parameter, ParameterType};
+use crate::model::knob::{Args, Parameter, ParameterType, ValidationError};
+use crate::model::workload::PER_CLIENT;
 use crate::network::NodeAction;
+use crate::t;
 
 pub(crate) const REQUEST: Fault = Fault {
     name: names::REQUEST,
     title: "Send a request",
     noun: "the extra request",
     says: "A client sends one more request, besides its workload.",
-    tells: |_| {
-        "{Client|The first client} sends one more request[{?read}, a read][, for key {key}][, with a \
-        service time of {work_ms}]."
+    tells: |args| match args.number(PER_CLIENT.name) {
+        Some(_) => {
+            "The load goes on: each client sends {per_client:one more request|# more requests}."
+        }
+        None => {
+            "{Client|The first client} sends one more request[{?read}, a read][, for key {key}][, with a \
+            service time of {work_ms}]."
+        }
     },
     ends: |_| "",
     family: Family::Control,
@@ -32,10 +39,11 @@ pub(crate) const REQUEST: Fault = Fault {
             ParameterType::Span,
             "The request's service time. Default: as in the workload.",
         ),
+        PER_CLIENT,
     ],
     lasts: false,
     fits: |spec| spec.roles.iter().any(|role| role.asks),
-    check: always_valid,
+    check,
     apply: |scope, _| {
         Some(NodeAction::Request {
             client: client(scope)?,
@@ -45,3 +53,15 @@ pub(crate) const REQUEST: Fault = Fault {
         })
     },
 };
+
+fn check(args: &Args) -> Result<(), ValidationError> {
+    let has_details = args.flag("read")
+        || ["client", "key", "work_ms"]
+            .iter()
+            .any(|name| args.0.contains_key(name));
+    if has_details && args.number(PER_CLIENT.name).is_some() {
+        let message = t!("cannot be combined with the fields of a single request");
+        return Err(ValidationError::new(PER_CLIENT.name, message));
+    }
+    Ok(())
+}

@@ -11,13 +11,24 @@ pub(crate) const PAUSE: Fault = Fault {
     says: "The node takes no step, as in a garbage collection, and messages to it wait. To other \
         nodes it looks like a crash.",
     tells: |_| "{Node} pauses.",
-    ends: |_| "{Node} resumes.",
+    ends: |args| match args.name("first") {
+        Some("timers") => "{Node} resumes, and handles its overdue timers first.",
+        _ => "{Node} resumes.",
+    },
     family: Family::Timing,
-    knobs: &[Parameter::required(
-        "node",
-        ParameterType::Node(NodeFilter::Any),
-        "The node that pauses.",
-    )],
+    knobs: &[
+        Parameter::required(
+            "node",
+            ParameterType::Node(NodeFilter::Any),
+            "The node that pauses.",
+        ),
+        Parameter::optional(
+            "first",
+            ParameterType::Choice(&["messages", "timers"]),
+            "What it handles first when it resumes: the waiting messages, as in etcd, or its \
+             overdue timers, as in Node.js. Default: messages.",
+        ),
+    ],
     lasts: true,
     fits: |_| true,
     check: always_valid,

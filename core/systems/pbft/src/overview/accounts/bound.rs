@@ -115,7 +115,11 @@ fn stopped(world: &dyn World) -> Option<Step> {
 /// Too many traitors have done no harm in this run. It says what they could do.
 fn unguaranteed(world: &dyn World) -> Option<Step> {
     let (sizes, traitors) = (world.scenario().votes(), byzantine_count(world.scenario()));
-    let template = if traitors >= sizes.quorum {
+    let template = if honest(world).len() < 2 {
+        text!(
+            "No two honest replicas remain to disagree, so agreement proves nothing: the traitors alone decide what is executed."
+        )
+    } else if traitors >= sizes.quorum {
         text!("The traitors are a quorum by themselves, so they alone decide what is executed.")
     } else if sizes.safe_with(traitors) {
         text!(

@@ -211,6 +211,21 @@ fn a_replaced_primary_relays_pending_requests() {
     );
 }
 
+/// The old primary may have told only some backups, and the client has not sent to all yet.
+#[test]
+fn a_backup_relays_what_it_knows_only_from_an_old_pre_prepare() {
+    for (has_client_repeated, relays) in [(false, &["relay"][..]), (true, &[])] {
+        let mut backup = replica(2);
+        let batch: crate::message::Batch = [op(1)].into();
+        let label = backup.label(1, crate::message::digest(&batch));
+        receive(&mut backup, 0, &Msg::PrePrepare(label, batch));
+        if has_client_repeated {
+            receive(&mut backup, 4, &Msg::Request(op(1)));
+        }
+        assert_eq!(receive_new_view(&mut backup, &view_one()).kinds(), relays);
+    }
+}
+
 /// Replica 0's VIEW-CHANGE for view 1, with a prepared certificate for the first request.
 fn prepared_once() -> Signed<ViewChange> {
     context(0, Settings::default()).sign(ViewChange {

@@ -43,7 +43,13 @@ pub(super) const DEMO: Demo = Demo {
             [&SERVICE_AVAILABILITY, &MESSAGES_PER_ANSWER],
         )
         .averaged(SEEDS),
-        Slider::latency([&SERVICE_AVAILABILITY, &LATENCY_MEAN]).averaged(SEEDS),
+        // Any higher, and a request would outlast its client's timeout.
+        Slider::new(
+            Slider::LATENCY,
+            &[10, 20, 30, 50, 70],
+            [&SERVICE_AVAILABILITY, &LATENCY_MEAN],
+        )
+        .averaged(SEEDS),
     ],
     is_premise: |_, action| action.fault.name == names::WEAR,
     experiments: &[
@@ -71,7 +77,7 @@ pub(super) const DEMO: Demo = Demo {
     ],
     account: Written::new(
         &["availability"],
-        &[|world| super::point(world, &conclusion(world)?)],
+        &[|world| super::point(world, conclusion)],
     )
     .after(&[
         first_request(40),

@@ -47,34 +47,31 @@ pub(super) const DEMO: Demo = Demo {
         })
         .promises("all_answered and rule(name = open)"),
     ],
-    account: Written::new(
-        &["provider"],
-        &[|world| super::point(world, &conclusion(world)?)],
-    )
-    .after(&[
-        WrittenStep::at(Trigger::Start, |_| {
-            Some(t!("For each request, your server calls the provider.").into())
-        })
-        .passage(70),
-        WrittenStep::at(Trigger::EndOfRequest, |_| {
-            Some(t!("The provider does work that you need not run yourself.").into())
-        })
-        .passage(500),
-        WrittenStep::at(Trigger::Loss("call"), |Moment { world, .. }| {
-            let scenario = world.scenario();
-            let text = match (
-                scenario.cast.count(PROVIDERS),
-                scenario.settings.flag("fallback"),
-            ) {
-                (2.., _) => t!("When a call times out, the server tries the other provider."),
-                (_, true) => t!("When a call times out, the server sends a fallback."),
-                _ => t!("When a call times out, even a healthy server must fail."),
-            };
-            Some(text.into())
-        })
-        .passage(550),
-    ])
-    .concluding(),
+    account: Written::new(&["provider"], &[|world| super::point(world, conclusion)])
+        .after(&[
+            WrittenStep::at(Trigger::Start, |_| {
+                Some(t!("For each request, your server calls the provider.").into())
+            })
+            .passage(70),
+            WrittenStep::at(Trigger::EndOfRequest, |_| {
+                Some(t!("The provider does work that you need not run yourself.").into())
+            })
+            .passage(500),
+            WrittenStep::at(Trigger::Loss("call"), |Moment { world, .. }| {
+                let scenario = world.scenario();
+                let text = match (
+                    scenario.cast.count(PROVIDERS),
+                    scenario.settings.flag("fallback"),
+                ) {
+                    (2.., _) => t!("When a call times out, the server tries the other provider."),
+                    (_, true) => t!("When a call times out, the server sends a fallback."),
+                    _ => t!("When a call times out, even a healthy server must fail."),
+                };
+                Some(text.into())
+            })
+            .passage(550),
+        ])
+        .concluding(),
 };
 
 fn are_providers_down(world: &dyn World) -> bool {

@@ -36,7 +36,7 @@ pub(super) const DEMO: Demo = Demo {
             .promises("failed > 0 and not failure(time_ms < at_ms) and not response(time_ms > at_ms + 100)"),
         CRASH_BALANCER,
     ],
-    account: Written::new(&["scaling"], &[|world| super::point(world, &conclusion(world)?)]).after(&[
+    account: Written::new(&["scaling"], &[|world| super::point(world, conclusion)]).after(&[
         first_request(100),
         WrittenStep::at(Trigger::EndOfRequest, load_and_capacity).passage(550),
     ]).concluding(),

@@ -1,0 +1,241 @@
+//! An ending is what the quorum's size or the capacity predicts, and names its real cause.
+
+use super::demos::demos;
+use super::experiments::{finished, opening, paused};
+use super::*;
+use crate::action::{Edit, Navigation};
+use crate::edit::by_hand::offers;
+use crate::edit::experiments::fitting;
+use crate::edit::sliders::{Move, Sliders};
+use crate::narration::conclusion::conclusion;
+use quorumscope_core::analysis::demo::{self, Demo};
+use quorumscope_core::analysis::outcome::{self, Grade};
+use quorumscope_core::analysis::requests::Requests;
+use quorumscope_core::engine::fault::names;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::world::issued_requests;
+use quorumscope_core::systems::{self, presets};
+
+/// The opening run after a move of the sliders for n and f.
+fn with_traitors(nodes: u16, traitors: usize) -> Scenario {
+    let moved = |run: &Scenario, change| Sliders::default().moved(run, &change).unwrap().scenario;
+    let resized = moved(&opening("pbft"), Move::Size(nodes));
+    moved(&resized, Move::Traitors(traitors))
+}
+
+fn assert_lie_costs_one_view_change(sizes: impl Iterator<Item = u16>) {
+    let mut wrong = Vec::new();
+    for nodes in sizes {
+        let bound = usize::from(nodes - 1) / 3;
+        for traitors in 1..usize::from(nodes) {
+            let world = finished(&with_traitors(nodes, traitors));
+            let grade = outcome::of(&*world).unwrap().grade();
+            let honest = (0..nodes)
+                .map(NodeId)
+                .filter(|node| world.node_status(*node).honest);
+            let view = honest.map(|node| world.sketch(node).round).max().unwrap();
+            let is_right = match traitors <= bound {
+                true => grade == Grade::Good && view <= 1,
+                false => grade != Grade::Good,
+            };
+            wrong.extend((!is_right).then(|| format!("n={nodes} f={traitors}: {grade:?}, {view}")));
+        }
+    }
+    assert_eq!(wrong, [""; 0]);
+}
+
+#[test]
+fn a_lying_primary_costs_one_view_change_and_too_many_traitors_are_never_green() {
+    assert_lie_costs_one_view_change(4..=10);
+}
+
+#[test]
+#[ignore = "slow tier"]
+fn a_lying_primary_costs_one_view_change_in_large_clusters() {
+    assert_lie_costs_one_view_change(11..=31);
+}
+
+/// The timeout is too short for a relayed request, so the honest primary of view 1 is deposed.
+#[test]
+fn deposing_an_honest_primary_is_doubtful_with_any_number_of_traitors() {
+    for traitors in [1, 2] {
+        let mut document = with_traitors(10, traitors).to_value();
+        document["settings"]["view_timeout_ms"] = 150.into();
+        let world = finished(&Scenario::from_value(&document).unwrap());
+        assert!(world.sketch(NodeId(3)).round > 1, "{traitors}");
+        assert_eq!(
+            outcome::of(&*world).unwrap().grade(),
+            Grade::Doubtful,
+            "{traitors}"
+        );
+    }
+}
+
+#[test]
+fn an_ending_beyond_the_bound_names_the_bound() {
+    for (nodes, traitors) in [(4, 2), (4, 3), (7, 3), (7, 5), (7, 6), (10, 9)] {
+        let mut page = Page::open(&format!("?n={nodes}&latency=40&autoplay=1"));
+        page.act(Action::Edit(Edit::moving(
+            "traitors",
+            Move::Traitors(traitors),
+        )));
+        page.story();
+        let ending = crate::view::caption::choose(&page.state.view).text;
+        assert!(
+            ending.contains("tolerate only"),
+            "{nodes}, {traitors}: {ending}"
+        );
+        let is_alone = traitors + 1 == nodes;
+        assert_eq!(ending.contains("No two honest"), is_alone, "{ending}");
+    }
+}
+
+/// Plays to the end, and presses a button.
+fn press_at_end(page: &mut Page, title: &str) {
+    page.story();
+    let mut offered = fitting(&page.state.view.scenario).into_iter();
+    let experiment = offered.find(|experiment| experiment.title == title);
+    page.act(Change::Experiment(experiment.expect(title)));
+}
+
+/// How many requests follow the last fault, and how many of them come in a second.
+fn load_after_fault(run: &Scenario) -> (usize, f64) {
+    let fault = run
+        .script
+        .iter()
+        .rfind(|action| action.is_failure())
+        .unwrap();
+    let world = finished(run);
+    let times = issued_requests(&*world).map(|request| request.at);
+    let later = Vec::from_iter(times.filter(|at| *at >= fault.at));
+    let span = later
+        .iter()
+        .max()
+        .unwrap()
+        .since(*later.iter().min().unwrap());
+    (later.len(), (later.len() - 1) as f64 * 1000.0 / span.ms())
+}
+
+fn scaling() -> &'static Demo {
+    demo::of(&presets::find("scaling").unwrap().scenario()).unwrap()
+}
+
+#[test]
+fn after_each_crash_requests_fail_exactly_if_the_capacity_is_below_the_load() {
+    for is_at_end in [true, false] {
+        let mut page = Page::of_demo(scaling());
+        page.set(scaling(), 0, 4);
+        for servers in [3, 2, 1] {
+            let title = "Crash one of four servers";
+            if is_at_end {
+                page.finish(Navigation::Seek(page.state.view.scenario.until));
+            }
+            press_at_end(&mut page, title);
+            let run = (*page.state.view.scenario).clone();
+            let world = finished(&run);
+            let (failed, ending) = (Requests::of(&*world).failed, conclusion(&*world).text);
+            assert_eq!(failed > 0, 5 * servers < 14, "{servers}: {ending}");
+            assert_eq!(ending.contains("cannot keep up"), failed > 0, "{ending}");
+            for rate in [8, 14, 40] {
+                let (count, actual) = load_after_fault(&scaling().sliders[2].with(&run, rate));
+                assert!(count >= 55, "{servers}, {rate}: {count}");
+                assert!(
+                    (actual / f64::from(rate) - 1.0).abs() < 0.1,
+                    "{rate}: {actual}"
+                );
+            }
+        }
+    }
+}
+
+#[test]
+fn in_every_demo_the_load_keeps_its_rate_after_a_late_crash() {
+    let mut tested = 0;
+    for demo in demos() {
+        let mut page = Page::of_demo(demo);
+        let run = Rc::clone(&page.state.view.scenario);
+        let is_open_loop = run.workload.name("arrivals") == Some("even");
+        let Some(rate) = run.workload.number("rate_per_s").filter(|_| is_open_loop) else {
+            continue;
+        };
+        page.finish(Navigation::Seek(run.until));
+        let crash = offers(NodeId(0), &run, None).remove(0);
+        page.act(Change::ByHand(crash.intervention));
+        let (count, actual) = load_after_fault(&page.state.view.scenario);
+        let is_kept = count >= 8 && (actual / rate as f64 - 1.0).abs() < 0.1;
+        assert!(is_kept, "{}: {count} at {actual} /s", demo.name);
+        tested += 1;
+    }
+    assert!(tested >= 4);
+}
+
+#[test]
+#[ignore = "slow tier"]
+fn without_a_fault_no_position_of_a_demos_sliders_fails_for_an_unnamed_cause() {
+    let mut wrong = Vec::new();
+    for demo in demos() {
+        let mut calm = presets::find(demo.name).unwrap().scenario();
+        calm.script.clear();
+        let sliders = demo.sliders.iter().enumerate();
+        let positions =
+            Vec::from_iter(sliders.flat_map(|(index, slider)| {
+                slider.values.iter().map(move |value| (index, *value))
+            }));
+        for &(first, one) in &positions {
+            for &(second, other) in positions.iter().filter(|(index, _)| *index > first) {
+                let run = demo.sliders[second].with(&demo.sliders[first].with(&calm, one), other);
+                if crate::edit::setup::check(&run).is_err() {
+                    continue;
+                }
+                let world = finished(&run);
+                let (requests, ending) = (Requests::of(&*world), conclusion(&*world).text);
+                let bound = (systems::overview(run.spec.name).bound)(&run);
+                let is_overloaded = bound.is_some_and(|bound| !bound.holds);
+                let is_named = ending.contains("waits only")
+                    || is_overloaded && ending.contains("cannot keep up");
+                if requests.answered < requests.asked && !is_named {
+                    wrong.push(format!(
+                        "{} {first}={one} {second}={other}: {ending}",
+                        demo.name
+                    ));
+                }
+            }
+        }
+    }
+    assert!(wrong.is_empty(), "{wrong:#?}");
+}
+
+#[test]
+fn a_typed_latency_that_outlasts_a_timeout_is_named() {
+    for (link, ending) in [
+        (
+            "scaling&n=3&latency=120",
+            "A health check takes 240 ms, but the load balancer waits only 200 ms",
+        ),
+        (
+            "availability&n=4&latency=90",
+            "A request takes 410 ms, but a client waits only 400 ms",
+        ),
+        (
+            "provider&latency=140",
+            "A call takes 330 ms, but the server waits only 300 ms",
+        ),
+    ] {
+        let page = Page::open(&format!("?preset={link}"));
+        let told = conclusion(&*finished(&page.state.view.scenario)).text;
+        assert!(told.starts_with(ending), "{told}");
+    }
+}
+
+#[test]
+fn only_a_users_program_resumes_with_its_timers() {
+    for system in systems::LISTED {
+        let run = paused(&opening(system.name)).state.view.scenario.clone();
+        let mut all = offers(NodeId(0), &run, None).into_iter();
+        let pause = all.find(|offer| offer.fault == names::PAUSE).unwrap();
+        let crate::edit::by_hand::Intervention::Inject(entries) = pause.intervention else {
+            panic!("{}", system.name);
+        };
+        assert_eq!(entries[0]["first"] == "timers", system.name == "own");
+    }
+}
