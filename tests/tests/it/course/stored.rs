@@ -69,13 +69,25 @@ fn the_right_answers_of_version_0_21_0_are_still_right() {
             let Some(step) = marker.step(name) else {
                 continue;
             };
-            let key = || Evaluation::of_learner(&step, None).unwrap().finish().unwrap();
+            let key = || {
+                Evaluation::of_learner(&step, None)
+                    .unwrap()
+                    .finish()
+                    .unwrap()
+            };
             let typed = progress.typed(name).unwrap_or_default();
             let is_right = match &step.task {
-                Task::Choice(_) => step.correct_option(Some(&key())) == record.first.map(usize::from),
+                Task::Choice(_) => {
+                    step.correct_option(Some(&key())) == record.first.map(usize::from)
+                }
                 Task::Number(number) => number.accepts(typed, key().number.unwrap()),
-                Task::Point(_) => key().right_selections().any(|event| event.to_string() == typed),
-                _ => matches!(marker.check(&progress, name, record, &engine), Finding::Reproduced(_)),
+                Task::Point(_) => key()
+                    .right_selections()
+                    .any(|event| event.to_string() == typed),
+                _ => matches!(
+                    marker.check(&progress, name, record, &engine),
+                    Finding::Reproduced(_)
+                ),
             };
             wrong.extend((!is_right).then(|| format!("{}: {name}", progress.who)));
             kinds.insert(step.task.name());

@@ -18,15 +18,24 @@ const PUNCTUAL: &str = "const node = require('quorumscope');
     }, 100);";
 
 fn assert_has_pause_with_timers_first(run: &Scenario) {
-    let mut pauses = run.script.iter().filter(|action| action.fault.name == "pause");
+    let mut pauses = run
+        .script
+        .iter()
+        .filter(|action| action.fault.name == "pause");
     assert!(pauses.clone().next().is_some(), "{}", run.canonical());
     assert!(pauses.all(|pause| pause.args.name("first") == Some("timers")));
 }
 
 #[test]
 fn a_lab_pauses_a_program_only_if_its_lesson_asks() {
-    for (fields, passes) in [("", true), ("pauses: false\n", true), ("pauses: true\n", false)] {
-        let lesson = Lesson::parse(&LESSON.replace("allow: code\n", &format!("allow: code\n{fields}"))).unwrap();
+    for (fields, passes) in [
+        ("", true),
+        ("pauses: false\n", true),
+        ("pauses: true\n", false),
+    ] {
+        let lesson =
+            Lesson::parse(&LESSON.replace("allow: code\n", &format!("allow: code\n{fields}")))
+                .unwrap();
         let step = Rc::clone(&lesson.steps[0]);
         let run = attempt(&step, PUNCTUAL);
         let outcome = Evaluation::of_attempt(&step, &run).unwrap().finish();
@@ -36,7 +45,10 @@ fn a_lab_pauses_a_program_only_if_its_lesson_asks() {
                 let found = Search::new(&run).run(200).unwrap();
                 assert_has_pause_with_timers_first(&found.scenario);
             }
-            verdict => assert!(passes && matches!(verdict, Some(Verdict::Reached(_))), "{fields}"),
+            verdict => assert!(
+                passes && matches!(verdict, Some(Verdict::Reached(_))),
+                "{fields}"
+            ),
         }
     }
 }

@@ -106,9 +106,19 @@ fn cause(run: &Run<'_>, client: NodeId, job: &Workflow) -> Option<Text> {
 fn unreadable_block(run: &Run<'_>, namenode: &NameNode, job: &Workflow) -> Option<Text> {
     let missing = missing_block(namenode, job);
     let block = missing.or_else(|| corrupted_block(run, namenode, job))?;
+    // Blocks are numbered across all jobs, so the number alone does not say which one it is.
+    let input = namenode.namespace.input(operation_id(job.op));
+    let task = input.and_then(|blocks| blocks.iter().position(|own| *own == block));
     Some(match missing {
         Some(_) => stalled(
-            &t!("block {block} has no live replica", block),
+            &match task {
+                Some(task) => t!(
+                    "block {block}, the input of map {task}, has no live replica",
+                    block,
+                    task = task + 1
+                ),
+                None => t!("block {block} has no live replica", block),
+            },
             &t!("{block} is missing", block = block_name(block)),
         ),
         None => stalled(
@@ -124,7 +134,7 @@ fn missing_block(namenode: &NameNode, job: &Workflow) -> Option<Block> {
     let missing = |block: &Block| namenode.replicas.count(*block) == 0;
     let op_id = operation_id(job.op);
     if let Some(output) = namenode.namespace.result(op_id) {
-        return output.iter().copied().find(missing);
+        return output.iter().copied().filter(missing).max();
     }
     let job_state = namenode
         .jobs
@@ -133,7 +143,7 @@ fn missing_block(namenode: &NameNode, job: &Workflow) -> Option<Block> {
     let pending = || job_state.phases[0].pending.iter().take(MAX_ITEMS);
     let blocks = || pending().map(|task| job_state.input[task as usize]);
     blocks()
-        .next()
+        .max()
         .filter(|_| blocks().all(|block| missing(&block)))
 }
 

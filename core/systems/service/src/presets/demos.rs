@@ -28,7 +28,7 @@ pub(super) const SCALING: Preset = Preset {
 
 pub(super) const AVAILABILITY: Preset = Preset {
     name: "availability",
-    title: "Availability: one server keeps crashing",
+    title: "Availability: servers keep crashing",
     chapter: Chapter::Crashes,
     story: "A server runs for 4 s on average, and takes 2 s to repair. With more servers, crashes \
         become more frequent and outages rarer. The load balancer remains a single point of failure.",

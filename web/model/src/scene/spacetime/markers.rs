@@ -44,7 +44,7 @@ pub(super) fn draw(scene: &mut Scene, sketch: &Sketch<'_>, item: &LaneMarker) {
         .sources
         .event_log
         .event(marker.event)
-        .filter(|_| !item.is_ghost);
+        .filter(|_| item.is_own_event());
     let is_labelled =
         event.is_some_and(|it| space_time::stage_label(it, sketch.sources.scenario).is_some());
     let is_hollow = marker.over || is_labelled && matches!(marker.kind, Kind::Reached(_));
@@ -111,7 +111,7 @@ pub(super) fn label_stages(scene: &mut Scene, labels: &mut Labels, sketch: &Sket
     let past = sketch
         .markers
         .iter()
-        .filter(|it| !it.is_ghost && it.marker.event < sources.present.events);
+        .filter(|item| item.is_own_event() && item.marker.event < sources.present.events);
     let mut events = past.filter_map(|it| sources.event_log.event(it.marker.event));
     let all = space_time::stage_labels(&mut events, sources.scenario);
     for (index, (event, text)) in all.iter().enumerate() {

@@ -50,6 +50,11 @@ pub(super) struct LaneMarker {
 }
 
 impl LaneMarker {
+    /// Whether it stands for the event that it selects. A violation may only borrow the last one.
+    pub(super) fn is_own_event(&self) -> bool {
+        !self.is_ghost && self.marker.kind != Kind::Broken
+    }
+
     /// The z-order: more important markers are on top.
     const fn rank(&self) -> u8 {
         match self.marker.kind {

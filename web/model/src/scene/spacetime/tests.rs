@@ -235,3 +235,12 @@ fn evidence_highlights_each_counted_message_and_measures_its_interval() {
     // The interval is the first half of the window.
     assert!((label.center().x - GUTTER - (SIZES[0].0 - GUTTER) / 4.0).abs() < 1.0);
 }
+
+#[test]
+fn a_violation_does_not_repeat_the_label_of_the_last_event() {
+    systems::add(systems::broadcast::SYSTEM);
+    let scene = render(&preset("full-queue"), 220, (1400.0, 330.0), |_| false);
+    let drawn = format!("{scene:?}");
+    assert!(drawn.contains("deliver 0.6"));
+    assert!(!drawn.contains("deliver 0.6, deliver 0.6"));
+}

@@ -3,16 +3,17 @@
 //!
 //! An account reads a run that has ended, so a second world runs ahead in slices. A demo has its
 //! passages instead, and a violation is told by the narrator and its reason, unless an opening stages it.
+//! Beyond its system's bound, the account's point explains it.
 
 use crate::narration::account::{self, MAX_EVENTS};
 use crate::run::session::point::Recording;
 use crate::state::{State, settings};
 use crate::ui::Part;
 use crate::visibility::Fact;
-use quorumscope_core::analysis::account::{Account, Written};
+use quorumscope_core::analysis::account::{Account, Step, Written};
 use quorumscope_core::engine::check::property::PropertyStatus;
 use quorumscope_core::engine::world::World;
-use quorumscope_core::systems::Presentation;
+use quorumscope_core::systems::{Presentation, overview};
 
 /// The proof of one run's account.
 #[derive(Default)]
@@ -21,6 +22,8 @@ pub(crate) enum Proof {
     NotBegun,
     Running(Recording),
     Done(Option<Account>),
+    /// Only the point is told, as the cause of a violation.
+    Violated(Step),
 }
 
 impl Proof {
@@ -50,9 +53,22 @@ pub(crate) fn told(state: &State) -> Option<&Account> {
     }
 }
 
+/// The written cause of a violation at the present instant.
+pub(crate) fn cause_of_violation(state: &State) -> Option<&str> {
+    match &state.track.features.account {
+        Proof::Violated(point) if is_wanted(state) && point.at == state.track.present.now => {
+            Some(&point.sentence)
+        }
+        _ => None,
+    }
+}
+
 /// Continues the proof, until it is done or the time for background work is up.
 pub(super) fn work(state: &mut State) {
-    if matches!(state.track.features.account, Proof::Done(_)) {
+    if matches!(
+        state.track.features.account,
+        Proof::Done(_) | Proof::Violated(_)
+    ) {
         return;
     }
     let proof = std::mem::take(&mut state.track.features.account);
@@ -74,17 +90,28 @@ pub(super) fn work(state: &mut State) {
         let has_ended = recording.advance();
         let world = recording.world();
         if has_ended {
-            let account = match world.properties().iter().all(PropertyStatus::holds) {
-                true => account::concluding(world),
-                false => account::of_opening(world),
-            };
-            break Proof::Done(account.filter(|account| !account.lead.is_empty()));
+            break of_ended(world);
         } else if world.events() > MAX_EVENTS {
             break Proof::Done(None);
         } else if deadline.passed() {
             break Proof::Running(recording);
         }
     };
+}
+
+fn of_ended(world: &dyn World) -> Proof {
+    let holds = world.properties().iter().all(PropertyStatus::holds);
+    let account = match holds {
+        true => account::concluding(world),
+        false => account::of_opening(world),
+    };
+    let scenario = world.scenario();
+    let bound = (overview(scenario.spec.name).bound)(scenario);
+    if account.is_none() && !holds && bound.is_some_and(|bound| !bound.holds) {
+        let point = account::concluding(world).map(|account| account.point);
+        return point.map_or(Proof::Done(None), Proof::Violated);
+    }
+    Proof::Done(account.filter(|account| !account.lead.is_empty()))
 }
 
 /// Whether the run is worth the second world.

@@ -363,7 +363,11 @@ fn full_caption(
     injected
         .filter(|_| beat.is_none())
         .or_else(|| state.playback.has_stepped().then(step)?)
-        .or_else(|| Some(violation?.line.clone()))
+        .or_else(|| {
+            let mut line = violation?.line.clone();
+            line.why = (accounts::cause_of_violation(state).map(String::from)).or(line.why);
+            Some(line)
+        })
         .or(beat)
         .or_else(|| recent.pop())
 }

@@ -80,7 +80,8 @@ fn an_ending_beyond_the_bound_names_the_bound() {
             Move::Traitors(traitors),
         )));
         page.story();
-        let ending = crate::view::caption::choose(&page.state.view).text;
+        let caption = crate::view::caption::choose(&page.state.view);
+        let ending = caption.text + &caption.why.unwrap_or_default();
         assert!(
             ending.contains("tolerate only"),
             "{nodes}, {traitors}: {ending}"
@@ -238,4 +239,16 @@ fn only_a_users_program_resumes_with_its_timers() {
         };
         assert_eq!(entries[0]["first"] == "timers", system.name == "own");
     }
+}
+
+#[test]
+fn the_headline_and_the_violation_name_the_same_lost_block() {
+    let mut page = Page::open("?preset=parallelism&n=3&replication=1&autoplay=1");
+    press_at_end(&mut page, "Crash a DataNode");
+    let world = finished(&page.state.view.scenario);
+    let mut violated = world.properties().iter().filter(|status| !status.holds());
+    let block = violated.next().unwrap().witnesses[0].sequence;
+    let headline = quorumscope_core::analysis::situation::obstacle(&*world).unwrap();
+    let named = format!("block {block}, the input of map 3,");
+    assert!(headline.full.contains(&named), "{}", headline.full);
 }

@@ -213,7 +213,8 @@ impl Checker for ReplicaChecker {
 
     /// Availability is judged on the present state, because DataNodes can return.
     fn settle(&mut self, present: &EvaluationContext<'_>) -> Option<Evaluation> {
-        let missing = self.missing.iter().filter(|_| self.requires_live);
+        // The newest block comes first: it is the one that a stalled job waits for.
+        let missing = self.missing.iter().rev().filter(|_| self.requires_live);
         let breaks = missing.map(|block| self.witness(*block, present.now));
         let breaks = breaks.chain(self.lost_at_traitors.iter().cloned());
         Some(Evaluation {
