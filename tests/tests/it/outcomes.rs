@@ -105,7 +105,12 @@ fn validators_that_move_on_without_a_quorum_replace_no_proposer() {
 
 #[test]
 fn the_title_does_not_take_a_lying_leader_for_the_one_that_was_wronged() {
-    let (scenario, _) = quorumscope_core::export::link::open("?preset=lying-primary&n=7").unwrap();
+    // It also shows that several traitors are graded as one is.
+    let scenario = read(
+        &json!({ "clients": 2, "latency": { "model": "constant", "ms": 40 },
+        "script": [{ "do": "corrupt", "node": 0, "behaviour": "two-faced" },
+            { "do": "corrupt", "node": 4, "behaviour": "unverifiable" }] }),
+    );
     let outcome = outcome::of(&*run(&scenario)).unwrap();
     assert_eq!(outcome.title(), "Honest leader replaced");
     assert!(outcome.says().contains("Replica 1 lost its office"));

@@ -146,7 +146,14 @@ fn changes_at_nodes() -> Changes {
             json!({ "node": 2, "mttf_ms": 91, "mttr_ms": 11, "main_role": true, "old_messages": true }),
         ),
         (json!({ "do": "silence", "node": 1 }), json!({ "node": 2 })),
-        (json!({ "do": "pause", "node": 1 }), json!({ "node": 2 })),
+        (
+            json!({ "do": "pause", "node": 1 }),
+            json!({ "node": 2, "first": "timers" }),
+        ),
+        (
+            json!({ "do": "request", "per_client": 2 }),
+            json!({ "per_client": 3 }),
+        ),
         (
             json!({ "do": "omit", "node": 1 }),
             json!({ "node": 2, "direction": "receive", "cause": "corruption", "per_mille": 7,

@@ -12,7 +12,7 @@ use litemap::LiteMap;
 use quorumscope_bft::request::request_label;
 use quorumscope_engine::base::quorum::Quorums;
 use quorumscope_engine::base::sorted::distinct;
-use quorumscope_engine::model::protocol::{Claim, Out, Signed};
+use quorumscope_engine::model::protocol::{Claim, Op, Out, Signed};
 
 /// Computes min-s and the PRE-PREPAREs O from the VIEW-CHANGEs V.
 ///
@@ -156,6 +156,7 @@ impl Replica {
         let max_s = body.proposals.last().map_or(0, |last| last.sequence);
         self.next_sequence = max_s.max(self.log.low_watermark()) + 1;
         self.process_pre_prepares(body, out);
+        let unknown = self.unknown_to_primary(was_primary);
 
         // Resume normal-case operation.
         self.active = true;
@@ -165,21 +166,27 @@ impl Replica {
         self.update_view_timer(out);
         self.propose_pending(out);
         if !self.is_primary() {
-            self.relay_pending(was_primary, out);
+            self.relay_pending(&unknown, out);
         }
     }
 
-    /// Relays the pending requests that the new primary may lack. This is not in the paper.
+    /// The pending requests that the new primary may lack: they were not carried over, and their
+    /// clients have not sent them to all.
+    fn unknown_to_primary(&self, was_primary: bool) -> Vec<Op> {
+        let may_be_unknown = |op: &Op| {
+            let client = self.service.client_index(*op);
+            let is_carried_over = client.is_some_and(|client| self.proposed[client] >= op.number);
+            !is_carried_over && (was_primary || !self.from_clients.contains(op))
+        };
+        Vec::from_iter(self.pending.iter().copied().filter(may_be_unknown))
+    }
+
+    /// As backup: relays those requests that are still pending. This is not in the paper.
     ///
     /// A client sends to the primary alone at first, and a faulty one passes the request on to only
     /// some backups. Their timers would depose the new primary for a request that it never got.
-    fn relay_pending(&self, was_primary: bool, out: &mut Out<Pbft>) {
-        for op in &self.pending {
-            let client = self.service.client_index(*op);
-            let is_carried_over = client.is_some_and(|client| self.proposed[client] >= op.number);
-            if is_carried_over || !was_primary && self.from_clients.contains(op) {
-                continue;
-            }
+    fn relay_pending(&self, requests: &[Op], out: &mut Out<Pbft>) {
+        for op in requests.iter().filter(|op| self.pending.contains(op)) {
             out.because(rules::RELAY, request_label(*op));
             out.send(self.primary(), Msg::Relay(*op));
         }

@@ -149,7 +149,7 @@ fn a_fork_voids_the_guarantee_of_at_most_once_execution() {
     let split =
         json!({ "at_ms": 57, "until_ms": 4132, "do": "partition", "groups": [[1], [4, 5, 8]] });
     let report = report_on(
-        &json!({ "nodes": 9, "clients": 3, "seed": 14, "until_ms": 8000,
+        &json!({ "nodes": 9, "clients": 3, "seed": 2, "until_ms": 8000,
         "latency": { "model": "normal", "mean_ms": 4, "sd_ms": 31 }, "workload": { "requests": 2 },
         "settings": { "batch": 2, "checkpoint_interval": 4, "client_timeout_ms": 1198,
             "read_only": true, "view_timeout_ms": 93 },

@@ -32,6 +32,7 @@ const FIELDS: &[&str] = &[
     text!("From round"),
     text!("Give up when behind by"),
     text!("Groups"),
+    text!("Handles first"),
     text!("Hold"),
     text!("How"),
     text!("Interval"),
@@ -56,6 +57,7 @@ const FIELDS: &[&str] = &[
     text!("Read"),
     text!("Received as"),
     text!("Recipients"),
+    text!("Requests per client"),
     text!("Retreat"),
     text!("Sequence number"),
     text!("Service time"),
@@ -75,6 +77,8 @@ pub fn label(parameter: &Parameter) -> String {
         DURATION_FIELD => t!("Duration").into(),
         _ if !parameter.title.is_empty() => t(parameter.title).into(),
         "both" => t("Both ways").into(),
+        "first" => t!("Handles first").into(),
+        "per_client" => t!("Requests per client").into(),
         "per_mille" => t!("Percentage").into(),
         "ppm" => t!("Clock drift, %").into(),
         "mttf_ms" => t!("MTTF").into(),
@@ -122,6 +126,8 @@ pub fn title<'a>(choice: &'a str, spec: &Spec) -> &'a str {
         "everything" => t!("Everything"),
         "stale" => t!("Stale state (last writes lost)"),
         "nothing" => t!("Nothing"),
+        "messages" => t!("Waiting messages"),
+        "timers" => t!("Overdue timers"),
         "drop" => t!("Drop it"),
         "delay" => t!("Delay it"),
         "duplicate" => t!("Duplicate it"),
@@ -146,6 +152,7 @@ pub fn choices(parameter: &Parameter, spec: &Spec) -> Vec<(String, String)> {
 
 fn default_choice(parameter: &Parameter, spec: &Spec) -> &'static str {
     match parameter.name {
+        "first" => "messages",
         "keeps" => "everything",
         "direction" => "send",
         "tail" => "even",

@@ -10,7 +10,7 @@ use crate::run::session::point::Recording;
 use crate::state::{State, settings};
 use crate::ui::Part;
 use crate::visibility::Fact;
-use quorumscope_core::analysis::account::{Account, Step, Written};
+use quorumscope_core::analysis::account::{Account, Written};
 use quorumscope_core::engine::check::property::PropertyStatus;
 use quorumscope_core::engine::world::World;
 use quorumscope_core::systems::{Presentation, overview};
@@ -22,8 +22,8 @@ pub(crate) enum Proof {
     NotBegun,
     Running(Recording),
     Done(Option<Account>),
-    /// Only the point is told, as the cause of a violation.
-    Violated(Step),
+    /// Only the point is told: as the cause of a violation, or at a rest without a story.
+    BeyondBound(Account),
 }
 
 impl Proof {
@@ -53,12 +53,10 @@ pub(crate) fn told(state: &State) -> Option<&Account> {
     }
 }
 
-/// The written cause of a violation at the present instant.
-pub(crate) fn cause_of_violation(state: &State) -> Option<&str> {
+/// The account of a run beyond its system's bound, if only its point is told.
+pub(crate) fn beyond_bound(state: &State) -> Option<&Account> {
     match &state.track.features.account {
-        Proof::Violated(point) if is_wanted(state) && point.at == state.track.present.now => {
-            Some(&point.sentence)
-        }
+        Proof::BeyondBound(account) if is_wanted(state) => Some(account),
         _ => None,
     }
 }
@@ -67,7 +65,7 @@ pub(crate) fn cause_of_violation(state: &State) -> Option<&str> {
 pub(super) fn work(state: &mut State) {
     if matches!(
         state.track.features.account,
-        Proof::Done(_) | Proof::Violated(_)
+        Proof::Done(_) | Proof::BeyondBound(_)
     ) {
         return;
     }
@@ -100,18 +98,17 @@ pub(super) fn work(state: &mut State) {
 }
 
 fn of_ended(world: &dyn World) -> Proof {
-    let holds = world.properties().iter().all(PropertyStatus::holds);
-    let account = match holds {
+    let account = match world.properties().iter().all(PropertyStatus::holds) {
         true => account::concluding(world),
         false => account::of_opening(world),
     };
+    let told = account.filter(|account| !account.lead.is_empty());
     let scenario = world.scenario();
     let bound = (overview(scenario.spec.name).bound)(scenario);
-    if account.is_none() && !holds && bound.is_some_and(|bound| !bound.holds) {
-        let point = account::concluding(world).map(|account| account.point);
-        return point.map_or(Proof::Done(None), Proof::Violated);
+    if told.is_none() && bound.is_some_and(|bound| !bound.holds) {
+        return account::concluding(world).map_or(Proof::Done(None), Proof::BeyondBound);
     }
-    Proof::Done(account.filter(|account| !account.lead.is_empty()))
+    Proof::Done(told)
 }
 
 /// Whether the run is worth the second world.

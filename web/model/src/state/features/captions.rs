@@ -359,16 +359,22 @@ fn full_caption(
     let is_injected = |line: &&Line| line.tone == Tone::Action && Some(line.at) == injected_at;
     let violation = most_severe(violated).filter(|violation| violation.line.at == present.now);
     let beat = paused_beat(state);
+    let beyond_bound = accounts::beyond_bound(state);
     let injected = recent.iter().rfind(is_injected).cloned();
     injected
         .filter(|_| beat.is_none())
         .or_else(|| state.playback.has_stepped().then(step)?)
         .or_else(|| {
             let mut line = violation?.line.clone();
-            line.why = (accounts::cause_of_violation(state).map(String::from)).or(line.why);
+            let cause = beyond_bound.filter(|account| account.point.at == present.now);
+            line.why = (cause.map(|account| account.point.sentence.clone())).or(line.why);
             Some(line)
         })
         .or(beat)
+        .or_else(|| {
+            let account = beyond_bound.filter(|_| follow::is_resting(state))?;
+            Some(written::point(account, present))
+        })
         .or_else(|| recent.pop())
 }
 

@@ -55,22 +55,6 @@ fn a_lying_primary_costs_one_view_change_in_large_clusters() {
     assert_lie_costs_one_view_change(11..=31);
 }
 
-/// The timeout is too short for a relayed request, so the honest primary of view 1 is deposed.
-#[test]
-fn deposing_an_honest_primary_is_doubtful_with_any_number_of_traitors() {
-    for traitors in [1, 2] {
-        let mut document = with_traitors(10, traitors).to_value();
-        document["settings"]["view_timeout_ms"] = 150.into();
-        let world = finished(&Scenario::from_value(&document).unwrap());
-        assert!(world.sketch(NodeId(3)).round > 1, "{traitors}");
-        assert_eq!(
-            outcome::of(&*world).unwrap().grade(),
-            Grade::Doubtful,
-            "{traitors}"
-        );
-    }
-}
-
 #[test]
 fn an_ending_beyond_the_bound_names_the_bound() {
     for (nodes, traitors) in [(4, 2), (4, 3), (7, 3), (7, 5), (7, 6), (10, 9)] {

@@ -10,11 +10,11 @@ pub(crate) const PAUSE: Fault = Fault {
     noun: "the pause",
     says: "The node takes no step, as in a garbage collection, and messages to it wait. To other \
         nodes it looks like a crash.",
-    tells: |_| "{Node} pauses.",
-    ends: |args| match args.name("first") {
-        Some("timers") => "{Node} resumes, and handles its overdue timers first.",
-        _ => "{Node} resumes.",
+    tells: |args| match args.name("first") {
+        Some("timers") => "{Node} pauses, and will handle its overdue timers first.",
+        _ => "{Node} pauses.",
     },
+    ends: |_| "{Node} resumes.",
     family: Family::Timing,
     knobs: &[
         Parameter::required(

@@ -21,9 +21,9 @@ fn a_delay_is_that_of_the_request_in_the_caption() {
 
     let mut frame = Frame::open("latency=40&n=7");
     let says = press(&mut frame, "Let the primary lie");
-    assert_eq!(says, "Slowest request: 1.2 s instead of 200 ms");
+    assert_eq!(says, "Slowest request: 860 ms instead of 200 ms");
     let caption = &frame.state.view.caption.as_ref().unwrap().text;
-    assert!(caption.ends_with("1.2 s instead of 200 ms."), "{caption}");
+    assert!(caption.ends_with("860 ms instead of 200 ms."), "{caption}");
 }
 
 #[test]

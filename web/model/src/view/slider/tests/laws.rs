@@ -178,7 +178,7 @@ fn a_second_action_is_compared_with_a_run_that_lacks_only_that() {
 
     let mut frame = Frame::open("latency=40&n=7");
     let says = press(&mut frame, "Let the primary lie");
-    assert_eq!(says, "Slowest request: 1.2 s instead of 200 ms");
+    assert_eq!(says, "Slowest request: 860 ms instead of 200 ms");
     // The caption's delay is against a run without either fault, and a second would rival it.
     assert_eq!(press(&mut frame, "Crash the primary"), "");
 }
