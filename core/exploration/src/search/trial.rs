@@ -121,10 +121,7 @@ impl Trial {
         if faults.limit(FaultClass::Byzantine) > 1 {
             repertoire.push(moves::COLLUSION);
         }
-        let kinds = rng.choose([3, 5, 8, moves::ALL.len()]);
-        while repertoire.len() > kinds {
-            repertoire.remove(rng.index(repertoire.len()));
-        }
+        thin_out(&mut repertoire, &mut rng);
         let is_program = base.spec.is_programmable();
         if is_program {
             repertoire.extend(Some(moves::REBOOT).filter(allowed));
@@ -441,6 +438,14 @@ impl Trial {
                 return Some(longer);
             }
         }
+    }
+}
+
+/// Keeps a random number of the kinds of move.
+fn thin_out(repertoire: &mut Vec<Move>, rng: &mut TrialRng) {
+    let kinds = rng.choose([3, 5, 8, moves::ALL.len()]);
+    while repertoire.len() > kinds {
+        repertoire.remove(rng.index(repertoire.len()));
     }
 }
 

@@ -221,7 +221,7 @@ fn only_a_users_program_resumes_with_its_timers() {
         let crate::edit::by_hand::Intervention::Inject(entries) = pause.intervention else {
             panic!("{}", system.name);
         };
-        assert_eq!(entries[0]["first"] == "timers", system.name == "own");
+        assert_eq!(entries[0]["first"] == "timers", run.spec.is_programmable());
     }
 }
 
