@@ -87,7 +87,7 @@ fn no_property_is_violated_that_theory_guarantees() {
         document["latency"] = json!({ "model": "constant", "ms": 10 });
         read(&document)
     });
-    assert_guarantees_in(pbft::SPEC, fast, 300, &[]);
+    assert_guarantees_in(pbft::SPEC, fast, 900, &[]);
 }
 
 #[test]
