@@ -3,6 +3,7 @@
 //!
 //! An account reads a run that has ended, so a second world runs ahead in slices. A demo has its
 //! passages instead, and a violation is told by the narrator and its reason, unless an opening stages it.
+//! Beyond its system's bound, the account's point explains it.
 
 use crate::narration::account::{self, MAX_EVENTS};
 use crate::run::session::point::Recording;
@@ -12,7 +13,7 @@ use crate::visibility::Fact;
 use quorumscope_core::analysis::account::{Account, Written};
 use quorumscope_core::engine::check::property::PropertyStatus;
 use quorumscope_core::engine::world::World;
-use quorumscope_core::systems::Presentation;
+use quorumscope_core::systems::{Presentation, overview};
 
 /// The proof of one run's account.
 #[derive(Default)]
@@ -21,6 +22,8 @@ pub(crate) enum Proof {
     NotBegun,
     Running(Recording),
     Done(Option<Account>),
+    /// Only the point is told: as the cause of a violation, or at a rest without a story.
+    BeyondBound(Account),
 }
 
 impl Proof {
@@ -50,9 +53,20 @@ pub(crate) fn told(state: &State) -> Option<&Account> {
     }
 }
 
+/// The account of a run beyond its system's bound, if only its point is told.
+pub(crate) fn beyond_bound(state: &State) -> Option<&Account> {
+    match &state.track.features.account {
+        Proof::BeyondBound(account) if is_wanted(state) => Some(account),
+        _ => None,
+    }
+}
+
 /// Continues the proof, until it is done or the time for background work is up.
 pub(super) fn work(state: &mut State) {
-    if matches!(state.track.features.account, Proof::Done(_)) {
+    if matches!(
+        state.track.features.account,
+        Proof::Done(_) | Proof::BeyondBound(_)
+    ) {
         return;
     }
     let proof = std::mem::take(&mut state.track.features.account);
@@ -74,17 +88,27 @@ pub(super) fn work(state: &mut State) {
         let has_ended = recording.advance();
         let world = recording.world();
         if has_ended {
-            let account = match world.properties().iter().all(PropertyStatus::holds) {
-                true => account::concluding(world),
-                false => account::of_opening(world),
-            };
-            break Proof::Done(account.filter(|account| !account.lead.is_empty()));
+            break of_ended(world);
         } else if world.events() > MAX_EVENTS {
             break Proof::Done(None);
         } else if deadline.passed() {
             break Proof::Running(recording);
         }
     };
+}
+
+fn of_ended(world: &dyn World) -> Proof {
+    let account = match world.properties().iter().all(PropertyStatus::holds) {
+        true => account::concluding(world),
+        false => account::of_opening(world),
+    };
+    let told = account.filter(|account| !account.lead.is_empty());
+    let scenario = world.scenario();
+    let bound = (overview(scenario.spec.name).bound)(scenario);
+    if told.is_none() && bound.is_some_and(|bound| !bound.holds) {
+        return account::concluding(world).map_or(Proof::Done(None), Proof::BeyondBound);
+    }
+    Proof::Done(told)
 }
 
 /// Whether the run is worth the second world.
