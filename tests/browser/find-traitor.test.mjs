@@ -163,3 +163,11 @@ test('the setting audits the run before the auditor has loaded', async () => {
   await scenarioOf(page, ({ settings }) => settings?.audit);
   assert.equal(await page.getByLabel('Audit', { exact: true }).inputValue(), 'true');
 });
+
+test('a system without cases says whose case it shows', async () => {
+  for (const [system, count] of [['tendermint', 1], ['pbft', 0]]) {
+    const page = await openPage({ path: `?protocol=${system}&case=1&autoplay=0` });
+    await shown(page, 1);
+    assert.equal(await page.getByText('has no cases, so this one is from pBFT.').count(), count);
+  }
+});

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { command, openPanel } from './controls.mjs';
-import { accessible, becomes, fitsSideways, openPage, scenarioOf } from './harness.mjs';
+import { accessible, becomes, closePage, fitsSideways, idle, openPage, scenarioOf } from './harness.mjs';
 
 const still = { path: '?autoplay=0&t=0.124' };
 const node = (page, id) => page.locator(`.actor[data-node="${id}"]`);
@@ -165,3 +165,28 @@ test('the ledger shows four replicas at once, and of a hundred the slowest first
   const first = await page.locator('.ledger tbody th').first().innerText();
   assert.match(first, /^R\d+/);
 });
+
+const SIZES = [4, 5, 6, 7, 8, 9, 10].map((n) => `n=${n}`);
+const TOPICS = ['scaling', 'availability', 'caching', 'provider', 'parallelism'].map((name) => `preset=${name}`);
+
+for (const query of [...SIZES, ...TOPICS]) {
+  test(`on a phone, one tap on a node does nothing but select it: ${query}`, async () => {
+    for (const form of ['autoplay=0', 'figure']) {
+      const page = await openPage({ path: `?${query}&${form}`, width: 390, height: 844, touch: true, calm: true });
+      await page.evaluate(() => {
+        globalThis.pressed = [];
+        addEventListener('click', ({ target }) => globalThis.pressed.push(target.closest('button:not(.actor)')?.textContent));
+      });
+      const ids = await page.locator('.actor').evaluateAll((all) => all.map(({ dataset }) => dataset.node));
+      assert.ok(ids.length > 1, form);
+      for (const id of ids) {
+        await node(page, id).tap({ force: true });
+        await idle(page);
+        assert.deepEqual(await page.evaluate(() => globalThis.pressed.filter(Boolean)), [], `${form}, node ${id}`);
+        assert.equal(await page.locator('.actor[aria-pressed="true"]').count(), 1, `${form}, node ${id}`);
+        await page.keyboard.press('Escape');
+      }
+      await closePage(page);
+    }
+  });
+}

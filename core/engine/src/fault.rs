@@ -9,6 +9,7 @@ pub mod actions;
 pub mod behaviours;
 pub mod classes;
 mod kind;
+mod must_act;
 #[doc(hidden)]
 pub mod names;
 pub(crate) mod reference;
@@ -25,6 +26,8 @@ use crate::t;
 pub use crate::network::{Network, NodeAction};
 #[doc(hidden)]
 pub use kind::ActionKind;
+#[doc(hidden)]
+pub use must_act::MUST_ACT;
 pub use reference::{NodeArgument, NodeReference};
 #[doc(hidden)]
 pub use sentence::brief::{brief, first_clause};
@@ -267,12 +270,14 @@ impl FaultInjection {
 
 impl PartialEq for FaultInjection {
     fn eq(&self, other: &Self) -> bool {
-        self.at == other.at
-            && self.until == other.until
+        let are_same = |one: &Self, other: &Self| {
+            (one.at, one.until) == (other.at, other.until) && one.args == other.args
+        };
+        self.written_at() == other.written_at()
             && self.fault.name == other.fault.name
             && match self.is_bound() || other.is_bound() {
-                true => self.unbound().args == other.unbound().args,
-                false => self.args == other.args,
+                true => are_same(&self.unbound(), &other.unbound()),
+                false => are_same(self, other),
             }
     }
 }

@@ -58,7 +58,7 @@ pub enum OutcomeKind {
     RequestsFailed,
     /// Work waited while there was no quorum, and was finished afterwards.
     Recovered,
-    /// There are faults, but none had an effect on the work.
+    /// There are faults, but none had an effect on the work, or one with `must_act` never struck.
     NotAttacked,
     /// No property is violated, but theory does not guarantee that, or a check was not possible.
     Unguaranteed,

@@ -12,6 +12,7 @@ pub mod faults;
 pub mod forms;
 pub mod goal_fields;
 pub mod ignored;
+pub(crate) mod lasting;
 pub mod lesson_draft;
 pub mod lesson_text;
 pub mod next_step;

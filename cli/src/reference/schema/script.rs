@@ -6,7 +6,7 @@
 use super::types::{self, closed, described, ms, one_of, open, properties, when, with_default};
 use super::{Definitions, Properties, reference};
 use crate::reference::actions::{accepted, accepted_fields, note};
-use quorumscope_core::engine::fault::{Behaviour, Fault, actions};
+use quorumscope_core::engine::fault::{Behaviour, Fault, MUST_ACT, actions};
 use quorumscope_core::engine::model::knob::{Parameter, ParameterType};
 use quorumscope_core::engine::model::spec::Spec;
 use quorumscope_core::engine::text::language::t;
@@ -19,6 +19,9 @@ pub(super) fn define_actions(specs: &[&'static Spec], definitions: &mut Definiti
     definitions.define("action.at_ms", described(start, says));
     let says = "When it ends; later than at_ms. Default: never.";
     definitions.define("action.until_ms", described(ms(), says));
+    let says = "Whether it waits for a leader that it names, and moves if its node is removed.";
+    let flag = with_default(json!({ "type": "boolean" }), false);
+    definitions.define("action.must_act", described(flag, says));
     let mut cases = Vec::new();
     for action in actions::known() {
         if let Some(spec) = specs.iter().find(|spec| (action.fits)(spec)) {
@@ -37,6 +40,7 @@ fn shared_action(spec: &Spec, action: &Fault, definitions: &mut Definitions) -> 
     let says = [t(action.says), note(action).unwrap_or_default()].join(" ");
     fields.insert("do".into(), json!({ "description": says.trim_end() }));
     fields.insert("at_ms".into(), reference("action.at_ms"));
+    fields.insert(MUST_ACT.into(), reference("action.must_act"));
     if action.lasts || action.name == "crash" {
         fields.insert("until_ms".into(), reference("action.until_ms"));
     }
@@ -135,7 +139,7 @@ fn behaviour(spec: &Spec, action: &Fault, one: &Behaviour, definitions: &mut Def
     let name = format!("{}.behaviour.{}", spec.name, one.name);
     let mut fields = fields(spec, &name, one.knobs, definitions);
     let others = action.knobs.iter().map(|parameter| parameter.name);
-    let others = others.chain(["do", "at_ms"]);
+    let others = others.chain(["do", "at_ms", MUST_ACT]);
     for other in others.chain(action.lasts.then_some("until_ms")) {
         fields.insert(other.into(), true.into());
     }

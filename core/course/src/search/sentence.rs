@@ -5,9 +5,11 @@ use super::bm25::{Index, Word};
 use super::documents::{self, Document, Name, SystemNames};
 use super::primer::Section;
 use super::stems::Analyzer;
+use super::words::normal;
 use super::{Entry, Indexed, MAX_QUERY, Match, Phrase, entries};
 use crate::curriculum::Curriculum;
 use crate::glossary::questions::Question;
+use crate::glossary::{Term, terms};
 use quorumscope_engine::text;
 use quorumscope_engine::text::language::t;
 use std::cell::RefCell;
@@ -196,6 +198,24 @@ impl Catalogue {
         }
     }
 
+    /// The words of a query. An unknown one may be a term written as one word, as "failstop" is.
+    fn words(&self, text: &str) -> Vec<String> {
+        let analyzer = &self.analyzer;
+        let letters = |name: &str| normal(&name.replace(|sign: char| !sign.is_alphanumeric(), ""));
+        let mut all = Vec::new();
+        for word in analyzer.words(text) {
+            let stems = [analyzer.english, analyzer.own].map(|stemmer| stemmer.stem(&word));
+            let mut names = terms().flat_map(Term::names);
+            let name = (!stems.iter().any(|stem| self.index.has(stem)))
+                .then(|| names.find(|name| letters(name) == normal(&word)));
+            all.extend(
+                name.flatten()
+                    .map_or(vec![word], |name| analyzer.words(name)),
+            );
+        }
+        all
+    }
+
     fn parse(&self, text: &str) -> Query {
         let analyzer = &self.analyzer;
         let stems = |word: &str| [analyzer.english, analyzer.own].map(|stemmer| stemmer.stem(word));
@@ -206,7 +226,7 @@ impl Catalogue {
                 stop_words: analyzer.stop_words_in(text),
                 systems: Vec::new(),
             },
-            &analyzer.words(text)[..],
+            &self.words(text)[..],
         );
         while let [first, ..] = rest {
             // "Map reduce" is "MapReduce".

@@ -184,9 +184,9 @@ impl<'a> Operations<'a> {
         };
         if self.spec.extensions().numbers_requests {
             let value = self.value(op.client, op.number);
-            let given = self.membership.request_names().find(|it| it.0 == value);
+            let given = (self.membership.shown_request_names()).find(|(own, _)| *own == value);
             let number = match given {
-                Some((_, name)) if op.variant == 0 => name.into(),
+                Some((_, name)) if op.variant == 0 => name,
                 _ => format!("m{value}{variant}"),
             };
             return match form {

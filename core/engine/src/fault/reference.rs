@@ -202,7 +202,7 @@ impl FaultInjection {
 
     /// Restores the action as it was written, with placeholders for its references.
     pub fn unbind(&mut self) {
-        unbound::restore(&mut self.args);
+        self.restore_written();
     }
 
     /// A copy of the action as it was written.

@@ -81,8 +81,10 @@ fn fields<'a>(
         };
         match arg {
             Some(arg) if known(name) => fields = fields.with(name, arg),
-            Some(arg) => settings.push(describe_setting(name, &arg, scenario)),
-            None => {}
+            Some(arg) if *name != super::MUST_ACT => {
+                settings.push(describe_setting(name, &arg, scenario));
+            }
+            _ => {}
         }
     }
     if matches!(action.fault.name, names::READ | names::WRITE) && spec.stores_keys() {

@@ -257,6 +257,14 @@ impl Membership {
         (1..).zip(self.request_names.lines())
     }
 
+    /// The same as they are shown: those of the presets have translations.
+    #[doc(hidden)]
+    pub fn shown_request_names(&self) -> impl Iterator<Item = (u64, String)> + use<> {
+        // The context keeps an author's name from being taken for a word of the page.
+        let shown = |name| crate::text::language::t(&format!("request name\u{4}{name}")).into();
+        (self.request_names()).map(move |(number, name)| (number, shown(name)))
+    }
+
     /// Replaces the names that the system gives to unnamed nodes, one per line.
     pub(crate) const fn with_default_names(self, default_names: &'static str) -> Self {
         Self {

@@ -6,7 +6,7 @@ use crate::base::json::{self, Field, Object, quoted};
 use crate::base::problem::Problem;
 use crate::base::time::Time;
 use crate::fault::reference::{follower_index, follower_name, refers};
-use crate::fault::{Fault, FaultInjection, NodeArgument, NodeReference};
+use crate::fault::{Fault, FaultInjection, MUST_ACT, NodeArgument, NodeReference};
 use crate::fault::{actions, names};
 use crate::model::knob::{Args, Parameter, ParameterType, ValidationError};
 use crate::model::membership::Membership;
@@ -83,6 +83,12 @@ pub(super) fn read_action(
     }
     key_value::refuse_unused(&from, fault, context.spec)?;
     parser.read(fault.knobs)?;
+    if let Some(field) = from.get(MUST_ACT) {
+        parser.known.push(MUST_ACT);
+        if field.flag()? {
+            (parser.args.0).insert(MUST_ACT, crate::model::knob::Value::Flag(true));
+        }
+    }
     let ArgumentParser { args, known, .. } = parser;
     reject_unknown_fields(&from, fault, &known)?;
     check_behaviour_role(&from, &args, context)?;
@@ -273,7 +279,7 @@ impl ArgumentParser<'_> {
 /// A script action as scenario JSON.
 #[must_use]
 pub fn action_to_value(action: &FaultInjection) -> Value {
-    let mut entry = Map::new();
+    let (action, mut entry) = (action.unbound(), Map::new());
     entry.insert("at_ms".into(), json::ms(action.at.since(Time::ZERO)));
     entry.insert("do".into(), action.fault.name.into());
     if let Some(until) = action.until {
@@ -283,7 +289,7 @@ pub fn action_to_value(action: &FaultInjection) -> Value {
     for parameter in everyone.filter(|parameter| parameter.takes == ParameterType::NodeOrAll) {
         entry.insert(parameter.name.into(), Value::Null);
     }
-    for (name, value) in &action.unbound().args.0 {
+    for (name, value) in &action.args.0 {
         let mut written = write_value(value);
         if refers(value) {
             spell_references(&mut written);

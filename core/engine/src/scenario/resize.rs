@@ -31,8 +31,8 @@ pub fn is_initial_corruption(action: &FaultInjection, membership: &Membership) -
 /// The same scenario with these nodes, and the actions that this removes or reduces.
 ///
 /// Nodes of later roles are renumbered in the script. A removed node's initial Byzantine behaviour
-/// moves to another node; its other actions are dropped. The settings in `weight_lists` get one
-/// entry for each server.
+/// moves to another node, and so do its actions with `must_act`; its other actions are dropped. The
+/// settings in `weight_lists` get one entry for each server.
 #[must_use]
 pub fn resized(
     scenario: &Scenario,
@@ -44,11 +44,7 @@ pub fn resized(
         cast: membership,
         ..scenario.clone()
     };
-    let (script, lost) = renumber_script(
-        &scenario.script,
-        (scenario.cast, membership.servers()),
-        &moved,
-    );
+    let (script, lost) = renumber_script(&scenario.script, (scenario.cast, membership), &moved);
     changed.script = script;
     for parameter in scenario
         .spec
@@ -142,13 +138,14 @@ fn preserve_regions(changed: &mut Scenario, scenario: &Scenario) {
 /// Renumbers the script's nodes, and reports the dropped or reduced actions.
 fn renumber_script(
     script: &[FaultInjection],
-    (membership, nodes): (Membership, u16),
+    (membership, new): (Membership, Membership),
     moved: &impl Fn(NodeId) -> Option<NodeId>,
 ) -> (Vec<FaultInjection>, Vec<ScriptLoss>) {
     let mut lost = Vec::new();
     let mut kept: Vec<Option<FaultInjection>> = Vec::new();
+    let stand_ins = stand_ins(script, (membership, new), moved);
     for (index, action) in script.iter().enumerate() {
-        let action = renumber_action(action, moved);
+        let action = renumber_action(action, moved).or_else(|| relocate(action, &stand_ins, moved));
         match &action {
             Some((_, true)) => lost.push(ScriptLoss::Reduced(index)),
             None if !is_initial_corruption(&script[index], &membership) => {
@@ -160,13 +157,63 @@ fn renumber_script(
     }
     for (index, action) in script.iter().enumerate() {
         if kept[index].is_none() && is_initial_corruption(action, &membership) {
-            kept[index] = reassign_byzantine(action, nodes, &kept, moved);
+            kept[index] = reassign_byzantine(action, new.servers(), &kept, moved);
             if kept[index].is_none() {
                 lost.push(ScriptLoss::Dropped(index));
             }
         }
     }
     (kept.into_iter().flatten().collect(), lost)
+}
+
+/// The nodes that a failure is done to, with the other end of a link.
+fn victims(action: &FaultInjection) -> Vec<NodeId> {
+    let action = action.unbound();
+    let mut nodes = action.subjects();
+    for end in ["to", "peer"] {
+        nodes.extend(action.args.fixed_node(end));
+    }
+    nodes
+}
+
+/// For each removed node of an action that must act, the last unharmed node of its role.
+fn stand_ins(
+    script: &[FaultInjection],
+    (old, new): (Membership, Membership),
+    moved: &impl Fn(NodeId) -> Option<NodeId>,
+) -> Vec<(NodeId, NodeId)> {
+    let failures = || script.iter().filter(|action| action.is_failure());
+    let mut harmed = Vec::from_iter(failures().flat_map(victims).filter_map(moved));
+    let mut pairs: Vec<(NodeId, NodeId)> = Vec::new();
+    for action in failures().filter(|action| action.must_act()) {
+        for node in victims(action) {
+            let mut peers = new.nodes_of(old.role_index(node)).map(NodeId);
+            if moved(node).is_none()
+                && pairs.iter().all(|(removed, _)| *removed != node)
+                && let Some(stand_in) = peers.rfind(|peer| !harmed.contains(peer))
+            {
+                harmed.push(stand_in);
+                pairs.push((node, stand_in));
+            }
+        }
+    }
+    pairs
+}
+
+/// Moves an action that must act to the stand-ins of its removed nodes.
+fn relocate(
+    action: &FaultInjection,
+    stand_ins: &[(NodeId, NodeId)],
+    moved: &impl Fn(NodeId) -> Option<NodeId>,
+) -> Option<(FaultInjection, bool)> {
+    let victims = action.must_act().then(|| victims(action))?;
+    let own = || stand_ins.iter().filter(|(old, _)| victims.contains(old));
+    let (action, _) = renumber_action(action, &|node| {
+        let stand_in = own().find(|(old, _)| *old == node).map(|(_, new)| *new);
+        // A stand-in leaves its former side of a partition.
+        stand_in.or_else(|| moved(node).filter(|node| own().all(|(_, new)| new != node)))
+    })?;
+    Some((action, false))
 }
 
 /// Moves the behaviour to the highest-numbered correct server.

@@ -420,6 +420,7 @@ impl Run {
             }
         }
         self.warn_of_idle_traitors();
+        self.warn_of_waiting_actions();
         self.evaluate_properties(nodes);
     }
 

@@ -105,6 +105,10 @@ pub(super) struct State {
     pub(super) deviations: Deviations,
     /// The position in [`Run::agenda`] of the next action to begin.
     pub(super) next_action: usize,
+    /// The actions before that position that have yet to begin, since the first waits for a leader.
+    pub(super) waiting: Vec<u32>,
+    /// When the first of them begins, once that is known.
+    pub(super) wait_ends: Time,
     /// The last change of the environment other than a crash, or a server's restart with its disk.
     pub(super) last_disturbance: Time,
     /// The end times and indices of script actions, soonest last.
@@ -223,7 +227,8 @@ impl Run {
         let mut scenario = self.scenario.clone();
         scenario.script.extend(actions);
         let State { now, counters, .. } = &self.state;
-        let begun = &self.agenda[..self.state.next_action];
+        let mut begun = self.agenda[..self.state.next_action].to_vec();
+        begun.retain(|action| !self.state.waiting.contains(action));
         // The warning that these had no effect depends on the future, which the fork changes.
         let mut undecided = self.state.network.unused.all().to_vec();
         undecided.extend(self.state.deviations.actions());
@@ -231,7 +236,7 @@ impl Run {
             (*now, counters.events),
             &counters.executed,
             &counters.requests,
-            (begun, &undecided),
+            (&begun, &undecided),
         );
         let mut fresh = Self::new(&scenario);
         event_log.reserved = std::mem::take(&mut fresh.event_log.reserved);
@@ -257,8 +262,14 @@ impl Run {
         // A script action precedes the queue entries of its instant, so the queue runs only up to
         // the microsecond before it. Its loop then never has to look at the script.
         if let Some(just_before) = next_change.0.checked_sub(1) {
+            // Any event may bring the leader that an action waits for.
+            let is_waiting = !self.state.waiting.is_empty();
+            let max = if is_waiting { 1 } else { max };
             let happened = self.pop_and_run(nodes, Time(just_before).min(limit), max);
             if happened > 0 {
+                if is_waiting {
+                    self.look_for_leader(nodes);
+                }
                 return happened;
             }
         }
@@ -406,6 +417,8 @@ impl State {
             awaited: Vec::new(),
             deviations: Deviations::default(),
             next_action: 0,
+            waiting: Vec::new(),
+            wait_ends: Time::NEVER,
             last_disturbance: Time::ZERO,
             endings: Vec::new(),
             ongoing: Vec::new(),

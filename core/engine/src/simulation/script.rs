@@ -15,6 +15,7 @@ pub(super) mod puppets;
 pub(super) mod random_crashes;
 mod tamper;
 mod twins;
+mod waiting;
 
 use super::counters::Tag;
 use super::item::Item;
@@ -44,9 +45,9 @@ impl Run {
             .map_or(Time::NEVER, |&(end, _)| end);
         let next = self.agenda.get(self.state.next_action);
         let beginning = next.map_or(Time::NEVER, |&index| {
-            self.scenario.script[index as usize].at
+            self.scenario.script[index as usize].written_at()
         });
-        self.next_change = ending.min(beginning);
+        self.next_change = ending.min(beginning).min(self.state.wait_ends);
     }
 
     /// Runs the next end or start of a script action, due at `at`.
@@ -57,12 +58,14 @@ impl Run {
         // Within an instant, all actions end before any begins.
         match self.state.endings.pop_if(|(end, _)| *end == at) {
             Some((_, action)) => self.end_action(nodes, action),
+            None if self.state.wait_ends == at => self.end_wait(nodes),
             None => {
                 let index = self.agenda[self.state.next_action];
                 self.state.next_action += 1;
-                self.begin_action(nodes, index);
+                self.begin_or_wait(nodes, index);
             }
         }
+        self.look_for_leader(nodes);
         self.retime_requests(former_rate);
         self.retime_timers(&former_speeds);
         nodes.watch_clocks(self);
@@ -74,7 +77,7 @@ impl Run {
         // After a seek back, the script still has the nodes that were found the last time.
         let written = self.scenario.script[index as usize].unbound();
         let (injection, warning) = match self.bound(nodes, &written) {
-            Ok(injection) => (injection, None),
+            Ok(injection) => (injection.begun_at(self.state.now), None),
             Err(warning) => (written, Some(warning)),
         };
         self.scenario.script[index as usize].clone_from(&injection);
@@ -178,21 +181,30 @@ impl Run {
     pub(super) fn begun_actions(&self) -> Vec<BegunAction<'_>> {
         let state = &self.state;
         let log = &self.event_log;
-        let begun = self.agenda[..state.next_action].iter().map(|&index| {
-            let is_idle = log.idle.get(&index).is_some()
+        let mut all: Vec<BegunAction<'_>> = Vec::new();
+        for &index in &self.agenda[..state.next_action] {
+            // At the end of the run, one that still waits counts as without effect.
+            let is_waiting = state.waiting.contains(&index);
+            if is_waiting && !self.is_over() {
+                continue;
+            }
+            let is_idle = is_waiting
+                || log.idle.get(&index).is_some()
                 || log.warnings.contains_key(&index)
                 || state.network.unused.all().binary_search(&index).is_ok()
                 || state.deviations.idle().any(|(action, _)| action == index);
             let awaits_deviation = state.deviations.actions().any(|action| action == index);
-            BegunAction {
+            let begun = BegunAction {
                 index: index as usize,
                 action: &self.scenario.script[index as usize],
                 ended: state.ended.get(&index).copied(),
                 has_acted: !is_idle,
                 has_only_withheld: !is_idle && awaits_deviation,
-            }
-        });
-        begun.collect()
+            };
+            let place = all.partition_point(|earlier| earlier.action.at <= begun.action.at);
+            all.insert(place, begun);
+        }
+        all
     }
 
     /// Whether nothing has happened after an event, or only a node has cited the rule for a refusal.
@@ -276,6 +288,9 @@ impl Run {
                 (!was_up).then_some(NoEffectReason::Down)
             }
             NodeAction::Restart(node, kept) => {
+                if injection.must_act() {
+                    self.end_pauses(nodes, injection);
+                }
                 self.restart(nodes, node, kept, args.flag("old_messages"), event);
                 None
             }

@@ -130,6 +130,7 @@ fn title(evidence: &Evidence) -> String {
         }
         Finding::Tolerated if run.has_timed_out => t!("Requests timed out"),
         Finding::Unguaranteed(_) if evidence.seen.given_up.is_some() => t!("Violation by design"),
+        Finding::NotAttacked(..) if !run.is_calm() => t!("A fault had no effect"),
         Finding::Excused(_) => t!("Violation excused"),
         Finding::Unchecked(_) => t!("Not checked"),
         _ if evidence.seen.is_staged => t!("Safe, with requests open"),

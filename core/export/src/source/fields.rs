@@ -92,6 +92,7 @@ pub(super) fn action() -> Fields {
         ("do", Type::Name(names)),
         ("at_ms", Type::Number),
         ("until_ms", Type::Number),
+        (quorumscope_engine::fault::MUST_ACT, Type::Flag),
     ]
 }
 

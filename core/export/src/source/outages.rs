@@ -3,7 +3,7 @@
 use super::SourceError;
 use super::tree::Node;
 use quorumscope_engine::base::problem::Problem;
-use quorumscope_engine::fault::NodeReference;
+use quorumscope_engine::fault::{MUST_ACT, NodeReference};
 use quorumscope_engine::scenario::groups::Groups;
 use quorumscope_engine::t;
 use serde_json::{Value, json};
@@ -35,6 +35,9 @@ pub(super) fn expand(script: &mut Vec<Node>, origins: &mut Vec<usize>) -> Result
         let until =
             until.ok_or_else(|| refuse(t!("must be later than at_ms, which is {at}", at)))?;
         let mut restart = json!({ "at_ms": until, "do": "restart", "node": action["node"] });
+        if action[MUST_ACT] == true {
+            restart[MUST_ACT] = true.into();
+        }
         // By then, a word such as `leader` means another node.
         if is_member(action) || action["node"].as_str().is_some_and(is_reference) {
             if starts

@@ -30,6 +30,7 @@ mod removable;
 mod rules;
 mod spec;
 mod stage;
+mod standby;
 mod story;
 mod word_counts;
 
@@ -62,6 +63,7 @@ pub const EXTRAS: Extras = Extras {
     aliases: &[("mapreduce hdfs", "")],
     rule_terms: rules::TERMS,
     facts: facts::of,
+    after_edit: standby::reconcile,
     meanings: &[
         ("ack_ms", Meaning::Timeout),
         ("fetch_ms", Meaning::Timeout),

@@ -152,7 +152,8 @@ pub(crate) const ALL: &[PresetPoint] = &[
              round = 2, from = 3) and executed(node = 0, round = 1) and violated(agreement).node \
              == 3 and violated(agreement).time_ms <= at_ms",
         )
-        .violating(),
+        .violating()
+        .on(Picture::Votes),
     PresetPoint::of("hotstuff-fork", "quorum")
         .at(
             90,

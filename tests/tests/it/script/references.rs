@@ -245,3 +245,36 @@ fn no_export_shows_a_placeholder() {
         );
     }
 }
+
+#[test]
+fn an_action_that_must_act_waits_for_the_leader_and_keeps_its_written_times() {
+    let script = json!([{ "at_ms": 1, "do": "crash", "node": "leader", "must_act": true },
+        { "at_ms": 11, "do": "restart", "node": "crashed", "must_act": true },
+        { "at_ms": 21, "until_ms": 521, "do": "isolate", "node": "leader", "must_act": true }]);
+    let scenario = read(&document("raft", &script));
+    let mut world = open(&scenario);
+    world.run_until(Time(30_000), u64::MAX);
+    assert!(world.begun_actions().is_empty());
+    let waiting = world.save();
+    finish(world.as_mut());
+    let straight = report(world.as_ref());
+    let bound = world.scenario().clone();
+    let [crash, restart, isolation] = &bound.script[..] else {
+        panic!("three actions");
+    };
+    assert!(world.begun_actions().iter().all(|begun| begun.has_acted));
+    assert_eq!(restart.at.since(crash.at).0, 10_000);
+    assert_eq!(restart.subjects(), crash.subjects());
+    assert_eq!(isolation.until.unwrap().since(isolation.at).0, 500_000);
+    assert_eq!((&bound, &bound.canonical()["script"]), (&scenario, &script));
+    // Replays, forks and single steps find the same instants.
+    world.load(&waiting);
+    let mut fork = world.fork(Vec::new()).unwrap();
+    while fork.step() {}
+    world.record(true);
+    finish(world.as_mut());
+    for replay in [&world, &fork, &run(&bound)] {
+        assert_eq!(replay.trace_hash(), run(&scenario).trace_hash());
+    }
+    assert_eq!(report(world.as_ref()), straight);
+}

@@ -16,6 +16,7 @@ use quorumscope_core::engine::model::workload::READS;
 use quorumscope_core::engine::scenario::{Scenario, action_from_value};
 use quorumscope_core::engine::trace::{Event, EventKind};
 use quorumscope_core::engine::world::{World, issued_requests};
+use quorumscope_core::systems::comparison::leading;
 use quorumscope_core::t;
 use serde_json::{Value, json};
 
@@ -148,7 +149,9 @@ pub fn offers(node: NodeId, scenario: &Scenario, world: Option<&dyn World>) -> V
                 &[names::PAUSE],
                 t!("Resume"),
                 t!("It carries on where it stopped."),
-            ),
+            )
+            // A crash leaves nothing to resume, and the restart ends the pause.
+            .filter(|_| is_up),
             fault(NodeFault::Pause),
         ),
     ];
@@ -223,7 +226,7 @@ pub fn by_role(entry: &Value, world: &dyn World) -> Value {
     let (role, node) = if entry["do"] == names::RESTART {
         ("crashed", crashed_by_role(world))
     } else {
-        ("leader", newest_leader(world))
+        ("leader", leading(world))
     };
     for field in ["node", "from"] {
         if node.is_some_and(|node| entry[field] == node.0) {
@@ -244,13 +247,6 @@ fn has_changing_leader(scenario: &Scenario) -> bool {
     matches!(spec.words.leads, Some("leader" | "primary" | "proposer")) && server_roles.count() == 1
 }
 
-/// The running leader of the highest round: a deposed one may still believe that it leads.
-fn newest_leader(world: &dyn World) -> Option<NodeId> {
-    let servers = (0..world.scenario().servers()).map(NodeId);
-    let leaders = servers.filter(|node| world.node_status(*node).up && world.sketch(*node).leads);
-    leaders.max_by_key(|node| world.sketch(*node).round)
-}
-
 /// The node of the latest node fault, if that is a crash which named it by its role.
 fn crashed_by_role(world: &dyn World) -> Option<NodeId> {
     // With random crashes, "crashed" could come to mean another node.
@@ -264,10 +260,33 @@ fn crashed_by_role(world: &dyn World) -> Option<NodeId> {
     last.args.fixed_node("node").filter(|_| is_crash_by_role)
 }
 
-/// Drops the faults and repairs that have not begun by an instant, with the notes that may tell of
-/// them. Returns whether there were any.
-pub fn drop_future(scenario: &mut Scenario, now: Time) -> bool {
-    let mut changed = scenario.without_faults_after(now);
+/// The indices of the author's temporary faults that have begun, but have had no effect so far. To
+/// a visitor they are still to come.
+#[must_use]
+pub fn yet_to_act(world: &dyn World) -> Vec<usize> {
+    let begun = world.begun_actions().into_iter();
+    let idle = begun.filter(|begun| {
+        let action = begun.action;
+        let is_in_effect = action.until.is_some() && begun.ended.is_none();
+        is_in_effect && action.is_failure() && !begun.has_acted && !action.must_act()
+    });
+    idle.map(|begun| begun.index).collect()
+}
+
+/// Drops the faults and repairs that have not begun by an instant, and those at the `idle` indices,
+/// with the notes that may tell of them. Returns whether there were any.
+pub fn drop_future(scenario: &mut Scenario, now: Time, idle: &[usize]) -> bool {
+    let mut changed = scenario.clone();
+    for index in idle {
+        changed.script[*index].at = now + Span(1);
+    }
+    let mut changed = changed.without_faults_after(now);
+    // A fault of certain messages aims at one step. Without its end, it would hit every round.
+    for (action, written) in changed.script.iter_mut().zip(&scenario.script) {
+        if !action.is_postponed() && !action.args.names("kinds").is_empty() {
+            action.until = written.until;
+        }
+    }
     if changed == *scenario {
         return false;
     }

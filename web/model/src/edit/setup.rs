@@ -1,6 +1,7 @@
 //! Scenario edits made by the side panel.
 
 mod behaviour_category;
+mod choices;
 mod fields;
 pub mod limits;
 mod loss;
@@ -12,6 +13,7 @@ pub(crate) mod traitors;
 pub(crate) mod transfer;
 
 pub use behaviour_category::behaviour_menu;
+pub use choices::can_run;
 pub use fields::{Field, reconciled};
 pub use loss::{is_loss, loss, with_loss};
 pub use message_signature::add_message_signature;

@@ -6,6 +6,7 @@ mod setup;
 pub(crate) use limit::{sufficient, with_limit};
 pub(crate) use setup::Setup;
 
+use super::lasting::with_work_for_faults;
 use super::setup::{Field, check};
 use super::typed_link::Traitors;
 use quorumscope_core::analysis::outcome::slices::Sliced;
@@ -97,7 +98,7 @@ impl Sliders<'_> {
                 setup.set_others(&wanted, self.preset)?;
             }
         }
-        let run = setup.scenario()?;
+        let run = with_work_for_faults(setup.scenario()?);
         let search = if self.keeps_limit {
             None
         } else {

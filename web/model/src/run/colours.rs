@@ -77,10 +77,10 @@ pub fn requests_in(text: &str, present: &Present, is_local: bool) -> Vec<(Range<
 /// The request that a text begins with, and its colour while no values conflict.
 pub(crate) fn request_at<'a>(text: &'a str, present: &Present) -> Option<(&'a str, Hue)> {
     let is_end = |rest: &str| !rest.starts_with(char::is_alphanumeric);
-    let given = present.membership.request_names();
-    let given = given.filter(|(_, name)| text.strip_prefix(name).is_some_and(is_end));
+    let given = present.membership.shown_request_names();
+    let given = given.filter(|(_, name)| text.strip_prefix(name.as_str()).is_some_and(is_end));
     if let Some((number, name)) = given.max_by_key(|(_, name)| name.len()) {
-        return Some((name, Hue::of_request(number)));
+        return Some((&text[..name.len()], Hue::of_request(number)));
     }
     let word = text.split(|it: char| !it.is_alphanumeric()).next()?;
     let hue = own_colour(word).filter(|_| present.spec.extensions().numbers_requests)?;

@@ -425,6 +425,14 @@ impl Session {
         self.start_move(PendingMove::Seek(SeekTarget::Within(at, events)));
     }
 
+    /// Goes to an instant, or to a [position within](Self::position_within) it.
+    pub(crate) fn seek_to(&mut self, at: Time, within: Option<u64>) {
+        match within {
+            Some(events) => self.seek_within(at, events),
+            None => self.seek(at),
+        }
+    }
+
     /// Goes to just after an event.
     pub fn go_to(&mut self, event: EventId) {
         self.branch.restore_near_event(event);

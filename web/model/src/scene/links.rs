@@ -20,6 +20,8 @@ use quorumscope_core::t;
 const MAX_MESH_NODES: usize = 16;
 /// The maximum number of link faults drawn.
 const MAX_FAULTS: usize = 120;
+/// The same, in a figure that shows a violation.
+const MAX_BESIDE_CONFLICT: usize = 4;
 /// The pointer tolerance around a line.
 const HIT_RADIUS: f32 = 6.0;
 
@@ -45,7 +47,13 @@ pub(super) fn draw(
         draw_lines(scene, present, layout, hub);
     }
     if view.viewpoint.is_none() {
-        for (from, to, fault) in link_faults(present) {
+        let faults = link_faults(present);
+        // Many arrows would bury the disagreement on which a figure rests.
+        let is_background = view.is_figure
+            && view.is_resting
+            && faults.len() > MAX_BESIDE_CONFLICT
+            && (present.board.conflict.as_ref()).is_some_and(|own| !own.facts.is_empty());
+        for (from, to, fault) in faults.into_iter().filter(|_| !is_background) {
             draw_fault(scene, layout, (from, to), fault, taken);
         }
         for (from, to) in &present.one_way {

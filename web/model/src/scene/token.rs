@@ -120,14 +120,36 @@ pub(super) fn draw(
                     said.extend((token.label.is_some() || !is_tight).then_some(text));
                 }
             }
-            token.trail(scene, view);
             tokens.push(token);
         }
     }
+    if view.is_resting {
+        spread(&mut tokens, radius, taken);
+    }
+    tokens.iter().for_each(|token| token.trail(scene, view));
     crowd.draw(scene);
     place_letters(&mut tokens, radius, (present, layout), taken);
     draw_tokens(&mut layer, &tokens, (present, view), radius);
     layer
+}
+
+/// Moves each glyph along its lane to the nearest place that is clear of texts and other glyphs.
+fn spread(tokens: &mut [Token<'_>], radius: f32, taken: &[Rect]) {
+    let mut taken = taken.to_vec();
+    // The place of a message that is lost or held says where that happens.
+    let is_moving = |flight: &InFlight| flight.lost.is_none() && flight.lands != Time::NEVER;
+    for token in tokens.iter_mut().filter(|token| token.label.is_none()) {
+        let side = if token.faint { 9.0 } else { 1.8 * radius };
+        let area = |fraction| Rect::from_center(token.lane.at(fraction), (side, side));
+        let shifts = (0..16_i8).map(|step| f32::from(if step % 2 == 0 { -step } else { step }));
+        let mut places = shifts.map(|shift| token.fraction + 0.03 * shift);
+        let free = places.find(|place| {
+            (0.1..0.9).contains(place) && !taken.iter().any(|other| other.intersects(area(*place)))
+        });
+        let fraction = free.filter(|_| is_moving(token.flight));
+        taken.push(area(fraction.unwrap_or(token.fraction)));
+        token.fraction = fraction.unwrap_or(token.fraction);
+    }
 }
 
 /// The system's label for the message at an index, if it labels them all.

@@ -145,8 +145,9 @@ pub(super) fn apply_revision(state: &mut State, scenario: &Scenario) {
         return follow(state, Cue::Story);
     }
     let now = state.track.session.now();
+    let within = state.track.session.position_within();
     state.track.session.replace(scenario);
-    state.track.session.seek(now);
+    state.track.session.seek_to(now, within);
     state.notice = None;
     state.continue_seek();
     state.on_run_changed();

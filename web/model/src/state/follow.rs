@@ -197,8 +197,13 @@ pub(super) fn before_failure(state: &State) -> Option<Time> {
     let lead = (LEAD_MS * state.playback.speed()) as u64;
     let is_automatic =
         state.playback.is_playing() || is_resting(state) || state.has_reached(Time::NEVER);
-    (first <= state.track.session.now() && is_automatic)
+    (first <= state.track.session.now() && is_automatic && !is_stepping(state))
         .then_some(Time(first.0.saturating_sub(lead)))
+}
+
+/// Whether the user has stepped to the present event. That may be within the instant of a rest.
+fn is_stepping(state: &State) -> bool {
+    state.playback.has_stepped() && state.playback.is_at_chosen_moment()
 }
 
 /// Whether the user has paused at the present instant or has gone to it, and the page has not
@@ -214,7 +219,8 @@ pub(super) fn is_moment_chosen(state: &State) -> bool {
     let is_at_end = playback.is_at_chosen_moment() && state.has_reached(Time::NEVER);
     let is_explained = state.ui.bottom.reason == ReasonMode::Asked && !playback.is_playing();
     let is_held = (playback.is_held() || is_at_end) && !is_resting(state);
-    (is_held || is_explained) && !is_staged && before_failure(state).is_none()
+    (is_stepping(state) || (is_held || is_explained) && !is_staged)
+        && before_failure(state).is_none()
 }
 
 /// Lets a link that plays come to rest where its sender did.

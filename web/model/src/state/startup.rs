@@ -93,10 +93,8 @@ impl Startup {
         let budget = memory::budget().on_device(environment.device_memory());
         let mut session = Session::with_budget(budget, &requested.scenario);
         session.conceal(Concealment::secret_if(options.hides_faults));
-        match (moment, requested.view.event) {
-            (Some(moment), Some(events)) => session.seek_within(moment, events),
-            (Some(moment), None) => session.seek(moment),
-            (None, _) => {}
+        if let Some(moment) = moment {
+            session.seek_to(moment, requested.view.event);
         }
         Self {
             session,

@@ -101,7 +101,9 @@ fn Files(context: &PageContext) -> Html {
     let (other, size) = (use_state(|| None), use_state(|| None));
     let saved = &saved(context, *other);
     let whole = full_range(saved);
-    let (from, to) = chosen.unwrap_or(whole);
+    // Playback may have gone on into the repeats, which would make up most of a diagram.
+    let repeats = saved.view.clock.repeats_from.filter(|_| other.is_none());
+    let (from, to) = chosen.unwrap_or((0.0, repeats.map_or(whole.1, Time::ms)));
     let options = options((from, to), *size, *compress);
     let busy = matches!(*job, Job::Running(..));
     let card = |format: &'static ExportFormat| {
@@ -257,7 +259,7 @@ fn range_fields(
         <div class="stretch">
             <NumberField id="span-from" label={t!("From")} value={from} min={0.0} max={max} step={0.001} unit="ms" change={change(|(_, to), ms| (ms, to))} />
             <NumberField id="span-to" label={t!("Until")} value={to} min={0.0} max={max} step={0.001} unit="ms" change={change(|(from, _), ms| (from, ms))} />
-            <button type="button" class="button" onclick={set(None)}>{ t!("Whole run") }</button>
+            <button type="button" class="button" onclick={set(Some(full_range))}>{ t!("Whole run") }</button>
             <button type="button" class="button" disabled={served.is_none()} onclick={set(served)}>{ this }</button>
             <button type="button" class="button" disabled={seen.0 >= seen.1} onclick={set(Some(seen))}>{ t!("Visible in the diagram") }</button>
         </div>

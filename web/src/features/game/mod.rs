@@ -9,7 +9,9 @@ use crate::widgets::audit::use_auditor;
 use crate::widgets::dialog::{dismissed, focus_when_ready, use_dialog};
 use crate::widgets::{PageContext, icon_button};
 use quorumscope_core::engine::audit::Servers;
+use quorumscope_core::engine::model::spec::Spec;
 use quorumscope_core::systems::cases::{self, Ruling};
+use quorumscope_core::systems::comparison::short_title;
 use quorumscope_core::systems::declared;
 use quorumscope_core::{t, text};
 use quorumscope_model::action::UiAction;
@@ -100,6 +102,7 @@ fn Game(context: &PageContext) -> Html {
                 <div class="case" key={key.1} data-case={key.1.to_string()} role="group" aria-labelledby="case-title" tabindex="0">
                     <div class="brief">
                         { heading(context, key) }
+                        { borrowed(view.scenario.spec, file) }
                         { answer.map_or_else(|| brief(file), |it| debrief::debrief(context, file, it)) }
                     </div>
                     { evidence(file) }
@@ -138,6 +141,14 @@ fn heading(context: &PageContext, (system, number): Key) -> Html {
             <div role="group" aria-label={t!("Difficulty")}>{ for levels.enumerate().filter_map(button) }</div>
         </div>
     }
+}
+
+/// Says whose case it is, if the system on the stage has none.
+fn borrowed(shown: &Spec, file: &File) -> Option<Html> {
+    let [system, host] = [shown, file.run.scenario.spec].map(short_title);
+    (system != host).then(|| {
+        html! { <p class="hint">{ t!("{system} has no cases, so this one is from {host}.", system, host) }</p> }
+    })
 }
 
 /// What the player is told beforehand. It depends only on the system.

@@ -1,6 +1,7 @@
-//! Ignores the second click of a double click if the button under the pointer has changed.
+//! One gesture presses no button that it has brought under the pointer itself.
 //!
-//! The first click may put another button under the pointer, or relabel the same one.
+//! A tap on a picture may open buttons under the finger, before the browser makes a click of it. The
+//! first click of a double click may put another button there, or relabel the same one.
 
 use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
 use std::cell::RefCell;
@@ -12,14 +13,21 @@ use web_sys::{Document, Element, Event, KeyboardEvent, MouseEvent};
 const BUTTONS: &str = "button, a, summary, [role=tab]";
 
 /// Installs capturing listeners, which last until they are dropped.
-pub(crate) fn listen(document: &Document) -> [EventListener; 2] {
+pub(crate) fn listen(document: &Document) -> [EventListener; 3] {
     let first = Rc::new(RefCell::new(None::<String>));
-    let held = Rc::clone(&first);
+    let (held, tapped) = (Rc::clone(&first), Rc::clone(&first));
     let options = || EventListenerOptions {
         phase: EventListenerPhase::Capture,
         passive: false,
     };
     [
+        // Pictures act on pointer events, so the click that would follow has nothing left to do.
+        EventListener::new_with_options(document, "touchend", options(), move |event| {
+            if event.cancelable() && super::window::picture_of(event).is_some() {
+                event.prevent_default();
+                tapped.replace(Some(String::new()));
+            }
+        }),
         EventListener::new_with_options(document, "click", options(), move |event| {
             let clicks = event
                 .dyn_ref::<MouseEvent>()

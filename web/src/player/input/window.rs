@@ -36,7 +36,7 @@ const POINTER_EVENTS: [(&str, PointerPhase); 4] = [
 
 /// The target of an event, with its canvas and picture. A node's button counts as the stage below
 /// it.
-fn picture_of(event: &Event) -> Option<(Element, HtmlCanvasElement, Picture)> {
+pub(super) fn picture_of(event: &Event) -> Option<(Element, HtmlCanvasElement, Picture)> {
     let target: Element = event.target()?.dyn_into().ok()?;
     let canvas: HtmlCanvasElement = match target.clone().dyn_into() {
         Ok(canvas) => canvas,
@@ -166,7 +166,7 @@ pub(crate) struct Browser {
     _context_menu: Option<EventListener>,
     _sight: Option<EventListener>,
     _themes: Option<EventListener>,
-    _click_guard: Option<[EventListener; 2]>,
+    _click_guard: Option<[EventListener; 3]>,
     _numbers: Option<[EventListener; 2]>,
     _terms: Option<EventListener>,
     _transfers: Option<[EventListener; 6]>,

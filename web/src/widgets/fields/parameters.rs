@@ -15,7 +15,7 @@ use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::t;
 use quorumscope_model::action::UiAction;
 use quorumscope_model::edit::setup::limits::{MAX_SPAN_MS, scale};
-use quorumscope_model::edit::setup::{Field, reconciled};
+use quorumscope_model::edit::setup::{Field, can_run};
 use quorumscope_model::edit::stops::stops;
 use quorumscope_model::text::capital;
 use std::rc::Rc;
@@ -106,11 +106,10 @@ impl Setting {
 
     /// Leaves out the ends of the range that the system refuses.
     fn narrow(&mut self, scenario: &Scenario) {
-        let passes = |it: &Scenario| (it.spec.check)(&it.settings, &it.cast).is_ok();
         let is_valid = |value: &f64| {
             let mut changed = scenario.clone();
             (self.set)(&mut changed, *value);
-            passes(&changed) || passes(&reconciled(changed, self.id))
+            can_run(changed, self.id)
         };
         let (min, max, reach, _) = &mut self.bounds;
         if !is_valid(min) {
@@ -351,6 +350,11 @@ pub(crate) fn control(
         }
         Control::Number(setting.props(context))
     };
+    let runs = |value| {
+        let mut changed = Scenario::clone(scenario);
+        of.set(&mut changed, name, Some(value));
+        can_run(changed, name)
+    };
     Some(match parameter.takes {
         ParameterType::Number { min, max } if name == RATE.name && (applies || leading) => number(
             rate(number_setting(scenario, of, parameter, (min, max)), applies),
@@ -375,27 +379,24 @@ pub(crate) fn control(
         },
         ParameterType::Flag => {
             let options = [("false", t!("No")), ("true", t!("Yes"))];
-            let options = options.map(|(value, title)| (value.into(), title.into()));
+            let options = (options.into_iter())
+                .filter(|(value, _)| runs(Value::Flag(*value == "true")))
+                .map(|(value, title)| (value.into(), title.into()));
             let value = if args.flag(name) { "true" } else { "false" };
             let change = of.edit(context, name, |on: &String| Some(Value::Flag(on == "true")));
-            choice(context, parameter, options.into(), value, change)
+            choice(context, parameter, options.collect(), value, change)
         }
-
         ParameterType::Choice(names) => {
             let label = |value| scenario.spec.choice_label(name, value);
             let title = |value: &&'static str| ((*value).into(), label(value).into());
-            let options = names.iter().map(title).collect();
+            let options = names.iter().filter(|value| runs(Value::Name(value)));
+            let options = options.map(title).collect();
             let chosen = |text: &String| names.iter().find(|known| *known == text).copied();
             let change = of.edit(context, name, move |text: &String| {
                 chosen(text).map(Value::Name)
             });
-            choice(
-                context,
-                parameter,
-                options,
-                args.name(name).unwrap_or_default(),
-                change,
-            )
+            let value = args.name(name).unwrap_or_default();
+            choice(context, parameter, options, value, change)
         }
         _ => return None,
     })

@@ -354,3 +354,17 @@ fn a_question_in_everyday_words_has_its_answer_in_sight() {
     ));
     assert!(!is_answered("saga xyzzy"));
 }
+
+#[test]
+fn a_hyphenated_term_is_found_as_one_word() {
+    let hyphenated = terms().filter(|term| term.name.contains('-') && !term.name.contains(' '));
+    let all = Vec::from_iter(hyphenated);
+    assert!(all.iter().any(|term| term.id == "fail-stop"));
+    for term in all {
+        let word = term.name.replace('-', "");
+        let hits = find(&word, None);
+        let is_found =
+            matches!(hits.first(), Some(Hit::Entry(Entry::Term(own), _)) if own.id == term.id);
+        assert!(is_found, "{word}");
+    }
+}

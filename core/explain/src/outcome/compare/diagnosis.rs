@@ -30,7 +30,7 @@ pub(crate) enum Finding {
     Stuck(Sequel),
     RequestsFailed,
     Recovered,
-    /// The index of the script's first fault, and the warning about it.
+    /// The index of the script's first fault or of one that has missed, and the warning about it.
     NotAttacked(usize, String),
     /// All faults came after the work was done.
     TooLate,
@@ -240,10 +240,25 @@ async fn finished(
         return Finding::TooLate;
     }
     let has_evidence = run.requests.answered > 0 || run.properties.iter().any(|it| it.judged);
-    unguaranteed(run, explainer, true).unwrap_or(if has_evidence && !run.voters.is_partial {
+    let objection = unguaranteed(run, explainer, true).or_else(|| missed(world));
+    objection.unwrap_or(if has_evidence && !run.voters.is_partial {
         Finding::Tolerated
     } else {
         Finding::Unchecked(None)
+    })
+}
+
+/// The finding if a fault that must act has found no node, so that the run is not the one meant.
+fn missed(world: &dyn World) -> Option<Finding> {
+    let scenario = world.scenario();
+    (0..).zip(&scenario.script).find_map(|(index, action)| {
+        let is_fault = action.is_failure() && action.fault.name != names::RESTART;
+        let has_missed = !action.is_resolved()
+            || action.at > scenario.until
+            || world.event_log().idle.contains_key(&index);
+        let counts = action.must_act() && is_fault && has_missed && !action.is_postponed();
+        let warning = counts.then(|| no_effect::warning(world, index))??;
+        Some(Finding::NotAttacked(index as usize, warning))
     })
 }
 

@@ -5,16 +5,19 @@ use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::account::{Side, Step, Trigger, Twins, Written};
 use quorumscope_engine::declarations::overview::VoteCount;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::t;
 use quorumscope_engine::trace::{Event, EventKind};
 use quorumscope_engine::world::{World, issued_requests};
+use quorumscope_engine::{t, text};
 
 pub(super) const TWO_TESTS: Written =
     Written::of_twins(["votes-for-both", "stays-silent"], two_tests);
 
 /// The view and the sequence number that the payments compete for.
 const FIRST_SLOT: (u32, u64) = (0, 1);
-const PAYMENTS: [&str; 2] = ["pay A", "pay B"];
+const PAYMENTS: [&str; 2] = [
+    text!("request name" | "pay A"),
+    text!("request name" | "pay B"),
+];
 
 fn two_tests([lying, silent]: [&dyn World; 2]) -> Option<Twins> {
     let sizes = lying.scenario().votes();
@@ -145,9 +148,9 @@ fn only_traitor(world: &dyn World, behaviour: &str, payments: &[&str]) -> Option
     let [action] = &scenario.script[..] else {
         return None;
     };
-    let names = scenario.cast.request_names().map(|(_, name)| name);
-    let is_paying =
-        names.eq(payments.iter().copied()) && issued_requests(world).count() == payments.len();
+    let names = scenario.cast.shown_request_names().map(|(_, name)| name);
+    let is_paying = names.eq(payments.iter().map(|name| t(name)))
+        && issued_requests(world).count() == payments.len();
     let traitor = action.args.node("node").filter(|_| is_paying)?;
     (scenario.behaviour_of(traitor, Time::ZERO) == Some(behaviour)).then_some(traitor)
 }

@@ -160,8 +160,7 @@ pub(super) const ALL: &[PresetPoint] = &[
              false) and rule(name = propose, round = 1).sequence == 2 and holds(agreement)",
         )
         .about(&[1, 2, 3])
-        .sending("view-change")
-        .on(Picture::Votes),
+        .sending("view-change"),
     PresetPoint::of("replayed", "none")
         .at(
             480,

@@ -4,6 +4,7 @@ use crate::edit::by_hand::{
     Spacing, further_requests, has_story, missing_requests, needed_limit, next_instant, requests,
     time_limit,
 };
+use crate::edit::lasting::insisting;
 use crate::run::session::Session;
 use quorumscope_core::analysis::experiment::{Experiment, has_leader, has_time_left};
 use quorumscope_core::analysis::requests::is_steady;
@@ -23,6 +24,8 @@ pub(crate) struct Addition<'a> {
     pub(crate) action: FaultInjection,
     /// Whether the run may get more requests and more time.
     pub(crate) may_add_work: bool,
+    /// Whether the action is to outlast changes of the settings.
+    pub(crate) must_act: bool,
     /// It waits at least until then.
     pub(crate) earliest: Time,
 }
@@ -125,6 +128,9 @@ impl Addition<'_> {
             if !has_time_left(world) || scenario != *world.scenario() {
                 scenario.until = time_limit(&scenario, at);
             }
+        }
+        if self.must_act {
+            action = insisting(action, world);
         }
         scenario.script.push(action);
         Some(scenario)

@@ -2,6 +2,7 @@
 
 use super::{Frame, LINE, SMALL, legend_label, margin_text, rectangle, row_labels, text_width};
 use crate::geometry::{Point, at};
+use crate::scene::conflict::unequal;
 use crate::scene::{Align, Ink, Scene};
 use quorumscope_core::analysis::chart::{Head, Log, Logs, Record};
 use quorumscope_core::engine::model::stage::Hue;
@@ -53,19 +54,37 @@ fn panel(scene: &mut Scene, shape: &Logs, rows: &[(Head, Log)], frame: Frame) {
                     y - cell_height / 2.0,
                 );
                 let size = (pitch - 2.0, cell_height);
-                draw_entry(
-                    scene,
-                    (Hue::nth(record.round.into()), record.firm),
-                    corner,
-                    size,
-                );
-                label(scene, record, corner, size);
+                let hue = Hue::nth(record.round.into());
+                let ink = if diverges(shape, column, record) {
+                    let outline = rectangle(corner, size);
+                    scene.path(outline, Some(Ink::BadWash), Some((Ink::Bad, 2.0)));
+                    if size.0 >= 60.0 {
+                        unequal(scene, at(corner.0 + 10.0, y), 7.0);
+                    }
+                    Ink::Bad
+                } else {
+                    draw_entry(scene, (hue, record.firm), corner, size);
+                    if record.firm {
+                        Ink::OnKind(hue.0)
+                    } else {
+                        Ink::Ink
+                    }
+                };
+                label(scene, (record, ink), corner, size);
             }
         }
         draw_progress(scene, shape, log, (pitch, y), frame);
     }
     index_labels(scene, shape, pitch, frame);
     row_labels(scene, rows.iter().map(|(head, _)| head), frame);
+}
+
+/// Whether a committed record differs from the first that is committed in its column. Their terms,
+/// and so their colours, may be the same.
+fn diverges(shape: &Logs, column: usize, record: &Record) -> bool {
+    let logs = shape.rows.iter().map(|(_, log)| log);
+    let mut all = logs.filter_map(|log| log.records.get(column)?.as_ref());
+    record.firm && all.find(|other| other.firm) != Some(record)
 }
 
 /// Draws a log entry: filled if committed, else dashed.
@@ -85,11 +104,12 @@ fn draw_entry(
 }
 
 /// Labels an entry with its term and name, as far as they fit.
-fn label(scene: &mut Scene, record: &Record, (left, top): (f32, f32), (width, height): (f32, f32)) {
-    let ink = match record.firm {
-        true => Ink::OnKind(Hue::nth(record.round.into()).0),
-        false => Ink::Ink,
-    };
+fn label(
+    scene: &mut Scene,
+    (record, ink): (&Record, Ink),
+    (left, top): (f32, f32),
+    (width, height): (f32, f32),
+) {
     let fits = |text: &str| super::fits_bold(text, width - 2.0) && height >= SMALL;
     let middle = at(left + width / 2.0, top + height / 2.0);
     let (round, name) = (record.round.to_string(), record.name.as_str());

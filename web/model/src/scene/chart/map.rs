@@ -74,6 +74,8 @@ pub(super) fn draw(scene: &mut Scene, shape: &Map, frame: Frame) {
     }
     let small = shape.spots.len() > MANY;
     let mut occupancy = Occupancy::new(&points, frame);
+    let ends = shape.lines.iter().map(|line| [line.ends.0, line.ends.1]);
+    occupancy.lines = Vec::from_iter(ends.map(|ends| ends.map(|end| points[end])));
     for (marker, middle) in shape.spots.iter().zip(&points) {
         let side = match small && marker.head.node.is_none() {
             true => MARKER_SIZE.1,
@@ -120,13 +122,24 @@ fn name(scene: &mut Scene, [name, note]: [&str; 2], middle: Point, occupancy: &m
             (Align::Middle, 0.0, LINE),
             (Align::Middle, 0.0, -LINE - up),
         ];
-        for (align, right, down) in candidates {
+        let mut places = candidates.map(|(align, right, down)| {
             let (x, y) = (middle.x + right, middle.y + down);
             let left = match align {
                 Align::Start => x,
                 Align::Middle => x - width / 2.0,
                 Align::End => x - width,
             };
+            (align, at(x, y), left)
+        });
+        places.sort_by_key(|(_, anchor, left)| {
+            occupancy.crossings(rect(
+                *left,
+                anchor.y - LINE / 2.0,
+                width,
+                LINE * lines as f32,
+            ))
+        });
+        for (align, Point { x, y }, left) in places {
             if occupancy.try_reserve((left, y), (width, lines)) {
                 for (line, text) in texts.into_iter().enumerate() {
                     let ink = if line == 0 { Ink::Ink } else { Ink::Muted };
@@ -142,6 +155,8 @@ fn name(scene: &mut Scene, [name, note]: [&str; 2], middle: Point, occupancy: &m
 struct Occupancy {
     /// Left, top, right, bottom.
     taken: Vec<[f32; 4]>,
+    /// The ends of the lines, which a label covers only if it must.
+    lines: Vec<[Point; 2]>,
     right: f32,
     bottom: f32,
 }
@@ -159,9 +174,19 @@ impl Occupancy {
         ];
         Self {
             taken: points.iter().map(around).chain([legend]).collect(),
+            lines: Vec::new(),
             right: frame.outer_width - 2.0,
             bottom: frame.world.map_or(frame.bottom + LINE, |it| it.1.bottom()),
         }
+    }
+
+    /// How many lines pass through an area.
+    fn crossings(&self, area: Rect) -> usize {
+        let passes = |[from, to]: &&[Point; 2]| {
+            let steps = (from.distance(*to) / 4.0).max(1.0);
+            (0..=steps as u16).any(|step| area.contains(from.lerp(*to, f32::from(step) / steps)))
+        };
+        self.lines.iter().filter(passes).count()
     }
 
     /// Reserves the space for a label, if it is free.

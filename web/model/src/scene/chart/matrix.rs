@@ -62,8 +62,15 @@ fn cells(scene: &mut Scene, shape: &Matrix, pitch: f32, frame: Frame) {
 /// Draws one path per state, so that no seams show between cells at any zoom.
 fn areas(scene: &mut Scene, shape: &Matrix, pitch: f32, frame: Frame) {
     let mut outlines = vec![Vec::new(); shape.states.len()];
+    let is_empty = |states: &[Option<u8>]| states.iter().all(Option::is_none);
+    let empty_rows = shape.rows.iter().filter(|(_, row)| is_empty(row)).count();
     for (index, (_, states)) in shape.rows.iter().enumerate() {
         let (top, height) = frame.row(index, shape.rows.len());
+        // Among full rows, one that has lost all its cells would be a mere gap.
+        if 2 * empty_rows < shape.rows.len() && is_empty(states) {
+            let band = rectangle((frame.left, top), (frame.width(), height));
+            scene.path(band, Some(Ink::Bad), None).faded(0.3);
+        }
         let mut left = frame.left;
         for run in states.chunk_by(|a, b| a == b) {
             let width = pitch * run.len() as f32;
@@ -94,6 +101,7 @@ fn lost_column(scene: &mut Scene, x: f32, pitch: f32, frame: Frame) {
 fn column_labels(scene: &mut Scene, shape: &Matrix, pitch: f32, frame: Frame) {
     let widths = shape.columns.iter().map(|column| text_width(&column.name));
     let stride = ((widths.fold(0.0, f32::max) + 6.0) / pitch).ceil().max(1.0) as usize;
+    let mut last_warning = f32::MIN;
     for (index, column) in shape.columns.iter().enumerate() {
         let x = frame.left + pitch * (index as f32 + 0.5);
         // A `Head` has only its translated note, and a new field would break programs that build one.
@@ -105,12 +113,19 @@ fn column_labels(scene: &mut Scene, shape: &Matrix, pitch: f32, frame: Frame) {
         let mut cells = shape.rows.iter().filter_map(|(_, row)| row.get(index));
         if ink == Ink::Bad && pitch >= DENSE && cells.all(Option::is_none) {
             lost_column(scene, x, pitch, frame);
-        } else if ink != Ink::Muted {
+        } else if ink == Ink::Bad || ink == Ink::Warn && x - last_warning >= DENSE {
+            last_warning = x;
             let mark = [(-1.0, 0.7), (1.0, 0.7), (0.0, -0.9)];
             scene.polygon(at(x, frame.bottom + 3.0), 3.5, &mark, Some(ink), None);
         }
         if index.is_multiple_of(stride) && x + text_width(&column.name) / 2.0 <= frame.right + 3.0 {
             let anchor = at(x, frame.bottom + 13.0);
+            // A name that stands for many columns says nothing of their state.
+            let ink = if stride > 1 && pitch < DENSE {
+                Ink::Muted
+            } else {
+                ink
+            };
             scene.text(anchor, column.name.as_str(), SMALL, ink, Align::Middle);
         }
     }

@@ -7,6 +7,7 @@ use crate::run::present::Present;
 use crate::scene::lane::Lane;
 use crate::scene::layout::Layout;
 use crate::scene::legend::{Entry, Key};
+use crate::scene::measure::{self, SMALL};
 use crate::scene::shapes::{shape, style};
 use crate::scene::token::is_free;
 use crate::scene::{Ink, Scene};
@@ -15,6 +16,10 @@ use quorumscope_core::t;
 
 /// With more arrows, they are thin.
 const MAX_BOLD: usize = 16;
+/// With more, none has its value as a word.
+const MAX_SPELT: usize = 4;
+/// Where on its arrow a value may stand, the best place first.
+const ALONG: [f32; 7] = [0.62, 0.72, 0.5, 0.4, 0.3, 0.25, 0.78];
 
 impl Picture for Arrows {
     fn underlay(
@@ -31,6 +36,7 @@ impl Picture for Arrows {
         };
         // They must not be taken for the messages in flight.
         let is_at_rest = present.flights.is_empty();
+        let mut labels = Vec::new();
         for &(from, to, kind) in &self.received {
             let Some(lane) = Lane::between(layout, from, to) else {
                 continue;
@@ -42,13 +48,17 @@ impl Picture for Arrows {
                 (Ink::Kind(hue), width),
                 if is_at_rest { 0.9 } else { 0.3 },
             );
-            let size = (6.0 * width, 6.0 * width);
-            let places =
-                [0.62, 0.72, 0.5, 0.4, 0.3].map(|along| Rect::from_center(lane.at(along), size));
-            if let Some(place) = places
-                .into_iter()
-                .find(|place| is_at_rest && is_free(*place, layout, taken))
-            {
+            let free = |size| {
+                let places = ALONG.map(|along| Rect::from_center(lane.at(along), size));
+                (places.into_iter()).find(|place| is_at_rest && is_free(*place, layout, taken))
+            };
+            // A figure has no legend, so the value is spelt out where there is room.
+            let title = t(present.kinds[usize::from(kind)].title);
+            let spelt = free((measure::width(title, SMALL, true) + 8.0, SMALL + 4.0));
+            if let Some(place) = spelt.filter(|_| self.received.len() <= MAX_SPELT) {
+                labels.push((place, title, hue));
+                taken.push(place);
+            } else if let Some(place) = free((6.0 * width, 6.0 * width)) {
                 scene.polygon(
                     place.center(),
                     3.4 * width,
@@ -58,6 +68,10 @@ impl Picture for Arrows {
                 );
                 taken.push(place);
             }
+        }
+        for (place, title, hue) in labels {
+            scene.rounded_rect(place, 4.0, Some(Ink::Kind(hue)), Some((Ink::Paper, 1.0)));
+            scene.plain_text(place.center(), title, (SMALL, true), Ink::OnKind(hue));
         }
     }
 

@@ -3,6 +3,8 @@
 use super::{injection, open_chosen, remember_original, show_problem};
 use crate::action::Navigation;
 use crate::edit::by_hand::{self, Intervention, further_requests, has_story, in_time, time_limit};
+use crate::edit::experiments::moment::trial;
+use crate::edit::lasting::insisting;
 use crate::edit::setup::{check, parse_actions, with_traitor_toggled};
 use crate::playback::Command;
 use crate::state::follow::{Cue, follow};
@@ -13,7 +15,7 @@ use crate::visibility::Fact;
 use quorumscope_core::engine::base::time::{Span, Time};
 use quorumscope_core::engine::fault::{FaultInjection, names};
 use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::scenario::{Scenario, action_to_value};
 use quorumscope_core::t;
 use serde_json::{Value, json};
 use std::rc::Rc;
@@ -41,10 +43,36 @@ pub(crate) fn apply(state: &mut State, intervention: Intervention) {
     }
 }
 
-/// Whether the page may add work to the run. A lesson's run is its author's, an exercise would give
-/// away its faults, and runs side by side are compared by their totals.
+/// Whether the page may write more into the script than the visitor asks for. A lesson's run is its
+/// author's, and an exercise would give away its faults.
+pub(super) fn is_own_run(state: &State) -> bool {
+    state.ui.place.study.is_none() && state.ui.allows(Fact::Faults)
+}
+
+/// Whether the page may add work to the run. Runs side by side are compared by their totals.
 pub(super) fn may_add_work(state: &State) -> bool {
-    state.ui.place.study.is_none() && state.ui.allows(Fact::Faults) && !state.has_comparison()
+    is_own_run(state) && !state.has_comparison()
+}
+
+/// The faults that are [`by_hand::yet_to_act`] at an instant of the run.
+pub(super) fn yet_to_act(state: &State, at: Time) -> Vec<usize> {
+    let session = &state.track.session;
+    let replay = (at != session.now()).then(|| trial(&state.track.scenario, at));
+    let reader = replay.as_ref().unwrap_or(session).reader();
+    reader.with_world(by_hand::yet_to_act)
+}
+
+/// The visitor's actions in the form that still means the same after a setting has changed. "The
+/// leader" does, and a number may not.
+fn lasting(state: &State, entries: &[Value], names_role: bool) -> Vec<FaultInjection> {
+    state.track.session.reader().with_world(|world| {
+        let entries = match entries {
+            [entry] if names_role => &[by_hand::by_role(entry, world)],
+            _ => entries,
+        };
+        let actions = parse_actions(entries, &state.track.scenario).unwrap_or_default();
+        Vec::from_iter(actions.into_iter().map(|action| insisting(action, world)))
+    })
 }
 
 /// Whether the script may lose the faults and repairs that have not begun. A figure's slider may be
@@ -55,31 +83,26 @@ pub(super) fn may_drop_future(state: &State) -> bool {
 
 /// Appends actions to the script, with enough work after them to show their effect.
 fn inject(state: &mut State, entries: &[Value], future: Future) {
-    let before = Rc::clone(&state.track.scenario);
-    let mut actions = match parse_actions(entries, &before) {
-        Ok(actions) if may_add_work(state) && actions.iter().all(has_story) => actions,
+    let actions = match parse_actions(entries, &state.track.scenario) {
+        Ok(actions) if is_own_run(state) && actions.iter().all(has_story) => actions,
         // These are added as they are, or their error is shown.
         _ => return editing::inject(state, entries),
     };
     let now = by_hand::next_instant(state.track.session.now());
+    let names_role = future == Future::Dropped && now > Time::ZERO;
+    if !may_add_work(state) {
+        let actions = lasting(state, entries, names_role);
+        return editing::inject(state, &Vec::from_iter(actions.iter().map(action_to_value)));
+    }
     let earlier = earlier_instant(state, &actions, now);
     let at = earlier.unwrap_or(now);
-    let session = &state.track.session;
+    let past = state.track.session.now().min(at);
     let mut scenario = with_work(state, at);
     let has_dropped = future == Future::Dropped
         && may_drop_future(state)
-        && by_hand::drop_future(&mut scenario, session.now().min(at));
-    // "The leader" still means the same after a setting has changed, and a number may not. The
-    // present world knows the roles only for an action that begins now.
-    if let [entry] = entries
-        && future == Future::Dropped
-        && earlier.is_none()
-        && at > Time::ZERO
-    {
-        let reader = session.reader();
-        let entry = reader.with_world(|world| by_hand::by_role(entry, world));
-        actions = parse_actions(&[entry], &before).unwrap_or(actions);
-    }
+        && by_hand::drop_future(&mut scenario, past, &yet_to_act(state, past));
+    // The present world knows the roles only for an action that begins now.
+    let actions = lasting(state, entries, names_role && earlier.is_none());
     let index = scenario.script.len();
     let without_actions = scenario.clone();
     for action in actions {
@@ -161,7 +184,7 @@ fn end(state: &mut State, indices: &[usize]) {
         .first()
         .and_then(|index| scenario.script.get(*index))
         .cloned();
-    let has_dropped = may_drop_future(state) && by_hand::drop_future(&mut scenario, at);
+    let has_dropped = may_drop_future(state) && by_hand::drop_future(&mut scenario, at, &[]);
     if may_add_work(state) {
         scenario.until = by_hand::needed_limit(&scenario);
     }

@@ -87,7 +87,8 @@ fn without_later_faults(state: &State, action: &FaultInjection) -> Option<Scenar
         && action.is_failure()
         && action.fault.name != names::RESTART
         && by_hand::may_drop_future(state);
-    (may_drop && drop_future(&mut scenario, now)).then_some(scenario)
+    let idle = by_hand::yet_to_act(state, now);
+    (may_drop && drop_future(&mut scenario, now, &idle)).then_some(scenario)
 }
 
 /// If an experiment ends a fault that has yet to begin: when that fault's story is over. An earlier
@@ -117,6 +118,7 @@ fn inject(state: &mut State, experiment: &Experiment, entry: &Value) {
         experiment,
         action,
         may_add_work: by_hand::may_add_work(state),
+        must_act: by_hand::is_own_run(state),
         earliest: end_of_awaited_fault(state, experiment).unwrap_or(Time::ZERO),
     };
     let Some(scenario) = addition.to(shortened.as_ref().unwrap_or(&state.track.session)) else {

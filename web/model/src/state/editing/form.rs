@@ -59,6 +59,9 @@ pub(crate) fn edit(state: &mut State, edit: &Edit) {
     if is_main && follow::replays_settings(state) {
         seek_to = None;
     }
+    // The same run with other notes has the same events.
+    let is_same_run = changed.unannotated() == state.track.scenario.unannotated();
+    let within = state.track.session.position_within();
     remember_original(state);
     remember_slider(state, &before, &changed);
     remember_latency(state, &before.latency, &changed.latency);
@@ -77,7 +80,7 @@ pub(crate) fn edit(state: &mut State, edit: &Edit) {
     state.notice = dropped_actions_notice(state, &before, &changed);
     keep_selection(state, seek_to.is_some());
     if let Some(at) = seek_to {
-        state.track.session.seek(at);
+        (state.track.session).seek_to(at, within.filter(|_| is_same_run));
         state.continue_seek();
     }
     // A small run is simulated ahead at once, so that its timeline and diagram do not jump.

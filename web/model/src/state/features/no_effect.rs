@@ -10,7 +10,8 @@ use std::rc::Rc;
 
 /// The warning about an action that begins now or that the caption reports.
 ///
-/// An action that never begins has its warning at the start and at the end of the run.
+/// An action that never begins has its warning at the start and at the end of the run, and one that
+/// waits for a leader in vain at the end.
 pub(crate) fn script_warning(state: &State) -> Option<Rc<str>> {
     if state.track.preset.is_some() || !state.ui.allows(Fact::Outcome) {
         return None;
@@ -24,7 +25,10 @@ pub(crate) fn script_warning(state: &State) -> Option<Rc<str>> {
         let script = || (0..).zip(&scenario.script);
         let current =
             script().filter(|(_, injection)| injection.at == now || Some(injection.at) == reported);
-        let never = script().filter(|(_, injection)| start_or_end && injection.at > scenario.until);
+        let never = script().filter(|(_, injection)| {
+            start_or_end && injection.at > scenario.until
+                || over && injection.must_act() && !injection.is_resolved()
+        });
         current.chain(never).find_map(|(index, injection)| {
             let (at, warning) = (injection.at, warning(world, index)?);
             // The caption already states this action.

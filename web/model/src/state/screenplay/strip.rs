@@ -4,13 +4,14 @@ use super::{Screenplay, Shot};
 use crate::action::Navigation;
 use crate::geometry::{Rect, at};
 use crate::hooks;
+use crate::run::staging::Staging;
 use crate::scene::layout::Layout;
 use crate::scene::measure::{abridged, wrap};
 use crate::scene::stage::draw_stage;
 use crate::scene::stage_view::StageView;
 use crate::scene::{Align, Ink, Mark, Scene, figure};
 use quorumscope_core::engine::base::time::Span;
-use quorumscope_core::engine::model::stage::duration;
+use quorumscope_core::engine::model::stage::{Flow, duration};
 use quorumscope_core::export::Size;
 use quorumscope_core::systems::Presentation;
 
@@ -65,6 +66,9 @@ impl Screenplay {
         });
         let stage = (each, (each * 0.8).min(most).floor());
 
+        if is_cramped(&Layout::of(stage, &self.state.view.present)) {
+            self.state.track.session.set_staging(Staging::Small);
+        }
         let mut heading = Scene::default();
         let short = abridged(title, (13.0, true), width - 2.0 * GAP).unwrap_or_default();
         write(&mut heading, (GAP, TITLE / 2.0), short, (13.0, true));
@@ -157,6 +161,18 @@ impl Screenplay {
         }
         scene
     }
+}
+
+/// Whether a ring of cards leaves no room for the messages between two of them.
+fn is_cramped(layout: &Layout) -> bool {
+    const MIN_LANE: f32 = 20.0;
+    let cards = &layout.cards;
+    let is_tight = |(index, card): (usize, &Rect)| {
+        (cards[..index].iter()).any(|other| other.gap(*card) < MIN_LANE)
+    };
+    let is_ring = layout.flow == Flow::Ring && layout.schematic.is_none();
+    let is_mesh = (layout.nodes.iter()).all(|node| node.card.is_some_and(|card| card.single_tier));
+    is_ring && is_mesh && cards.iter().enumerate().any(is_tight)
 }
 
 /// A still's number and caption, and perhaps its time.

@@ -5,8 +5,9 @@ use super::experiments::{opening, selected_systems};
 use super::rests::{ending, playing};
 use super::*;
 use crate::action::{History, Navigation};
-use crate::edit::by_hand::{Intervention, drop_future};
+use crate::edit::by_hand::{Intervention, drop_future, yet_to_act};
 use crate::edit::experiments::fitting;
+use crate::edit::experiments::moment::trial;
 use crate::edit::setup::{Field, byzantine_nodes};
 use quorumscope_core::analysis::experiment::{Experiment, Plan};
 use quorumscope_core::engine::fault::FaultInjection;
@@ -225,7 +226,8 @@ fn objection(page: &mut Page, experiment: &'static Experiment) -> Option<String>
     // Only a preset may lose its later faults, as it does after a fault by hand.
     let mut kept = (*before).clone();
     if is_preset && line.contains("later faults") {
-        drop_future(&mut kept, pressed_at);
+        let idle = (trial(&kept, pressed_at).reader()).with_world(yet_to_act);
+        drop_future(&mut kept, pressed_at, &idle);
     }
     if !only_adds(&kept, &after) {
         return Some(format!(

@@ -205,3 +205,26 @@ fn a_shared_failure_plays_from_before_its_fault_to_the_same_rest() {
         "the sender has chosen a moment"
     );
 }
+
+#[test]
+fn a_step_back_from_a_rest_is_shared_and_outlasts_a_new_note() {
+    use crate::ui::{StepDirection, StepUnit};
+    let mut page = Page::open("");
+    page.settle();
+    page.break_node(0, "Crash");
+    assert!(!page.state.view.clock.is_moment_chosen);
+    let rest = page.now();
+    let within = loop {
+        page.finish(Navigation::Step(StepUnit::Event, StepDirection::Back, 1));
+        let clock = &page.state.view.clock;
+        assert!(clock.is_moment_chosen && clock.before_failure.is_none());
+        if clock.within.is_some() {
+            break (page.now(), clock.within);
+        }
+    };
+    assert_eq!(within.0, rest);
+    let mut noted = page.state.view.scenario.to_value();
+    noted["notes"] = json!([{ "at_ms": 10, "text": "Look" }]);
+    page.finish(Change::Revise(Scenario::from_value(&noted).unwrap().into()));
+    assert_eq!((page.now(), page.state.view.clock.within), within);
+}

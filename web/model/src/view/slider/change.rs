@@ -2,6 +2,7 @@
 
 use crate::edit::setup::{Field, byzantine_nodes, loss, with_loss};
 use quorumscope_core::analysis::experiment::Plan;
+use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::fault::{FaultInjection, names};
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::systems::Presentation;
@@ -87,9 +88,8 @@ pub(super) fn setting(
         }
         // These two are written in the script.
         [field @ (Field::Byzantine | Field::Loss)] => {
-            let is_known = |action: &FaultInjection| {
-                faults(older).any(|old| (old.fault.name, old.at) == (action.fault.name, action.at))
-            };
+            let is_known =
+                |action: &FaultInjection| faults(older).any(|old| start(old) == start(action));
             let is_alone = faults(&with_loss(newer, 0)).all(is_known);
             return is_alone.then(|| (Cause::Setting(field), older.clone()));
         }
@@ -109,7 +109,7 @@ pub(super) fn setting(
             .args
             .node("node")
             .map(|node| run.cast.role_index(node));
-        let at = Some(action.at).filter(|_| field != Field::Latency);
+        let at = Some(action.written_at()).filter(|_| field != Field::Latency);
         (action.fault.name, role, at)
     };
     let mut unmatched = Vec::from_iter(faults(newer).map(|action| outline(newer, action)));
@@ -126,13 +126,18 @@ pub(super) fn setting(
         .then_some((Cause::Setting(field), other))
 }
 
+/// The name of an action and its start, whether or not it has waited in its run.
+fn start(action: &FaultInjection) -> (&'static str, Time) {
+    (action.fault.name, action.written_at())
+}
+
 fn faults(run: &Scenario) -> impl Iterator<Item = &FaultInjection> {
     run.script.iter().filter(|action| !action.is_in_baseline())
 }
 
 /// An experiment has changed a parameter of a fault, such as its time to repair.
 fn retuned_fault(older: &Scenario, newer: &Scenario) -> Option<(Cause, Scenario)> {
-    let outline = |action: &FaultInjection| (action.fault.name, action.at, action.subjects());
+    let outline = |action: &FaultInjection| (start(action), action.subjects());
     let is_alike = (older.script.iter().map(outline)).eq(newer.script.iter().map(outline));
     let first = Presentation::of(newer).sliders.first()?;
     let field = Field::named(newer.spec, first.name)?;
@@ -158,7 +163,7 @@ fn added_faults(older: &Scenario, newer: &Scenario) -> Option<(Cause, Scenario)>
     // A fault that was ended is not new, and a restart repairs.
     let is_added = |action: &FaultInjection| {
         let is_same = |old: &FaultInjection| {
-            (old.fault.name, old.at, &old.args) == (action.fault.name, action.at, &action.args)
+            start(old) == start(action) && old.unbound().args == action.unbound().args
         };
         let is_known = keeps_faults && older.script.iter().any(is_same);
         action.is_failure() && action.fault.name != names::RESTART && !is_known

@@ -22,9 +22,10 @@ impl Label {
     pub(super) fn of_mark(text: &str, ink: Ink, mark: Point, grid: &Grid) -> Self {
         let rise = outward(mark, grid) * RISE.min(grid.lane_height() / 2.0);
         let aside = width(text, SIZE, false) / 2.0;
-        let shifts = [0.0, aside, -aside];
         let rows = [rise, -rise, 2.0 * rise].into_iter();
-        let places = rows.flat_map(|y| shifts.map(|x| mark.offset(x, y)));
+        let near = rows.flat_map(|y| [0.0, aside, -aside].map(|x| mark.offset(x, y)));
+        let far = [rise, -rise].map(|y| [2.0 * aside, -2.0 * aside].map(|x| mark.offset(x, y)));
+        let places = near.chain(far.into_iter().flatten());
         Self {
             text: text.into(),
             ink,
@@ -90,6 +91,10 @@ impl Placing {
         let is_clear = |area: &Rect| !self.arrows.iter().any(|arrow| crosses(*arrow, *area));
         let mut best_first = areas.clone().filter(is_clear).chain(areas);
         if let Some(area) = best_first.find(|area| self.taken.try_reserve(*area)) {
+            // A halo would let the arrow show between the letters.
+            if !is_clear(&area) {
+                scene.rounded_rect(area, 2.0, Some(Ink::Paper), None);
+            }
             scene.text(area.center(), &label.text, SIZE, label.ink, Align::Middle);
         }
     }
