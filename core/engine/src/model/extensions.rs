@@ -398,7 +398,8 @@ impl Spec {
     }
 
     /// Checks the arguments of one of its own actions against the nodes and the settings.
-    pub(crate) fn check_own_action(
+    #[doc(hidden)]
+    pub fn check_own_action(
         &self,
         args: &Args,
         settings: &Args,

@@ -176,25 +176,29 @@ fn victims(action: &FaultInjection) -> Vec<NodeId> {
     nodes
 }
 
-/// For each removed node of an action that must act, the last unharmed node of its role.
+/// For each removed node of an action that must act, the last unharmed node of its role, or else
+/// the last one that only other actions harm.
 fn stand_ins(
     script: &[FaultInjection],
     (old, new): (Membership, Membership),
     moved: &impl Fn(NodeId) -> Option<NodeId>,
 ) -> Vec<(NodeId, NodeId)> {
-    let failures = || script.iter().filter(|action| action.is_failure());
-    let mut harmed = Vec::from_iter(failures().flat_map(victims).filter_map(moved));
+    let (mut own, mut harmed) = (Vec::new(), Vec::new());
+    for action in script.iter().filter(|action| action.is_failure()) {
+        let nodes = victims(action);
+        harmed.extend(nodes.iter().copied().filter_map(moved));
+        own.extend(nodes.into_iter().filter(|_| action.must_act()));
+    }
+    let mut taken = Vec::from_iter(own.iter().copied().filter_map(moved));
     let mut pairs: Vec<(NodeId, NodeId)> = Vec::new();
-    for action in failures().filter(|action| action.must_act()) {
-        for node in victims(action) {
-            let mut peers = new.nodes_of(old.role_index(node)).map(NodeId);
-            if moved(node).is_none()
-                && pairs.iter().all(|(removed, _)| *removed != node)
-                && let Some(stand_in) = peers.rfind(|peer| !harmed.contains(peer))
-            {
-                harmed.push(stand_in);
-                pairs.push((node, stand_in));
-            }
+    for node in own.into_iter().filter(|node| moved(*node).is_none()) {
+        let peers = new.nodes_of(old.role_index(node)).map(NodeId);
+        let free = peers.filter(|peer| !taken.contains(peer));
+        if pairs.iter().all(|(removed, _)| *removed != node)
+            && let Some(stand_in) = free.max_by_key(|peer| !harmed.contains(peer))
+        {
+            taken.push(stand_in);
+            pairs.push((node, stand_in));
         }
     }
     pairs

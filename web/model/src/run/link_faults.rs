@@ -80,7 +80,7 @@ mod tests {
     fn each_fault_of_a_server_has_its_own_links() {
         let script = json!([
             { "do": "omit", "node": 0, "kinds": ["prepare"] },
-            { "do": "slow", "from": 0, "by_ms": 50 },
+            { "do": "slow", "from": 0, "extra_ms": 50 },
         ]);
         let document = json!({ "protocol": "pbft", "script": script });
         let mut world = open(&Scenario::parse(&document.to_string()).unwrap());

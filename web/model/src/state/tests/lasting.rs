@@ -104,9 +104,10 @@ fn objection(page: &mut Page, change: Move) -> Option<String> {
     let (struck, verdict) = (crashed(&run), page.state.view.verdict());
     let world = finished(&run);
     let has_spare = (run.cast.peers()).any(|node| world.node_status(NodeId(node)).up);
-    let is_told =
-        page.state.view.action_warning.as_ref().is_some() || is_removal_told && !has_spare;
-    (struck < made && (!is_told || verdict.grade == Grade::Good)).then(|| {
+    // A cluster that is smaller than the number of crashes has lost all that it can.
+    let is_excused = is_removal_told && !has_spare;
+    let is_told = page.state.view.action_warning.is_some();
+    (struck < made && !is_excused && (!is_told || verdict.grade == Grade::Good)).then(|| {
         let script = &run.canonical()["script"];
         format!("{struck} of {made} strike, {verdict:?}, told: {is_told}: {script}")
     })
