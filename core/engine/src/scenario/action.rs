@@ -83,11 +83,9 @@ pub(super) fn read_action(
     }
     key_value::refuse_unused(&from, fault, context.spec)?;
     parser.read(fault.knobs)?;
-    if let Some(field) = from.get(MUST_ACT) {
-        parser.known.push(MUST_ACT);
-        if field.flag()? {
-            (parser.args.0).insert(MUST_ACT, crate::model::knob::Value::Flag(true));
-        }
+    parser.known.push(MUST_ACT);
+    if from.or(MUST_ACT, false, |field| field.flag())? {
+        (parser.args.0).insert(MUST_ACT, crate::model::knob::Value::Flag(true));
     }
     let ArgumentParser { args, known, .. } = parser;
     reject_unknown_fields(&from, fault, &known)?;
