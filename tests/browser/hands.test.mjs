@@ -172,7 +172,13 @@ const TOPICS = ['scaling', 'availability', 'caching', 'provider', 'parallelism']
 for (const query of [...SIZES, ...TOPICS]) {
   test(`on a phone, one tap on a node does nothing but select it: ${query}`, async () => {
     for (const form of ['autoplay=0', 'figure']) {
-      const page = await openPage({ path: `?${query}&${form}`, width: 390, height: 844, touch: true, calm: true });
+      // The bare address has the lowest stage, on which a node's buttons come nearest to it.
+      const isBare = form !== 'figure' && SIZES.includes(query);
+      const page = await openPage({ path: isBare ? '' : `?${query}&${form}`, width: 390, height: 844, touch: true, calm: true });
+      if (isBare) {
+        await page.locator('.primary-settings .number input').first().fill(query.slice(2));
+        await page.keyboard.press('Enter');
+      }
       await page.evaluate(() => {
         globalThis.pressed = [];
         addEventListener('click', ({ target }) => globalThis.pressed.push(target.closest('button:not(.actor)')?.textContent));

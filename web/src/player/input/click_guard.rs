@@ -3,8 +3,9 @@
 //! A tap on a picture may open buttons under the finger, before the browser makes a click of it. The
 //! first click of a double click may put another button there, or relabel the same one.
 
+use super::window::picture_of;
 use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::{Document, Element, Event, KeyboardEvent, MouseEvent};
@@ -12,28 +13,35 @@ use web_sys::{Document, Element, Event, KeyboardEvent, MouseEvent};
 /// The selector of clickable elements.
 const BUTTONS: &str = "button, a, summary, [role=tab]";
 
+/// A screen reader clicks without a pointer, so a later click is not that of the last tap.
+const TAP_MS: f64 = 500.0;
+
 /// Installs capturing listeners, which last until they are dropped.
 pub(crate) fn listen(document: &Document) -> [EventListener; 3] {
     let first = Rc::new(RefCell::new(None::<String>));
-    let (held, tapped) = (Rc::clone(&first), Rc::clone(&first));
+    let held = Rc::clone(&first);
+    // When the last pointer was lifted, if that was on a picture.
+    let released = Rc::new(Cell::new(None::<f64>));
+    let tapped = Rc::clone(&released);
     let options = || EventListenerOptions {
         phase: EventListenerPhase::Capture,
         passive: false,
     };
     [
-        // Pictures act on pointer events, so the click that would follow has nothing left to do.
-        EventListener::new_with_options(document, "touchend", options(), move |event| {
-            if event.cancelable() && super::window::picture_of(event).is_some() {
-                event.prevent_default();
-                tapped.replace(Some(String::new()));
-            }
+        EventListener::new_with_options(document, "pointerup", options(), move |event| {
+            released.set(picture_of(event).map(|_| event.time_stamp()));
         }),
         EventListener::new_with_options(document, "click", options(), move |event| {
             let clicks = event
                 .dyn_ref::<MouseEvent>()
                 .map_or(0, |event| event.detail());
             let (label, before) = (button_label(event), first.borrow().clone());
-            if clicks > 1 && before.is_some() && label.is_some() && label != before {
+            let is_of_tap = (tapped.take()).is_some_and(|at| event.time_stamp() - at < TAP_MS);
+            let has_strayed = is_of_tap && clicks > 0 && picture_of(event).is_none();
+            if has_strayed {
+                first.replace(Some(String::new()));
+            }
+            if has_strayed || clicks > 1 && before.is_some() && label.is_some() && label != before {
                 event.stop_immediate_propagation();
                 event.prevent_default();
             } else if clicks != 0 {
