@@ -42,8 +42,8 @@ impl FaultInjection {
 
     /// Whether it was written with this reference. The saved arguments of a bound action count too.
     pub(crate) fn names(&self, reference: NodeReference) -> bool {
-        let mut nodes = self.args.0.iter().flat_map(|(_, value)| lists(value));
-        nodes.any(|nodes| nodes.contains(&reference.placeholder()))
+        let all = self.args.0.iter().flat_map(|(_, value)| lists(value));
+        (all.flatten()).any(|node| NodeReference::of(*node) == Some(reference))
     }
 
     /// Its start as the document has it, even if it has waited in a run.

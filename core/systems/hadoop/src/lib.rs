@@ -30,7 +30,6 @@ mod removable;
 mod rules;
 mod spec;
 mod stage;
-mod standby;
 mod story;
 mod word_counts;
 
@@ -63,7 +62,7 @@ pub const EXTRAS: Extras = Extras {
     aliases: &[("mapreduce hdfs", "")],
     rule_terms: rules::TERMS,
     facts: facts::of,
-    after_edit: standby::reconcile,
+    after_edit: spec::standby::reconcile,
     meanings: &[
         ("ack_ms", Meaning::Timeout),
         ("fetch_ms", Meaning::Timeout),

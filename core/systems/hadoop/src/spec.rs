@@ -1,6 +1,7 @@
 //! The specification of Hadoop: roles, message kinds, settings and properties.
 
 mod lessons;
+pub(crate) mod standby;
 pub(crate) mod metrics;
 mod properties;
 mod settings;

@@ -3,12 +3,13 @@
 //! The field `must_act` sees to its node. This module writes that field, and sees to its work.
 
 use super::by_hand::{further_requests, has_story};
+use crate::run::session::point::replayed_to;
 use quorumscope_core::analysis::requests::is_steady;
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::fault::{Family, FaultInjection, MUST_ACT, NodeReference};
 use quorumscope_core::engine::model::knob::Value;
 use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::world::{World, open};
+use quorumscope_core::engine::world::World;
 use quorumscope_core::systems::comparison::leading;
 
 /// A move of a slider pays for the replay up to each fault.
@@ -53,13 +54,11 @@ pub(crate) fn with_work_for_faults(mut run: Scenario) -> Scenario {
     let starts = Vec::from_iter(own.map(FaultInjection::written_at));
     let mut world: Option<Box<dyn World>> = None;
     for at in starts.into_iter().filter(|at| *at > Time::ZERO) {
-        let before = Time(at.0 - 1);
-        let usable = world.take().filter(|world| world.now() <= before);
-        let mut replay = usable.unwrap_or_else(|| open(&run));
+        let replay = replayed_to(&run, world.take(), Time(at.0 - 1), MAX_STEPS);
         // A steady load goes on by itself.
-        if at > run.until || is_steady(&*replay) || !replay.run_until(before, MAX_STEPS) {
-            continue;
-        }
+        let Some(replay) = replay.filter(|world| at <= run.until && !is_steady(&**world)) else {
+            break;
+        };
         let requests = further_requests(&*replay, at);
         if requests.is_empty() {
             world = Some(replay);

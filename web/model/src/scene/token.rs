@@ -123,14 +123,24 @@ pub(super) fn draw(
             tokens.push(token);
         }
     }
-    if view.is_resting {
-        spread(&mut tokens, radius, taken);
-    }
-    tokens.iter().for_each(|token| token.trail(scene, view));
+    draw_trails(scene, &mut tokens, (view, radius), taken);
     crowd.draw(scene);
     place_letters(&mut tokens, radius, (present, layout), taken);
     draw_tokens(&mut layer, &tokens, (present, view), radius);
     layer
+}
+
+/// Draws the trails, once the glyphs have their places.
+fn draw_trails(
+    scene: &mut Scene,
+    tokens: &mut [Token<'_>],
+    (view, radius): (&StageView<'_>, f32),
+    taken: &[Rect],
+) {
+    if view.is_resting {
+        spread(tokens, radius, taken);
+    }
+    tokens.iter().for_each(|token| token.trail(scene, view));
 }
 
 /// Moves each glyph along its lane to the nearest place that is clear of texts and other glyphs.

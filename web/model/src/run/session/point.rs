@@ -50,6 +50,19 @@ pub(crate) fn recorded(scenario: &Scenario) -> Box<dyn World> {
     world
 }
 
+/// A run at an instant, unless that takes more than `max_steps`. It goes on from an `earlier`
+/// replay of the same scenario, if that has not passed the instant.
+pub(crate) fn replayed_to(
+    scenario: &Scenario,
+    earlier: Option<Box<dyn World>>,
+    at: Time,
+    max_steps: u64,
+) -> Option<Box<dyn World>> {
+    let usable = earlier.filter(|world| world.now() <= at);
+    let mut world = usable.unwrap_or_else(|| open(scenario));
+    world.run_until(at, max_steps).then_some(world)
+}
+
 /// A whole run with all of its events, which is simulated a slice at a time.
 pub(crate) struct Recording(Box<dyn World>);
 

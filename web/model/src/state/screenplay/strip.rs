@@ -4,6 +4,7 @@ use super::{Screenplay, Shot};
 use crate::action::Navigation;
 use crate::geometry::{Rect, at};
 use crate::hooks;
+use crate::run::conflict::Callouts;
 use crate::run::staging::Staging;
 use crate::scene::layout::Layout;
 use crate::scene::measure::{abridged, wrap};
@@ -68,6 +69,8 @@ impl Screenplay {
 
         if is_cramped(&Layout::of(stage, &self.state.view.present)) {
             self.state.track.session.set_staging(Staging::Small);
+            // In so little room, they would cover the messages.
+            self.state.track.session.set_callouts(Callouts::Off);
         }
         let mut heading = Scene::default();
         let short = abridged(title, (13.0, true), width - 2.0 * GAP).unwrap_or_default();
