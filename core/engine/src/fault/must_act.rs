@@ -3,7 +3,7 @@
 //! Such an action waits for a leader if it names one, and moves to another node if its own is
 //! removed. The page writes the field into the faults and repairs that a visitor makes.
 
-use super::{FaultInjection, NodeReference, names};
+use super::{FaultInjection, NodeArgument, NodeReference, names};
 use crate::base::time::{Span, Time};
 use crate::fault::reference::lists;
 use crate::model::knob::Value;
@@ -43,7 +43,7 @@ impl FaultInjection {
     /// Whether it was written with this reference. The saved arguments of a bound action count too.
     pub(crate) fn names(&self, reference: NodeReference) -> bool {
         let all = self.args.0.iter().flat_map(|(_, value)| lists(value));
-        (all.flatten()).any(|node| NodeReference::of(*node) == Some(reference))
+        (all.flatten()).any(|node| NodeArgument::decode(*node).reference() == Some(reference))
     }
 
     /// Its start as the document has it, even if it has waited in a run.

@@ -1,10 +1,10 @@
 //! The specification of Hadoop: roles, message kinds, settings and properties.
 
 mod lessons;
-pub(crate) mod standby;
 pub(crate) mod metrics;
 mod properties;
 mod settings;
+pub(crate) mod standby;
 
 use super::{DATANODES, Hadoop, kinds, rules};
 use quorumscope_engine::fault::behaviours::{DELAY, REPLAY, SILENT, WITHHOLD};
