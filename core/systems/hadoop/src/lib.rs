@@ -61,6 +61,7 @@ pub const EXTRAS: Extras = Extras {
     aliases: &[("mapreduce hdfs", "")],
     rule_terms: rules::TERMS,
     facts: facts::of,
+    after_edit: spec::standby::reconcile,
     meanings: &[
         ("ack_ms", Meaning::Timeout),
         ("fetch_ms", Meaning::Timeout),

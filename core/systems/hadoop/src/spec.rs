@@ -3,6 +3,7 @@
 pub(crate) mod metrics;
 mod properties;
 mod settings;
+pub(crate) mod standby;
 
 use super::{DATANODES, Hadoop, kinds, rules};
 use quorumscope_engine::fault::behaviours::{DELAY, REPLAY, SILENT, WITHHOLD};
