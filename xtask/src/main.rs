@@ -8,6 +8,7 @@ mod new_system;
 mod packaging;
 mod regenerate;
 mod serve;
+mod snapshot;
 mod steps;
 mod subjects;
 mod trunk;
@@ -100,6 +101,8 @@ enum Task {
         #[arg(value_parser = PossibleValuesParser::new(subjects::systems()))]
         system: String,
     },
+    /// Save every preset's report, exports and still; `diff -r` compares two such folders
+    Snapshot { folder: std::path::PathBuf },
     /// Print what each check's last run took to compile and to run, and its long parts
     Costs,
     /// Run a command and record its cost; the steps of `test` run this
@@ -223,6 +226,7 @@ fn run_task(task: Task) -> Result<()> {
         }
         Task::NewSystem { name } => new_system::create(&name),
         Task::Regenerate { system } => regenerate::run(&system),
+        Task::Snapshot { folder } => snapshot::save(&folder),
         Task::Costs => costs::print(&[]),
         Task::Measure {
             step,

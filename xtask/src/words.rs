@@ -71,6 +71,13 @@ pub fn update() -> Result<()> {
     Ok(())
 }
 
+/// The English texts that the catalogues translate, sorted.
+pub fn identifiers() -> Result<Vec<String>> {
+    let mut all = Vec::from_iter(source::texts()?.into_iter().map(|text| text.english));
+    all.sort();
+    Ok(all)
+}
+
 /// The catalogues of all languages by file name: `CODE.words.bin`, and `CODE-PART.words.bin` for each system
 /// and the course. `CODE.titles.json` is the loader's, and exists for English too.
 pub fn catalogues() -> Result<Vec<(String, Vec<u8>)>> {
