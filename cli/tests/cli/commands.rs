@@ -94,11 +94,7 @@ fn a_refusal_is_one_line_with_the_fields_path_and_ends_with_2() {
             "",
             "invalid value 'nonsense' for '--preset <NAME>' [possible values: normal-case, ",
         ),
-        (
-            &["link", "-"],
-            "[]",
-            "it seems to be JSON without a scenario",
-        ),
+        (&["link", "-"], "[]", "it holds no scenario"),
         (&["presets", "all"], "", "unexpected argument 'all' found"),
         (
             &["soak", "--seeds", "many"],
@@ -123,21 +119,17 @@ fn a_refusal_is_one_line_with_the_fields_path_and_ends_with_2() {
 }
 
 #[test]
-fn files_of_other_programs_are_refused_by_what_they_seem_to_be() {
+fn files_of_other_programs_are_refused() {
+    let other = "it holds no scenario (YAML or JSON), report, recorded trace or link\n";
     let table = [
-        ("-", "Why? See https://example.org/ for more.", "a text"),
-        ("-", "", "empty"),
-        ("../package.json", "", "JSON without a scenario"),
-        ("../Cargo.toml", "", "settings of another program"),
-        ("../static/icon-192.png", "", "a PNG image"),
+        ("-", "Why? See https://example.org/ for more.", other),
+        ("-", "", "it is empty\n"),
+        ("../package.json", "", other),
+        ("../Cargo.toml", "", other),
+        ("../static/icon-192.png", "", "it is no text file\n"),
     ];
-    for (file, input, seems) in table {
-        let refusal = refused(&["run", file], input);
-        let wanted = format!(
-            "it seems to be {seems}; what can be opened is a scenario (YAML or JSON), a report \
-             (JSON), a recorded trace (JSON lines), or a link\n"
-        );
-        assert_eq!(refusal, wanted);
+    for (file, input, wanted) in table {
+        assert_eq!(refused(&["run", file], input), wanted);
     }
 }
 
@@ -165,7 +157,7 @@ fn refused(args: &[&str], input: &str) -> String {
 }
 
 #[test]
-fn any_bytes_are_refused_by_what_they_seem_to_be() {
+fn binary_input_is_refused() {
     let picture = std::fs::File::open("../static/icon-192.png").expect("it is there");
     let output = Command::new(env!("CARGO_BIN_EXE_quorumscope"))
         .args(["run", "-"])
@@ -173,7 +165,7 @@ fn any_bytes_are_refused_by_what_they_seem_to_be() {
         .output()
         .expect("it ends by itself");
     assert_eq!(output.status.code(), Some(2));
-    assert!(text(&output.stderr).starts_with("it seems to be a PNG image"));
+    assert!(text(&output.stderr).starts_with("it is no text file"));
 }
 
 /// Also with a byte order mark, which some editors prepend.

@@ -47,7 +47,7 @@ impl Service {
     #[must_use]
     pub fn client_index(&self, op: Op) -> Option<usize> {
         let client = u32::from(op.client.0).checked_sub(self.servers)? as usize;
-        let index = client * self.concurrency + usize::from(op.identity());
+        let index = client * self.concurrency + usize::from(op.identity);
         (index < self.last_replies.len()).then_some(index)
     }
 

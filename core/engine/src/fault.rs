@@ -207,9 +207,36 @@ pub struct FaultInjection {
     pub fault: &'static Fault,
     /// Its arguments. A node in them may be a reference: see [`NodeArgument`].
     pub args: Args,
+    /// Whether it outlasts a change of the settings: it waits for a leader if it names one, and
+    /// moves to another node if its own is removed.
+    pub must_act: bool,
+    /// What a run has replaced in its own copy of the action.
+    pub written: Written,
+}
+
+/// The parts of an action as the document has them, where a run has replaced them.
+#[derive(Clone, Debug, Default)]
+pub struct Written {
+    /// The arguments that named nodes by a word, such as `"leader"`.
+    references: Args,
+    /// If it has waited for a leader: its written start, and its real one.
+    starts: Option<(Time, Time)>,
 }
 
 impl FaultInjection {
+    /// An action that begins at once, and does not end.
+    #[must_use]
+    pub fn new(fault: &'static Fault, args: Args) -> Self {
+        Self {
+            at: Time::ZERO,
+            until: None,
+            fault,
+            args,
+            must_act: false,
+            written: Written::default(),
+        }
+    }
+
     /// The name of the Byzantine behaviour that it gives to `node`, if any.
     #[must_use]
     pub fn corrupts(&self, node: NodeId) -> Option<&'static str> {
@@ -263,6 +290,7 @@ impl PartialEq for FaultInjection {
         };
         self.written_at() == other.written_at()
             && self.fault.name == other.fault.name
+            && self.must_act == other.must_act
             && match self.is_bound() || other.is_bound() {
                 true => are_same(&self.unbound(), &other.unbound()),
                 false => are_same(self, other),

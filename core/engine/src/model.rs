@@ -13,7 +13,7 @@ pub mod omission;
 pub mod programmable;
 pub mod protocol;
 pub mod removable;
-pub(crate) mod reserved;
+
 #[doc(hidden)]
 pub mod schematic;
 #[doc(hidden)]

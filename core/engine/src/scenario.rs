@@ -68,8 +68,7 @@ mod workload_defaults;
 mod write;
 
 pub use action::{action_from_value, action_to_value};
-pub use commentary::{Commentary, Note, OwnedNote};
-pub use fifo::is_fifo;
+pub use commentary::{Commentary, Note};
 pub use names::MAX_NAME_CHARACTERS;
 pub use parameter::write_value;
 #[doc(hidden)]
@@ -104,6 +103,10 @@ pub struct Scenario {
     pub script: Vec<FaultInjection>,
     /// When the run ends at the latest.
     pub until: Time,
+    /// Whether channels are FIFO, if that is not the system's default: see [`Self::is_fifo`].
+    pub fifo: Option<bool>,
+    /// What the author says about the run.
+    pub commentary: Commentary,
     /// The name of a deliberately injected bug, which tests must detect.
     #[cfg(feature = "flaws")]
     pub flaw: Option<&'static str>,
@@ -128,6 +131,8 @@ impl Scenario {
             settings: spec.defaults(),
             script: Vec::new(),
             until: Time::ZERO + Span::from_ms(20_000),
+            fifo: None,
+            commentary: Commentary::default(),
             #[cfg(feature = "flaws")]
             flaw: None,
         }

@@ -19,7 +19,7 @@ use quorumscope_engine::analysis::stays::{self, Stay};
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::scenario::OwnedNote;
+use quorumscope_engine::scenario::Note;
 use quorumscope_engine::t;
 use quorumscope_engine::trace::{DropReason, EventId};
 use quorumscope_engine::world::World;
@@ -36,7 +36,7 @@ pub(crate) struct Diagram<'a> {
     pub(crate) marks: Vec<Mark>,
     pub(crate) bars: Vec<Bar>,
     pub(crate) cuts: Cuts,
-    pub(crate) notes: Vec<OwnedNote>,
+    pub(crate) notes: Vec<Note>,
     /// Whether the faults are hidden. A lost message then ends on its way, without a sign or a cause.
     pub(crate) is_exercise: bool,
 }

@@ -20,7 +20,7 @@ mod diagram;
 #[doc(hidden)]
 pub mod exercise;
 mod fitting;
-pub mod foreign;
+
 mod formats;
 pub mod link;
 pub mod recorded;

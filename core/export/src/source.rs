@@ -4,8 +4,8 @@
 //! standard spelling, and [`Scenario::from_value`] validates the result. The path of a validation
 //! error leads back to a position in the tree. Links share its values and parameters.
 
+use crate::link;
 use crate::values::{numbers, protocols, spelling};
-use crate::{foreign, link};
 use quorumscope_engine::base::json::{self, MAX_TEXT};
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::scenario::Scenario;
@@ -226,7 +226,7 @@ pub(super) fn document(text: &str) -> Result<(Scenario, Option<Value>), SourceEr
     if text.len() > MAX_TEXT {
         return Err(match detect::syntax(text) {
             Some(_) => Problem::new("", t!("is longer than {most} bytes", most = MAX_TEXT)),
-            None => foreign::refusal(text),
+            None => detect::refusal(text),
         }
         .into());
     }

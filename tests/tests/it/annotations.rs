@@ -102,17 +102,11 @@ fn each_field_has_a_limit_and_errors_name_the_field() {
 
 #[test]
 fn a_scenario_owns_its_commentary() {
-    use quorumscope_core::engine::model::knob::Value::{Name, Names};
     let document = r#"{ "title": "Größe", "description": "🦀", "notes": [
         { "at_ms": 2, "text": "two", "pause": true }, { "at_ms": 1, "text": "一" }] }"#;
     let scenario = Scenario::parse(document).unwrap();
     let plain = scenario.unannotated();
-    assert!(scenario.has_commentary() && !plain.has_commentary());
-    let static_texts = |it: &Scenario| {
-        let values = it.settings.0.values();
-        values.filter(|it| matches!(it, Name(_) | Names(_))).count()
-    };
-    assert_eq!(static_texts(&scenario), static_texts(&plain));
+    assert!(!scenario.commentary.is_empty() && plain.commentary.is_empty());
     assert_eq!([scenario.title(), scenario.description()], ["Größe", "🦀"]);
     assert!(scenario.notes().iter().map(|it| &it.text).eq(["一", "two"]));
     assert!(scenario.note_times().eq([Time(1000), Time(2000)]));

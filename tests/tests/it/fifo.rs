@@ -231,10 +231,6 @@ fn the_default_follows_the_algorithm_and_the_field_is_a_flag() {
     for value in [json!("yes"), json!(1), json!([true])] {
         assert_eq!(rejected_field(&json!({ "fifo": value })), "fifo");
     }
-    assert_eq!(
-        rejected_field(&json!({ "settings": { "$fifo": true } })),
-        "settings.$fifo"
-    );
 }
 
 #[test]

@@ -40,6 +40,26 @@ fn preset_trace_hashes_are_unchanged() {
     );
 }
 
+/// No preset covers all of these, and the service draws from the random bits that an argument changes.
+#[test]
+fn runs_with_arguments_or_concurrency_are_unchanged() {
+    let call = |at_ms: u32, value: u32| json!({ "at_ms": at_ms, "do": "write", "value": value });
+    let calls = json!({ "protocol": "service", "cast": { "servers": 4 },
+        "settings": { "procedure": "add", "policy": "random" },
+        "script": [call(10, 7), call(20, 4_000_000_000), call(30, 0)] });
+    let concurrent =
+        |name| json!({ "protocol": name, "workload": { "concurrency": 4, "requests": 12 } });
+    for (document, hash) in [
+        (calls, 0x4d8f_c074_d340_1771),
+        (concurrent("pbft"), 0x71cd_2297_edb2_3888),
+        (concurrent("raft"), 0xc3ef_d415_f081_a6ae),
+        (concurrent("tendermint"), 0x99e0_b80b_11b1_4507),
+        (concurrent("hotstuff"), 0xecf9_5ccb_01aa_881f),
+    ] {
+        assert_eq!(run(&read(&document)).trace_hash(), hash, "{document}");
+    }
+}
+
 #[test]
 fn normal_case() {
     check(

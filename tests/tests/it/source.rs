@@ -110,7 +110,7 @@ fn only_utf_8_and_what_a_byte_order_mark_says_are_decoded() {
         (&b"a\0:\0 \0b\0"[..], "line 1 is not UTF-8"),
         (&little[..9], "not valid UTF-16"),
         (b"a: 1\r\ntitle: M\xfcller", "line 2 is not UTF-8"),
-        (&b"\x89PNG\r\n\x1a\n\0\0"[..], "a PNG image"),
+        (&b"\x89PNG\r\n\x1a\n\0\0"[..], "no text file"),
         (b"\xff\xfe\0\0a\0\0\0", "UTF-32"),
         (
             b"\xef\xbb\xbfa: \xc3\xa4\xc3\xb6\nb: \xfc",
@@ -290,25 +290,16 @@ fn size_nesting_and_aliases_are_bounded() {
 }
 
 #[test]
-fn other_files_are_rejected_as_what_they_are() {
-    for (text, kind) in [
-        ("Dear all: see https://example.org.\nThanks", "a text"),
-        ("# Notes\n\n```sh\nls\n```", "a text"),
-        ("nodes,seed\n4,1\n7,2", "a table"),
-        (
-            "---\nservices:\n  web: {}\nvolumes: {}",
-            "YAML without a scenario",
-        ),
-        (
-            r#"{ "name": "a package", "main": "index.js" }"#,
-            "JSON without a scenario",
-        ),
+fn other_files_are_rejected() {
+    for text in [
+        "Dear all: see https://example.org.\nThanks",
+        "# Notes\n\n```sh\nls\n```",
+        "nodes,seed\n4,1\n7,2",
+        "---\nservices:\n  web: {}\nvolumes: {}",
+        r#"{ "name": "a package", "main": "index.js" }"#,
     ] {
         let error = source::scenario(text).unwrap_err().to_string();
-        assert!(
-            error.starts_with(&format!("it seems to be {kind};")),
-            "{error}"
-        );
+        assert!(error.starts_with("it holds no scenario"), "{error}");
     }
 }
 

@@ -49,7 +49,7 @@ use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::fault::FaultInjection;
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::model::stage::Card;
-use quorumscope_core::engine::scenario::{OwnedNote, Scenario};
+use quorumscope_core::engine::scenario::{Note, Scenario};
 use quorumscope_core::engine::text::language::decimal;
 use quorumscope_core::engine::trace::{EventId, Transit};
 use quorumscope_core::engine::world::Awaited;
@@ -165,7 +165,7 @@ pub struct View {
     /// `members`.
     pub caption: Option<Rc<Line>>,
     /// The author's notes, in order of time.
-    pub notes: Rc<[OwnedNote]>,
+    pub notes: Rc<[Note]>,
     /// The moment of the note that is shown in place of the caption.
     pub note: Option<Time>,
     /// Whether the caption describes the user's last edit.
@@ -519,6 +519,7 @@ impl View {
             let plain = Scenario::of(scenario.spec);
             !scenario.script.is_empty()
                 || scenario.settings != plain.settings
+                || scenario.fifo.is_some()
                 || scenario.workload != plain.workload
         };
         self.ui.allows(Fact::Faults)

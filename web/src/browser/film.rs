@@ -11,7 +11,7 @@ use gif_encoder::GifEncoder;
 use gloo_events::EventListener;
 use js_sys::{Array, Function, Promise, Reflect};
 use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::scenario::OwnedNote;
+use quorumscope_core::engine::scenario::Note;
 use quorumscope_core::engine::text::lines::wrap;
 use quorumscope_core::t;
 use quorumscope_model::geometry;
@@ -62,7 +62,7 @@ pub(crate) struct Clip<'a> {
     /// Canvases of one size, shown side by side, each with a title that may be empty.
     pub(crate) stages: Vec<(HtmlCanvasElement, String)>,
     /// The scenario's notes, shown as captions.
-    pub(crate) notes: Vec<OwnedNote>,
+    pub(crate) notes: Vec<Note>,
     /// In order, and at least one.
     pub(crate) frames: Vec<Frame>,
     /// Makes the page render an instant.

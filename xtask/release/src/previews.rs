@@ -58,9 +58,7 @@ fn text<'a>(object: &'a Value, field: &str) -> &'a str {
 }
 
 fn escaped(text: &str) -> String {
-    text.replace('&', "&amp;")
-        .replace('<', "&lt;")
-        .replace('"', "&quot;")
+    html_escape::encode_double_quoted_attribute(text).into_owned()
 }
 
 /// The HTML head of a preview page; `here` is its path from the site's root.

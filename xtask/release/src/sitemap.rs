@@ -57,7 +57,7 @@ fn primer_tags(url: &str, language: &str, languages: &[String]) -> String {
 }
 
 fn sitemap(url: &str, pages: &[String]) -> String {
-    let url = url.replace('&', "&amp;");
+    let url = html_escape::encode_text(url);
     let mut entries = String::new();
     for page in pages {
         let _ = writeln!(entries, "<url><loc>{url}{page}</loc></url>");

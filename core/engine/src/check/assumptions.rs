@@ -4,6 +4,8 @@
 
 mod history;
 
+use history::History;
+
 pub use history::FaultEffect;
 pub(crate) use history::effect;
 
@@ -115,6 +117,10 @@ pub struct FaultAssumptions {
     /// Why the settings void all guarantees of the protocol, if they do.
     #[doc(alias = "void_reason")]
     pub broken: Option<&'static str>,
+    /// Whether channels are FIFO.
+    pub is_fifo: bool,
+    /// What the faults have done, if these are the assumptions of a run.
+    history: History,
 }
 
 impl FaultAssumptions {
@@ -169,6 +175,8 @@ impl FaultAssumptions {
             cast: scenario.cast,
             settings: scenario.settings.clone(),
             workload: scenario.workload.clone(),
+            is_fifo: scenario.is_fifo(),
+            history: History::default(),
             broken: void_reason(scenario).or_else(|| {
                 is_corruption_unbounded(scenario, &acted, now).then_some(UNDETECTED_CORRUPTION)
             }),
@@ -211,6 +219,8 @@ impl FaultAssumptions {
             settings: scenario.settings.clone(),
             workload: scenario.workload.clone(),
             broken: void_reason(scenario),
+            is_fifo: scenario.is_fifo(),
+            history: History::default(),
         }
     }
 

@@ -247,13 +247,9 @@ impl Attacks {
         let servers = (0..changed.servers()).map(NodeId);
         for node in servers.rev().filter(|node| chosen.contains(node)) {
             args.0.insert("node", Value::Node(node));
-            let action = FaultInjection {
-                at: Time::ZERO,
-                until: None,
-                fault,
-                args: args.clone(),
-            };
-            changed.script.insert(0, action);
+            changed
+                .script
+                .insert(0, FaultInjection::new(fault, args.clone()));
         }
         changed
     }

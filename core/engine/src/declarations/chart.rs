@@ -192,6 +192,8 @@ pub struct Head {
     pub group: u32,
     /// An additional note; may be empty.
     pub note: String,
+    /// Whether what it stands for is lost, as a block without a replica is.
+    pub is_lost: bool,
 }
 
 /// A bar chart.

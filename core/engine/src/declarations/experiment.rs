@@ -4,7 +4,7 @@
 
 use crate::analysis::requests::{Requests, all_planned};
 use crate::base::time::Time;
-use crate::fault::{MUST_ACT, names};
+use crate::fault::names;
 use crate::model::protocol::NodeId;
 use crate::scenario::{Scenario, action_from_value};
 use crate::text;
@@ -177,9 +177,8 @@ fn injection(document: Value, scenario: &Scenario) -> Option<Plan> {
         .take_while(|action| action.fault.name != names::HEAL);
     let is_active = new.fault.lasts
         && active.any(|old| {
-            let mut args = old.unbound().args;
-            args.0.remove(MUST_ACT);
-            old.until.is_none() && (old.fault.name, &args) == (new.fault.name, &new.args)
+            old.until.is_none()
+                && (old.fault.name, &old.unbound().args) == (new.fault.name, &new.args)
         });
     (!is_active).then_some(Plan::Inject(document))
 }

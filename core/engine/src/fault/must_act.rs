@@ -6,30 +6,17 @@
 use super::{FaultInjection, NodeArgument, NodeReference, names};
 use crate::base::time::{Span, Time};
 use crate::fault::reference::lists;
-use crate::model::knob::Value;
 use crate::model::protocol::NodeId;
-use crate::model::reserved::unbound;
 
-/// The name of the field. It is kept among an action's arguments, and only if it is true.
+/// The name of the field.
 pub const MUST_ACT: &str = "must_act";
 
-/// The saved entry of an action that has waited: its written start, and its real one.
-const START: &str = "at_ms";
-
 impl FaultInjection {
-    /// Whether it has the field [`MUST_ACT`].
-    #[doc(hidden)]
-    #[must_use]
-    pub fn must_act(&self) -> bool {
-        self.args.flag(MUST_ACT)
-    }
-
     /// Whether it queues behind an earlier action that waits, since its meaning depends on that one.
     #[doc(hidden)]
     #[must_use]
     pub fn follows_in_order(&self) -> bool {
-        self.must_act()
-            && (self.is_bound() || !self.is_resolved() || self.fault.name == names::HEAL)
+        self.must_act && (self.is_bound() || !self.is_resolved() || self.fault.name == names::HEAL)
     }
 
     /// Whether it pauses this node, or cuts it off.
@@ -40,9 +27,10 @@ impl FaultInjection {
             && self.args.node("node") == Some(node)
     }
 
-    /// Whether it was written with this reference. The saved arguments of a bound action count too.
+    /// Whether it was written with this reference, whether or not a run has bound it.
     pub(crate) fn names(&self, reference: NodeReference) -> bool {
-        let all = self.args.0.iter().flat_map(|(_, value)| lists(value));
+        let arguments = self.args.0.iter().chain(&self.written.references.0);
+        let all = arguments.flat_map(|(_, value)| lists(value));
         (all.flatten()).any(|node| NodeArgument::decode(*node).reference() == Some(reference))
     }
 
@@ -50,10 +38,9 @@ impl FaultInjection {
     #[doc(hidden)]
     #[must_use]
     pub fn written_at(&self) -> Time {
-        let saved = self.must_act().then(|| unbound::get(&self.args, START));
-        match saved.flatten() {
+        match self.written.starts {
             // A start that has been edited since then is the written one.
-            Some(Value::Numbers(times)) if times[1] == self.at.0 as i64 => Time(times[0] as u64),
+            Some((written, real)) if real == self.at => written,
             _ => self.at,
         }
     }
@@ -62,21 +49,13 @@ impl FaultInjection {
     /// its duration.
     pub(crate) fn begun_at(mut self, now: Time) -> Self {
         if now > self.at {
-            let times = vec![self.at.0 as i64, now.0 as i64];
-            unbound::set(&mut self.args, START, Value::Numbers(times));
+            self.written.starts = Some((self.at, now));
             self.move_to(now);
         }
         self
     }
 
-    /// Restores the arguments and the times as they were written.
-    pub(super) fn restore_written(&mut self) {
-        self.move_to(self.written_at());
-        unbound::restore(&mut self.args);
-        self.args.0.remove(START);
-    }
-
-    fn move_to(&mut self, at: Time) {
+    pub(super) fn move_to(&mut self, at: Time) {
         if at != self.at {
             self.until = (self.until).map(|end| at + end.since(self.at).max(Span(1)));
             self.at = at;

@@ -2,7 +2,7 @@
 //!
 //! Until then a reference stands in the arguments as a placeholder: a node number that no node
 //! has. When the action begins, the simulation binds it in its own copy of the scenario: the
-//! argument gets the real nodes, and the value as written moves to a reserved entry.
+//! argument gets the real nodes, and the value as written is kept beside it.
 //! Documents and comparisons use the values as written, so binding changes neither.
 //!
 //! Only this module knows the placeholders. Other code sees a [`NodeArgument`].
@@ -10,7 +10,6 @@
 use super::FaultInjection;
 use crate::model::knob::{Args, Value};
 use crate::model::protocol::NodeId;
-use crate::model::reserved::unbound;
 use crate::model::spec::Spec;
 use crate::t;
 
@@ -159,15 +158,6 @@ impl Args {
     pub fn node_reference(&self, name: &str) -> Option<NodeReference> {
         NodeReference::of(self.node(name)?)
     }
-
-    /// If `other`'s argument `name` was resolved from a `NodeReference`, copies that original
-    /// reference.
-    #[doc(hidden)]
-    pub fn inherit_reference(&mut self, name: &str, other: &Self) {
-        if let Some(written) = unbound::get(other, name) {
-            unbound::set(self, name, written.clone());
-        }
-    }
 }
 
 /// The nodes in an argument, as lists: one for each group.
@@ -197,12 +187,15 @@ impl FaultInjection {
     /// Whether a run has replaced symbolic names in it, such as `"leader"`, with actual nodes.
     #[must_use]
     pub fn is_bound(&self) -> bool {
-        unbound::any(&self.args)
+        !self.written.references.0.is_empty()
     }
 
     /// Restores the action as it was written, with placeholders for its references.
     pub fn unbind(&mut self) {
-        self.restore_written();
+        self.move_to(self.written_at());
+        for (parameter, value) in std::mem::take(&mut self.written).references.0 {
+            self.args.0.insert(parameter, value);
+        }
     }
 
     /// A copy of the action as it was written.
@@ -216,7 +209,7 @@ impl FaultInjection {
     /// Replaces an argument with its resolved nodes, and saves the original value for `unbind`.
     pub(crate) fn bind(&mut self, parameter: &'static str, nodes: Value) {
         if let Some(written) = self.args.0.insert(parameter, nodes) {
-            unbound::set(&mut self.args, parameter, written);
+            self.written.references.0.insert(parameter, written);
         }
     }
 }

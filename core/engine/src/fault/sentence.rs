@@ -81,10 +81,8 @@ fn fields<'a>(
         };
         match arg {
             Some(arg) if known(name) => fields = fields.with(name, arg),
-            Some(arg) if *name != super::MUST_ACT => {
-                settings.push(describe_setting(name, &arg, scenario));
-            }
-            _ => {}
+            Some(arg) => settings.push(describe_setting(name, &arg, scenario)),
+            None => {}
         }
     }
     if matches!(action.fault.name, names::READ | names::WRITE) && spec.stores_keys() {

@@ -39,25 +39,15 @@ impl Spec {
     }
 }
 
-/// The mark of a call with an argument. A new field of `Op` would break other programs, so it is in
-/// `unverified_by`, which is free where requests are not authenticated.
-const HAS_ARGUMENT: u16 = u16::MAX;
-
 impl Op {
-    /// This call with an argument, which replaces the lower half of its random bits.
+    /// This call with an argument. That also replaces the lower half of its random bits, on which
+    /// the traces of stored links depend.
     pub(crate) const fn with_argument(self, argument: u32) -> Self {
         Self {
             ticket: self.ticket >> 32 << 32 | argument as u64,
-            unverified_by: HAS_ARGUMENT,
+            argument: Some(argument),
             ..self
         }
-    }
-
-    /// The argument that the script gave to this call, in a system whose calls take one.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn argument(&self) -> Option<u32> {
-        (self.unverified_by == HAS_ARGUMENT).then_some(self.ticket as u32)
     }
 }
 

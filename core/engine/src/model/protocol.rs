@@ -76,8 +76,7 @@ pub struct Op {
     #[serde(skip)]
     pub work: Span,
     /// Random bits fixed per operation. To make a random choice for it, mix them with a value that
-    /// identifies the choice. If clients have several requests in flight, it numbers the client's
-    /// identity instead.
+    /// identifies the choice.
     #[serde(skip)]
     #[doc(alias = "random_bits")]
     pub ticket: u64,
@@ -89,6 +88,12 @@ pub struct Op {
     /// correct client.
     #[serde(skip)]
     pub unverified_by: u16,
+    /// Which of its client's identities issues it; 0 unless the workload has a `concurrency`.
+    #[serde(skip)]
+    pub identity: u16,
+    /// The argument that the script gave to this call, in a system whose calls take one.
+    #[serde(skip)]
+    pub argument: Option<u32>,
 }
 
 impl Op {
@@ -108,17 +113,9 @@ impl Op {
             ticket: 0,
             variant: 0,
             unverified_by: 0,
+            identity: 0,
+            argument: None,
         }
-    }
-
-    /// Which of its client's identities issues it; 0 unless the workload has a `concurrency`.
-    ///
-    /// A new field would break struct literals, so it is stored as a ticket too small to be random.
-    #[doc(hidden)]
-    #[inline]
-    #[must_use]
-    pub fn identity(&self) -> u16 {
-        u16::try_from(self.ticket).unwrap_or(0)
     }
 
     /// The key of its client and identity. A session has one request outstanding at a time.
@@ -126,7 +123,7 @@ impl Op {
     #[inline]
     #[must_use]
     pub fn session(&self) -> u32 {
-        u32::from(self.client.0) << 16 | u32::from(self.identity())
+        u32::from(self.client.0) << 16 | u32::from(self.identity)
     }
 
     /// Whether `node` can authenticate the request as its client's.

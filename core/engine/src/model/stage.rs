@@ -182,6 +182,8 @@ pub struct Figure {
     pub label: String,
     /// Its value; [`Tone::Bad`] while something is wrong.
     pub value: Text,
+    /// Whether it is the system's own count of messages, which replaces the general one.
+    pub counts_messages: bool,
 }
 
 impl Figure {
@@ -189,7 +191,11 @@ impl Figure {
     #[must_use]
     pub fn new(label: impl Into<String>, value: impl Into<Text>) -> Self {
         let (label, value) = (label.into(), value.into());
-        Self { label, value }
+        Self {
+            label,
+            value,
+            counts_messages: false,
+        }
     }
 }
 

@@ -373,15 +373,11 @@ impl Workload {
         let reads = crate::base::rng::happens(bits(Attribute::Read), self.reads_per_mille);
         let read = read.unwrap_or(reads);
         Op {
-            client,
-            number,
-            read,
             verb: self.verb(read, bits(Attribute::Verb)),
             key: self.key(bits(Attribute::Key)),
             work: self.service_time.sample(bits(Attribute::Work)),
             ticket: bits(Attribute::Ticket),
-            variant: 0,
-            unverified_by: 0,
+            ..Op::plain(client, number, read)
         }
     }
 

@@ -74,9 +74,7 @@ pub(super) fn read_action(
     key_value::refuse_unused(&from, fault, context.spec)?;
     parser.read(fault.knobs)?;
     parser.known.push(MUST_ACT);
-    if from.or(MUST_ACT, false, |field| field.flag())? {
-        (parser.args.0).insert(MUST_ACT, crate::model::knob::Value::Flag(true));
-    }
+    let must_act = from.or(MUST_ACT, false, |field| field.flag())?;
     let ArgumentParser { args, known, .. } = parser;
     reject_unknown_fields(&from, fault, &known)?;
     check_behaviour_role(&from, &args, context)?;
@@ -97,8 +95,8 @@ pub(super) fn read_action(
     let action = FaultInjection {
         at,
         until: from.or("until_ms", None, |f| end(&f, at).map(Some))?,
-        fault,
-        args,
+        must_act,
+        ..FaultInjection::new(fault, args)
     };
     if context.spec.stores_keys() {
         key_value::refuse_repeated(&from, &action, earlier)?;
@@ -276,6 +274,9 @@ pub fn action_to_value(action: &FaultInjection) -> Value {
     let everyone = action.fault.knobs.iter();
     for parameter in everyone.filter(|parameter| parameter.takes == ParameterType::NodeOrAll) {
         entry.insert(parameter.name.into(), Value::Null);
+    }
+    if action.must_act {
+        entry.insert(MUST_ACT.into(), true.into());
     }
     for (name, value) in &action.args.0 {
         let mut written = write_value(value);

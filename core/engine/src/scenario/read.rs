@@ -71,6 +71,8 @@ pub(super) fn scenario(document: &Value) -> Result<Scenario, Problem> {
         script: from.or("script", Vec::new(), |f| script(f, &context, &settings))?,
         settings,
         until: from.or("until_ms", defaults.until, |f| Ok(Time::ZERO + f.span()?))?,
+        fifo: None,
+        commentary: Commentary::default(),
         #[cfg(feature = "flaws")]
         flaw: None,
     };
@@ -79,7 +81,7 @@ pub(super) fn scenario(document: &Value) -> Result<Scenario, Problem> {
     scenario.derive_timeouts(|name| document["settings"][name].is_null());
     scenario.derive_workload(document, None);
     scenario.set_fifo(from.or("fifo", scenario.is_fifo(), |f| f.flag())?);
-    scenario.set_commentary(&Commentary::read(&from)?);
+    scenario.commentary = Commentary::read(&from)?;
     (spec.extensions().check_scenario)(&scenario)?;
     audit::require_auditor(&scenario)?;
     Ok(scenario)

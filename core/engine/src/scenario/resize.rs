@@ -187,7 +187,7 @@ fn stand_ins(
     for action in script.iter().filter(|action| action.is_failure()) {
         let nodes = victims(action);
         harmed.extend(nodes.iter().copied().filter_map(moved));
-        own.extend(nodes.into_iter().filter(|_| action.must_act()));
+        own.extend(nodes.into_iter().filter(|_| action.must_act));
     }
     let mut taken = Vec::from_iter(own.iter().copied().filter_map(moved));
     let mut pairs: Vec<(NodeId, NodeId)> = Vec::new();
@@ -210,7 +210,7 @@ fn relocate(
     stand_ins: &[(NodeId, NodeId)],
     moved: &impl Fn(NodeId) -> Option<NodeId>,
 ) -> Option<(FaultInjection, bool)> {
-    let victims = action.must_act().then(|| victims(action))?;
+    let victims = action.must_act.then(|| victims(action))?;
     let own = || stand_ins.iter().filter(|(old, _)| victims.contains(old));
     let (action, _) = renumber_action(action, &|node| {
         let stand_in = own().find(|(old, _)| *old == node).map(|(_, new)| *new);

@@ -86,7 +86,7 @@ pub(super) fn scenario(of: &Scenario, brief: bool) -> Value {
     }
     costs::write(of, &mut to.fields);
     names::write(&of.cast, &mut to.fields);
-    of.write_commentary(&mut to.fields);
+    of.commentary.write(&mut to.fields);
     to.done()
 }
 

@@ -65,10 +65,10 @@ impl<C: Identity> Identities<C> {
         C: Sequential<P>,
     {
         match input {
-            Input::Request(op) => self.step_one(op.identity(), input, now, out),
+            Input::Request(op) => self.step_one(op.identity, input, now, out),
             Input::Message { msg, .. } => {
                 if let Some(op) = C::answered_by(msg) {
-                    self.step_one(op.identity(), input, now, out);
+                    self.step_one(op.identity, input, now, out);
                 }
             }
             Input::Timer(_) => {

@@ -288,7 +288,7 @@ impl Run {
                 (!was_up).then_some(NoEffectReason::Down)
             }
             NodeAction::Restart(node, kept) => {
-                if injection.must_act() {
+                if injection.must_act {
                     self.end_pauses(nodes, injection);
                 }
                 self.restart(nodes, node, kept, args.flag("old_messages"), event);

@@ -67,7 +67,7 @@ impl RequestRecord {
     #[doc(hidden)]
     pub fn sent_after(&self, all: &[Self]) -> Time {
         let mut earlier = all[..self.op.number as usize - 1].iter();
-        let previous = earlier.rfind(|it| it.op.identity() == self.op.identity());
+        let previous = earlier.rfind(|it| it.op.identity == self.op.identity);
         previous
             .and_then(|it| it.answered)
             .map_or(self.at, |(at, _)| at.max(self.at))

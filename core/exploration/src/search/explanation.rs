@@ -146,9 +146,10 @@ fn annotated(scenario: &Scenario, title: &str, steps: &[Step]) -> Scenario {
             together.iter().any(|step| step.skipped_by.is_some()),
         ));
     }
-    let title = clipped(title, Commentary::MAX_TITLE_CHARACTERS);
-    let mut commentary = Commentary::default();
-    commentary.title = &title;
+    let mut commentary = Commentary {
+        title: clipped(title, Commentary::MAX_TITLE_CHARACTERS),
+        ..Commentary::default()
+    };
     let skipped = notes.len().saturating_sub(Commentary::MAX_NOTES);
     for (index, (at, text, is_omission)) in notes.iter().enumerate().skip(skipped) {
         commentary.add_note(Note::new(
@@ -158,7 +159,7 @@ fn annotated(scenario: &Scenario, title: &str, steps: &[Step]) -> Scenario {
         ));
     }
     let mut annotated = scenario.clone();
-    annotated.set_commentary(&commentary);
+    annotated.commentary = commentary;
     annotated
 }
 

@@ -253,18 +253,7 @@ fn layouts(subject: &Subject<'_>) -> Vec<Layout> {
 /// Escapes text for element content and double-quoted attributes in SVG and HTML.
 #[must_use]
 pub fn escape(text: &str) -> String {
-    let mut plain = String::with_capacity(text.len());
-    for letter in text.chars() {
-        match letter {
-            '&' => plain.push_str("&amp;"),
-            '<' => plain.push_str("&lt;"),
-            '>' => plain.push_str("&gt;"),
-            '"' => plain.push_str("&quot;"),
-            // XML forbids these characters, even when escaped.
-            letter if letter.is_control() => plain.push(' '),
-            '\u{fffe}' | '\u{ffff}' => plain.push(' '),
-            _ => plain.push(letter),
-        }
-    }
-    plain
+    // XML forbids these characters, even when escaped.
+    let is_forbidden = |sign: char| sign.is_control() || matches!(sign, '\u{fffe}' | '\u{ffff}');
+    html_escape::encode_double_quoted_attribute(&text.replace(is_forbidden, " ")).into_owned()
 }

@@ -2,8 +2,9 @@
 
 use super::tree::Node;
 use super::{Position, SourceError, fields, jsonc, spelling, yaml};
-use crate::{foreign, link};
+use crate::link;
 use quorumscope_engine::base::json::closest;
+use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::registry;
 use quorumscope_engine::scenario::top_level::{self, FieldType, Purpose, TOP_LEVEL_FIELDS};
 use quorumscope_engine::t;
@@ -36,18 +37,32 @@ pub(super) fn parse(text: &str) -> Result<Node, SourceError> {
             }
             (Some((line, block)), None) => {
                 let in_place = "\n".repeat(line) + block;
-                return whole(&in_place)?.ok_or_else(|| foreign::refusal(text).into());
+                return whole(&in_place)?.ok_or_else(|| refusal(text).into());
             }
             (None, _) => {}
         }
     }
-    whole(text)?.ok_or_else(|| {
-        match syntax(text) {
-            Some(Syntax::Json) => foreign::seems(foreign::JSON),
-            _ => foreign::refusal(text),
-        }
-        .into()
-    })
+    whole(text)?.ok_or_else(|| refusal(text).into())
+}
+
+/// The error for a file that holds no scenario.
+pub(super) fn refusal(text: &str) -> Problem {
+    let message = match text.trim() {
+        "" => t!("it is empty"),
+        _ => t!("it holds no scenario (YAML or JSON), report, recorded trace or link"),
+    };
+    Problem::new("", message)
+}
+
+/// Whether a text may be a single JSON document, as opposed to JSON Lines.
+fn may_be_document(text: &str) -> bool {
+    let text = text.trim_start();
+    let is_object = |line: &str| line.starts_with('{') && line.trim_end().ends_with('}');
+    let mut lines = text.lines().filter(|line| !line.trim().is_empty());
+    let in_lines = lines.next().is_some_and(is_object) && lines.next().is_some_and(is_object);
+    let list = text.strip_prefix('[');
+    let list = list.is_some_and(|rest| !rest.starts_with(char::is_alphabetic));
+    (text.starts_with('{') || list) && !in_lines
 }
 
 /// Parses a whole text; `None` if it is some other kind of file.
@@ -66,7 +81,7 @@ fn whole(text: &str) -> Result<Option<Node>, SourceError> {
 ///
 /// Nearly any text is valid YAML, so YAML is only assumed if lines start with scenario fields.
 pub(super) fn syntax(text: &str) -> Option<Syntax> {
-    if foreign::may_be_document(jsonc::after_comments(text)) {
+    if may_be_document(jsonc::after_comments(text)) {
         return Some(Syntax::Json);
     }
     let skipped = |line: &str| {

@@ -1,7 +1,6 @@
 //! Turns a file's bytes into text. No encoding is guessed: most bytes are valid in many.
 
 use super::{Position, with_line_feeds};
-use crate::foreign;
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::t;
 use std::cell::RefCell;
@@ -33,7 +32,7 @@ pub fn with_encoding<T>(encoding: Rc<dyn NamedEncoding>, read: impl FnOnce() -> 
 /// The result has no byte order mark; its line ends are unchanged.
 ///
 /// # Errors
-/// Rejects a binary file, naming its probable type, and any other bytes, naming the line.
+/// Rejects a binary file, and any other bytes, naming the line.
 pub fn decode(bytes: &[u8]) -> Result<String, Problem> {
     let decoded = match bytes {
         [0xff, 0xfe, 0, 0, ..] | [0, 0, 0xfe, 0xff, ..] => {
@@ -58,12 +57,13 @@ pub fn decode(bytes: &[u8]) -> Result<String, Problem> {
 #[must_use]
 pub fn is_binary(bytes: &[u8]) -> bool {
     // UTF-16 has single zeros.
-    let start = start_of(bytes);
-    start.contains("\0\0") || foreign::is_binary(&start.replace('\0', ""))
+    let start = String::from_utf8_lossy(&bytes[..bytes.len().min(4_000)]);
+    start.contains("\0\0") || has_control_characters(&start.replace('\0', ""))
 }
 
-fn start_of(bytes: &[u8]) -> String {
-    String::from_utf8_lossy(&bytes[..bytes.len().min(foreign::LOOKED_AT)]).into()
+/// Whether a text has control characters that no text file has.
+fn has_control_characters(text: &str) -> bool {
+    text.contains(|sign: char| sign.is_control() && !sign.is_whitespace() && sign != '\u{1b}')
 }
 
 fn end_of(text: &str) -> Position {
@@ -91,11 +91,11 @@ fn utf16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> Result<String, (&'static str
 fn in_named_encoding(bytes: &[u8], intact: &str) -> Result<String, Problem> {
     let named = NAMED.with_borrow(Clone::clone);
     let text = named.as_ref().and_then(|named| named.decode(bytes));
-    if let Some(text) = text.filter(|text| !foreign::is_binary(text)) {
+    if let Some(text) = text.filter(|text| !has_control_characters(text)) {
         return Ok(text);
     }
     if is_binary(bytes) {
-        return Err(foreign::refusal(&start_of(bytes)));
+        return Err(Problem::new("", t!("it is no text file")));
     }
     let mut message = t!(
         "line {number} is not UTF-8: save the file as UTF-8 (in Excel, as \"CSV UTF-8\")",

@@ -2,11 +2,11 @@
 
 use super::text::wrap;
 use crate::Stretch;
-use quorumscope_engine::scenario::OwnedNote;
+use quorumscope_engine::scenario::Note;
 use quorumscope_engine::world::World;
 
 /// The notes in a time range. A range that reaches the end of the run also has those after it.
-pub(crate) fn of(world: &dyn World, stretch: Stretch) -> Vec<OwnedNote> {
+pub(crate) fn of(world: &dyn World, stretch: Stretch) -> Vec<Note> {
     let to_the_end = world.ended() && stretch.to >= world.now();
     let mut notes = world.scenario().notes();
     notes.retain(|note| stretch.holds(note.at) || to_the_end && note.at > stretch.to);
@@ -29,7 +29,7 @@ pub(crate) fn markers(places: &[f64], apart: f64) -> Vec<(f64, String)> {
 }
 
 /// The lines of the list of notes; the first line of each note has its number.
-pub(crate) fn list(notes: &[OwnedNote], size: f64, width: f64) -> Vec<(Option<usize>, String)> {
+pub(crate) fn list(notes: &[Note], size: f64, width: f64) -> Vec<(Option<usize>, String)> {
     let mut list = Vec::new();
     for (number, note) in (1..).zip(notes) {
         let mut number = Some(number);

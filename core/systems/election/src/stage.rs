@@ -83,7 +83,10 @@ fn headline(run: &Run<'_>) -> Headline {
         title: Text::from(title).or(t!("Election")),
         figures: vec![
             Figure::new(t!("leader"), leader),
-            Figure::new(t!("messages"), messages.to_string()),
+            Figure {
+                counts_messages: true,
+                ..Figure::new(t!("messages"), messages.to_string())
+            },
             Figure::new(t!("known to"), t!("{some} of {all}", some, all)),
         ],
         alert: is_stalled

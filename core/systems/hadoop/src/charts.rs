@@ -64,6 +64,7 @@ fn datanode_heads(world: &dyn World) -> impl Iterator<Item = Head> + '_ {
             t!("down")
         }
         .into(),
+        is_lost: false,
     })
 }
 
@@ -119,6 +120,7 @@ fn blocks(world: &dyn World) -> Plot {
             count if *count < replication => t!("{count} of {wanted}", count, wanted = replication),
             _ => String::new(),
         },
+        is_lost: is_lost(block),
         ..Head::default()
     };
     let columns: Vec<Head> = replicas.iter().map(column).collect();

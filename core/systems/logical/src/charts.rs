@@ -71,6 +71,7 @@ fn plot(world: &dyn World) -> Plot {
         node: Some(*node),
         group: node.0.into(),
         note: cell.value.clone().unwrap_or_default(),
+        is_lost: false,
     };
     let in_causal_past =
         |of: &Cell, (node, cell): &(NodeId, Cell)| of.votes[0].1[node.index()].1 >= cell.slot;

@@ -74,6 +74,7 @@ fn queues(world: &dyn World) -> Plot {
             node: Some(node),
             group: membership.role_index(node) as u32,
             note: if status.up { "" } else { t!("down") }.into(),
+            is_lost: false,
         };
         let (busy, queued) = (f64::from(status.load.0), f64::from(summary.waiting));
         match status.up {

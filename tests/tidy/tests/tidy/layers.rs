@@ -294,7 +294,7 @@ fn what_needs_no_browser_uses_none() {
 }
 
 #[test]
-fn placeholders_and_reserved_keys_have_one_module_each() {
+fn only_one_module_knows_the_placeholders() {
     let folders = [
         "core/engine",
         "core/explain",
@@ -310,12 +310,4 @@ fn placeholders_and_reserved_keys_have_one_module_each() {
         ".placeholder()",
     ];
     forbid(&folders, &["fault/reference.rs"], &placeholders);
-    let has_key = |source: &Source| {
-        let code = code(source).replace("$schema", "");
-        let mut keys = code.split("\"$").skip(1);
-        keys.any(|key| key.starts_with(char::is_lowercase))
-    };
-    let files = sources(&folders).into_iter().filter(has_key);
-    let paths = Vec::from_iter(files.map(|source| source.path));
-    assert_eq!(paths, ["core/engine/src/model/reserved.rs"]);
 }

@@ -273,7 +273,7 @@ pub fn yet_to_act(world: &dyn World) -> Vec<usize> {
     let idle = begun.filter(|begun| {
         let action = begun.action;
         let is_in_effect = action.until.is_some() && begun.ended.is_none();
-        is_in_effect && action.is_failure() && !begun.has_acted && !action.must_act()
+        is_in_effect && action.is_failure() && !begun.has_acted && !action.must_act
     });
     idle.map(|begun| begun.index).collect()
 }

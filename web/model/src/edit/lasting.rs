@@ -6,7 +6,7 @@ use super::by_hand::{further_requests, has_story};
 use crate::run::session::point::replayed_to;
 use quorumscope_core::analysis::requests::is_steady;
 use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::fault::{Family, FaultInjection, MUST_ACT, NodeReference};
+use quorumscope_core::engine::fault::{Family, FaultInjection, NodeReference};
 use quorumscope_core::engine::model::knob::Value;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::engine::world::World;
@@ -32,10 +32,10 @@ pub(crate) fn insisting(mut action: FaultInjection, world: &dyn World) -> FaultI
             action.args.0.insert(field, Value::Node(node));
         }
     }
-    action.args.0.insert(MUST_ACT, Value::Flag(true));
+    action.must_act = true;
     // It would queue behind a fault whose leader may never come without this repair.
     if action.follows_in_order() && has_waiting_fault(world) {
-        action.args.0.remove(MUST_ACT);
+        action.must_act = false;
     }
     action
 }
@@ -43,14 +43,14 @@ pub(crate) fn insisting(mut action: FaultInjection, world: &dyn World) -> FaultI
 fn has_waiting_fault(world: &dyn World) -> bool {
     let mut script = world.scenario().script.iter();
     script.any(|action| {
-        let is_due = action.must_act() && action.written_at() <= world.now();
+        let is_due = action.must_act && action.written_at() <= world.now();
         is_due && (!action.is_resolved() || action.at > world.now())
     })
 }
 
 /// The run with further requests for each of the visitor's faults that now comes after its work.
 pub(crate) fn with_work_for_faults(mut run: Scenario) -> Scenario {
-    let own = run.script.iter().filter(|action| action.must_act());
+    let own = run.script.iter().filter(|action| action.must_act);
     let starts = Vec::from_iter(own.map(FaultInjection::written_at));
     let mut world: Option<Box<dyn World>> = None;
     for at in starts.into_iter().filter(|at| *at > Time::ZERO) {
@@ -65,7 +65,7 @@ pub(crate) fn with_work_for_faults(mut run: Scenario) -> Scenario {
             continue;
         }
         // As after a fault by hand, the fault stays last, where the offer to repair it looks.
-        let is_own = |action: &FaultInjection| action.must_act() && action.written_at() == at;
+        let is_own = |action: &FaultInjection| action.must_act && action.written_at() == at;
         let index = run.script.iter().position(is_own).unwrap_or_default();
         run.script.splice(index..index, requests);
     }

@@ -53,7 +53,7 @@ pub fn without(scenario: &Scenario, rule: Option<&'static str>) -> Scenario {
     let titles = spec.promises.iter().map(|it| spec.property_title(it.name));
     let mut titles = titles.map(|some| t!("Counterexample to {some}, with a rule removed", some));
     if titles.any(|title| title == scenario.title()) {
-        changed.set_commentary(&Commentary::default());
+        changed.commentary = Commentary::default();
     }
     changed
 }

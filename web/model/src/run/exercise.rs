@@ -78,7 +78,7 @@ pub fn healthy_status() -> NodeStatus {
 /// A scenario without its script, and without the commentary that may explain it.
 #[must_use]
 pub fn unscripted(mut scenario: Scenario) -> Scenario {
-    scenario.set_commentary(&Commentary::default());
+    scenario.commentary = Commentary::default();
     Scenario {
         script: Vec::new(),
         ..scenario

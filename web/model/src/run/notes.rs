@@ -1,7 +1,7 @@
 //! The author's timed notes during playback: which one is shown, for how long, and where it pauses.
 
 use quorumscope_core::engine::base::time::{Span, Time};
-use quorumscope_core::engine::scenario::{OwnedNote, Scenario};
+use quorumscope_core::engine::scenario::{Note, Scenario};
 
 /// The milliseconds of wall time to notice a note, and to read each of its characters.
 const NOTICE_MS: f64 = 1_500.0;
@@ -9,7 +9,7 @@ const CHARACTER_MS: f64 = 55.0;
 
 /// The notes of a scenario in order of time; one beyond the end of the run appears at the end.
 #[must_use]
-pub fn of(scenario: &Scenario) -> Vec<OwnedNote> {
+pub fn of(scenario: &Scenario) -> Vec<Note> {
     let mut notes = scenario.notes();
     for note in &mut notes {
         note.at = note.at.min(scenario.until);
@@ -18,13 +18,13 @@ pub fn of(scenario: &Scenario) -> Vec<OwnedNote> {
 }
 
 /// The notes of one moment, which are shown together.
-pub fn at(notes: &[OwnedNote], moment: Time) -> impl Iterator<Item = &OwnedNote> {
+pub fn at(notes: &[Note], moment: Time) -> impl Iterator<Item = &Note> {
     notes.iter().filter(move |note| note.at == moment)
 }
 
 /// The moment of the first note after `now`.
 #[must_use]
-pub fn next(notes: &[OwnedNote], now: Time) -> Option<Time> {
+pub fn next(notes: &[Note], now: Time) -> Option<Time> {
     notes.iter().map(|note| note.at).find(|at| *at > now)
 }
 
@@ -74,7 +74,7 @@ impl NoteCursor {
     /// Advances the cursor to `now`; returns whether playback should pause.
     ///
     /// A note stays for `linger` of simulated time, and until there was time to read it.
-    pub fn update(&mut self, notes: &[OwnedNote], now: Time, linger: Span, playing: bool) -> bool {
+    pub fn update(&mut self, notes: &[Note], now: Time, linger: Span, playing: bool) -> bool {
         let previous = std::mem::replace(&mut self.previous, now);
         let moved = self.moved.take();
         let before = self.shown.filter(|_| now >= previous);
@@ -165,7 +165,7 @@ mod tests {
 
     #[test]
     fn a_step_shows_a_note_that_it_passes_and_a_seek_only_a_recent_one() {
-        let notes = [Note::new(Time(1_000), "x", true).into()];
+        let notes = [Note::new(Time(1_000), "x", true)];
         let after = |how, now| {
             let mut cursor = NoteCursor::default();
             cursor.on_move(how);

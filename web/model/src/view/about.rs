@@ -9,7 +9,7 @@ use quorumscope_core::analysis::preset::Preset;
 use quorumscope_core::engine::check::condition::Condition;
 use quorumscope_core::engine::check::property::PropertyStatus;
 use quorumscope_core::engine::fault::Family;
-use quorumscope_core::engine::scenario::OwnedNote;
+use quorumscope_core::engine::scenario::Note;
 use quorumscope_core::systems::Presentation;
 use quorumscope_core::systems::comparison::{paired_with, short_title, title_alone};
 use quorumscope_core::systems::presets;
@@ -85,12 +85,12 @@ impl View {
     /// Whether the author's commentary is shown instead of the page's suggestions.
     #[must_use]
     pub fn has_commentary(&self) -> bool {
-        self.ui.place.study.is_none() && self.scenario.has_commentary()
+        self.ui.place.study.is_none() && !self.scenario.commentary.is_empty()
     }
 
     /// The notes that are shown now, all of one moment.
     #[must_use]
-    pub fn shown_notes(&self) -> &[OwnedNote] {
+    pub fn shown_notes(&self) -> &[Note] {
         let mut moments = self.notes.chunk_by(|one, next| one.at == next.at);
         let shown = moments.find(|notes| Some(notes[0].at) == self.note);
         shown.unwrap_or_default()

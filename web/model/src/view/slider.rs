@@ -325,9 +325,8 @@ impl Reading {
         }
     }
 
-    /// A headline has only texts, and its public type cannot gain a field. They are read here, once.
     fn of_headline(shown: stage::Figure) -> Self {
-        let kind = if shown.label == t!("messages") {
+        let kind = if shown.counts_messages {
             Measure::OwnMessages
         } else {
             Measure::Own(shown.label)

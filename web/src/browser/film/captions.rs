@@ -1,6 +1,6 @@
 //! The notes of a scenario as the captions of a film: each stays until the next one appears.
 
-use quorumscope_core::engine::scenario::OwnedNote;
+use quorumscope_core::engine::scenario::Note;
 use quorumscope_core::engine::text::lines::wrap;
 
 /// The style and size of the font, and the height of a line in pixels.
@@ -14,12 +14,8 @@ pub(super) struct Captions(Vec<(f64, Vec<String>)>);
 
 impl Captions {
     /// The captions that appear in a time range; `fits` says whether a line is short enough.
-    pub(super) fn new(
-        notes: &[OwnedNote],
-        (from, to): (f64, f64),
-        fits: &dyn Fn(&str) -> bool,
-    ) -> Self {
-        let caption = |notes: &[OwnedNote]| {
+    pub(super) fn new(notes: &[Note], (from, to): (f64, f64), fits: &dyn Fn(&str) -> bool) -> Self {
+        let caption = |notes: &[Note]| {
             let texts = Vec::from_iter(notes.iter().map(|note| note.text.as_str()));
             let text = format!("{}: {}", notes[0].at, texts.join("\n"));
             let mut lines = Vec::from_iter(text.lines().flat_map(|line| wrap(line, fits)));

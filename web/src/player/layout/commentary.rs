@@ -3,7 +3,7 @@
 use crate::browser::icons::icon;
 use crate::widgets::PageContext;
 use crate::widgets::timeline::instant;
-use quorumscope_core::engine::scenario::OwnedNote;
+use quorumscope_core::engine::scenario::Note;
 use quorumscope_core::t;
 use quorumscope_model::action::{Action, Navigation, UiAction};
 use quorumscope_model::ui::{Panel, Part};
@@ -79,7 +79,7 @@ pub(crate) fn banner(context: &PageContext) -> Html {
 /// The scenario's notes, as buttons that seek to each note's time.
 fn list(context: &PageContext) -> Html {
     let view = &context.view;
-    let entry = |note: &OwnedNote| {
+    let entry = |note: &Note| {
         let (act, at, playing) = (context.act.clone(), note.at, view.clock.playing);
         let onclick = Callback::from(move |_: MouseEvent| {
             if playing {

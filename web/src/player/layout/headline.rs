@@ -13,7 +13,7 @@ pub(crate) fn headline(context: &PageContext) -> Html {
         return html! { <div hidden=true></div> };
     }
     let headline = view.headline();
-    let figure = |Figure { label, value }: &Figure| {
+    let figure = |Figure { label, value, .. }: &Figure| {
         let bad = (value.tone == Tone::Bad).then_some("bad");
         html! { <div class={classes!(bad)}><dt>{ label }</dt><dd>{ &value.full }</dd></div> }
     };

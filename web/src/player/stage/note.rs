@@ -2,7 +2,7 @@
 
 use crate::browser::icons::icon;
 use crate::widgets::PageContext;
-use quorumscope_core::engine::scenario::OwnedNote;
+use quorumscope_core::engine::scenario::Note;
 use quorumscope_core::t;
 use quorumscope_model::action::Navigation;
 use yew::prelude::*;
@@ -41,7 +41,7 @@ pub(crate) fn or_caption(context: &PageContext, caption: Html) -> Html {
 }
 
 /// The notes of one moment, a line for each.
-fn text(notes: &[OwnedNote]) -> String {
+fn text(notes: &[Note]) -> String {
     let texts: Vec<&str> = notes.iter().map(|note| note.text.as_str()).collect();
     texts.join("\n")
 }

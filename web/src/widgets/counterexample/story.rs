@@ -24,7 +24,7 @@ pub(crate) const FOUND: &str = text!("A search found this run.");
 
 /// The counterexample with a description.
 pub(crate) fn described(mut example: Counterexample, origin: &'static str) -> Rc<Counterexample> {
-    example.scenario.set_description(t(origin));
+    example.scenario.commentary.description = t(origin).into();
     Rc::new(example)
 }
 

@@ -1,14 +1,11 @@
 //! What the faults of a run can have done to messages and nodes, for guarantees that tell message
 //! loss from delay.
-//!
-//! The history is stored in [reserved entries](crate::model::reserved) of the workload.
 
 use super::FaultAssumptions;
 use crate::check::condition::Condition;
 use crate::check::property::{Guarantee, Property};
 use crate::fault::{Family, FaultInjection, names};
 use crate::model::protocol::NodeId;
-use crate::model::reserved::{ACTORS, CRASHED, DOWN, EFFECTS};
 use crate::t;
 use crate::world::{BegunAction, World};
 
@@ -46,27 +43,36 @@ pub enum FaultEffect {
     Corruption,
 }
 
+/// What is known of a run's faults. Each part is `None` without a run.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(super) struct History {
+    effects: Option<Vec<FaultEffect>>,
+    crashed: Option<Vec<NodeId>>,
+    down: Option<Vec<NodeId>>,
+    actors: Vec<NodeId>,
+}
+
 impl FaultAssumptions {
     /// Whether the faults so far may have had `effect`. Falls back to `disturbed` if no fault
     /// history is recorded. A fault counts once it has acted. What a traitor withholds is no loss, so
     /// a guarantee must also test `traitors`.
     #[must_use]
     pub fn may_have(&self, effect: FaultEffect) -> bool {
-        let known = EFFECTS.get(&self.workload);
-        known.map_or(self.disturbed, |bits| bits >> effect as u8 & 1 == 1)
+        let known = self.history.effects.as_ref();
+        known.map_or(self.disturbed, |effects| effects.contains(&effect))
     }
 
     /// Whether the history records [`FaultEffect::SparesProgress`].
     #[doc(hidden)]
     #[must_use]
     pub fn has_spared_progress(&self) -> bool {
-        EFFECTS.is_set(&self.workload) && self.may_have(FaultEffect::SparesProgress)
+        self.history.effects.is_some() && self.may_have(FaultEffect::SparesProgress)
     }
 
     /// Whether a node that passes `test` has ever crashed. Without a history, any node may have.
     #[must_use]
     pub fn may_have_crashed(&self, test: impl Fn(NodeId) -> bool) -> bool {
-        match CRASHED.get(&self.workload) {
+        match &self.history.crashed {
             Some(crashed) => crashed.iter().any(|node| test(*node)),
             None => self.gone > 0,
         }
@@ -75,7 +81,7 @@ impl FaultAssumptions {
     /// How many nodes may have crashed so far, including those that have restarted.
     #[must_use]
     pub fn ever_crashed(&self) -> u32 {
-        let Some(crashed) = CRASHED.get(&self.workload) else {
+        let Some(crashed) = &self.history.crashed else {
             return self.gone;
         };
         let has_crashed = |node: &u16| crashed.contains(&NodeId(*node));
@@ -85,7 +91,7 @@ impl FaultAssumptions {
     /// How many nodes that pass `test` may be down.
     #[must_use]
     pub fn down_among(&self, test: impl Fn(NodeId) -> bool) -> u32 {
-        match DOWN.get(&self.workload) {
+        match &self.history.down {
             Some(down) => down.iter().filter(|node| test(**node)).count() as u32,
             None => self.gone,
         }
@@ -94,28 +100,26 @@ impl FaultAssumptions {
     /// The nodes that have performed one of the system's own actions; a node may occur twice.
     #[must_use]
     pub fn actors(&self) -> &[NodeId] {
-        ACTORS.get(&self.workload).unwrap_or_default()
+        &self.history.actors
     }
 
     /// States that faults may have had these effects, and no others.
     #[doc(hidden)]
     pub fn assume(&mut self, effects: &[FaultEffect]) {
-        let bits = effects.iter().fold(0, |bits, it| bits | 1 << *it as u8);
-        EFFECTS.set(&mut self.workload, bits);
+        self.history.effects = Some(effects.to_vec());
     }
 
     /// Adds an effect that only the system's own checkers can observe.
     #[doc(hidden)]
     pub fn add_effect(&mut self, effect: FaultEffect) {
-        let bits = EFFECTS.get(&self.workload).unwrap_or(0);
-        EFFECTS.set(&mut self.workload, bits | 1 << effect as u8);
+        self.history.effects.get_or_insert_default().push(effect);
     }
 
     /// A property's guarantee, for which overload counts as a timing fault that does not end.
     pub(super) fn allowing_for_overload(&self, property: &Property) -> Guarantee {
         let guarantee = (property.given)(self);
         if guarantee.is_guaranteed()
-            && EFFECTS.is_set(&self.workload)
+            && self.history.effects.is_some()
             && self.may_have(FaultEffect::Overload)
         {
             let mut delayed = Self {
@@ -196,10 +200,12 @@ impl FaultAssumptions {
             actors.extend((action.args.node("node")).filter(|_| scenario.spec.owns(action.fault)));
         }
         effects.extend(world.queueing().1.then_some(FaultEffect::Overload));
-        self.assume(&effects);
-        for (key, nodes) in [(CRASHED, crashed), (DOWN, down), (ACTORS, actors)] {
-            key.set(&mut self.workload, nodes);
-        }
+        self.history = History {
+            effects: Some(effects),
+            crashed: Some(crashed),
+            down: Some(down),
+            actors,
+        };
         self
     }
 }

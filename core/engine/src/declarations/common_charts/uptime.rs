@@ -52,6 +52,7 @@ fn plot(world: &dyn World) -> Plot {
             node: Some(node),
             group: membership.role_index(node) as u32,
             note: format!("{} %", decimal(share, 1)),
+            is_lost: false,
         };
         (head, lane.0)
     });

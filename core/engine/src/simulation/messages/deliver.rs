@@ -405,7 +405,7 @@ impl Run {
         self.state.counters.requests[index] = number;
         let mut drawn = self.workload.op(client, number, read);
         if self.concurrency > 1 {
-            drawn.ticket = self.state.nodes[index].assign_identity(self.concurrency) as u64;
+            drawn.identity = self.state.nodes[index].assign_identity(self.concurrency) as u16;
         }
         if let Some(servers) = &mut self.state.servers {
             servers.begin_request(self.state.now);

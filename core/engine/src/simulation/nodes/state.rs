@@ -104,7 +104,7 @@ impl NodeState {
         let Some(InFlight { open, awaited }) = self.in_flight.as_mut().map(Rc::make_mut) else {
             return self.awaited == op.number;
         };
-        if let Some(count) = open.get_mut(usize::from(op.identity())) {
+        if let Some(count) = open.get_mut(usize::from(op.identity)) {
             *count = count.saturating_sub(1);
         }
         let index = awaited.iter().position(|it| *it == op.number);

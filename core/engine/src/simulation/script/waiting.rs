@@ -25,7 +25,7 @@ impl Run {
     fn awaits_leader(&self, nodes: &dyn Nodes, index: u32) -> bool {
         let script = &self.scenario.script;
         let action = &script[index as usize];
-        if !action.must_act() || !action.names(NodeReference::Leader) {
+        if !action.must_act || !action.names(NodeReference::Leader) {
             return false;
         }
         // Such a leader does not learn that it has been replaced.

@@ -256,7 +256,7 @@ fn missed(world: &dyn World) -> Option<Finding> {
         let has_missed = !action.is_resolved()
             || action.at > scenario.until
             || world.event_log().idle.contains_key(&index);
-        let counts = action.must_act() && is_fault && has_missed && !action.is_postponed();
+        let counts = action.must_act && is_fault && has_missed && !action.is_postponed();
         let warning = counts.then(|| no_effect::warning(world, index))??;
         Some(Finding::NotAttacked(index as usize, warning))
     })

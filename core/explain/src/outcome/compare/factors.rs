@@ -137,7 +137,7 @@ pub(crate) fn postponed(scenario: &Scenario, causes: &[Cause]) -> Option<Scenari
         action.unbind();
         if causes.contains(&Cause::Action(index)) {
             // It is not meant to strike, so it cannot miss.
-            action.args.0.remove(quorumscope_engine::fault::MUST_ACT);
+            action.must_act = false;
             (action.at, action.until, has_gap) = (scenario.until + Span(1), None, true);
         } else {
             is_redrawn |= has_gap && action.is_random();

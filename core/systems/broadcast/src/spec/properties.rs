@@ -15,7 +15,7 @@ use quorumscope_engine::check::property::{
 };
 use quorumscope_engine::model::extensions::Focus;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::scenario::{Scenario, is_fifo};
+use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::shared::numbers::SequenceSet;
 use quorumscope_engine::world::World;
 use quorumscope_engine::{t, text};
@@ -213,7 +213,7 @@ fn ordered(faults: &FaultAssumptions, weakest: Algorithm) -> Guarantee {
         _ if algorithm < weakest => {
             Guarantee::Never(t!("This algorithm does not provide that order.").into())
         }
-        Algorithm::Lamport if !is_fifo(&faults.settings, true) => {
+        Algorithm::Lamport if !faults.is_fifo => {
             Guarantee::Never(t!("Ordering by Lamport timestamps needs FIFO channels.").into())
         }
         Algorithm::Lamport if loses => lossy(),

@@ -9,7 +9,6 @@ use quorumscope_engine::base::time::Span;
 use quorumscope_engine::check::assumptions::{FaultAssumptions, FaultEffect};
 use quorumscope_engine::check::property::{ClaimFilter, Guarantee, Property};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::scenario::is_fifo;
 use quorumscope_engine::t;
 use quorumscope_engine::world::World;
 
@@ -84,7 +83,7 @@ fn ring_guarantee(faults: &FaultAssumptions) -> Guarantee {
         ));
     }
     // On a FIFO channel, a late duplicate holds up the messages behind it.
-    let is_held_up = faults.may_have(FaultEffect::Duplication) && is_fifo(args, false);
+    let is_held_up = faults.may_have(FaultEffect::Duplication) && faults.is_fifo;
     Guarantee::NotNow(
         if faults.may_have(FaultEffect::Loss) || faults.may_have(FaultEffect::Delay) || is_held_up {
             t!("Messages may be lost or late, so a live node may be treated as dead.").into()

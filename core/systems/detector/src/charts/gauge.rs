@@ -39,6 +39,7 @@ fn plot(world: &dyn World) -> Plot {
                 node: Some(by),
                 group: by.0.into(),
                 note: if level < limit { "" } else { t!("suspected") }.into(),
+                is_lost: false,
             };
             (head, vec![level, limit - level])
         }));

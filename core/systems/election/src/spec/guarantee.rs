@@ -5,7 +5,6 @@ use crate::spec::settings::{Algorithm, Settings};
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::check::assumptions::{FaultAssumptions, FaultEffect};
 use quorumscope_engine::check::property::Guarantee;
-use quorumscope_engine::scenario::is_fifo;
 use quorumscope_engine::shared::timeouts::suffices;
 use quorumscope_engine::t;
 use quorumscope_engine::world::World;
@@ -31,8 +30,7 @@ pub(super) fn guarantee(faults: &FaultAssumptions) -> Guarantee {
 
 fn unsuitable_setting(settings: &Settings, faults: &FaultAssumptions) -> Option<&'static str> {
     if settings.algorithm == Algorithm::ChangRoberts {
-        return (!is_fifo(&faults.settings, true))
-            .then(|| t!("Chang-Roberts assumes FIFO channels."));
+        return (!faults.is_fifo).then(|| t!("Chang-Roberts assumes FIFO channels."));
     }
     let covers_round_trip = |timeout, timers| {
         let suffices = |delay| suffices(timeout, timers, 2, delay);

@@ -50,6 +50,7 @@ fn layers(world: &dyn World) -> Plot {
         node,
         group,
         note: String::new(),
+        is_lost: false,
     };
     let rows = [
         (t!("Users see"), CLUSTER),

@@ -7,7 +7,6 @@ use quorumscope_engine::check::assumptions::FaultEffect::{Delay, Duplication, Lo
 use quorumscope_engine::check::property::Guarantee::{self, Never, NotNow, Promised};
 use quorumscope_engine::model::knob::Value;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::scenario::is_fifo;
 use quorumscope_engine::world::World;
 use quorumscope_engine::{t, text};
 
@@ -31,7 +30,7 @@ fn role(faults: &FaultAssumptions, node: NodeId) -> Role {
 /// What both safety and progress need of channels and disks.
 fn channels_and_disks(faults: &FaultAssumptions) -> Guarantee {
     let needs_fifo = Algorithm::of(&faults.settings).needs_fifo();
-    if needs_fifo && !is_fifo(&faults.settings, true) {
+    if needs_fifo && !faults.is_fifo {
         Never(t!("The algorithm needs FIFO channels.").into())
     } else if faults.lost {
         NotNow(t(STATE_LOSS).into())

@@ -25,7 +25,7 @@ impl Procedure {
     /// on.
     pub(crate) fn argument(op: Op, membership: &Membership) -> u64 {
         let default = AMOUNT * u64::from(op.client.0 - membership.servers() + 1);
-        op.argument().map_or(default, u64::from)
+        op.argument.map_or(default, u64::from)
     }
 
     /// Rejects the `value` of a `write` unless a procedure can take it as its argument.

@@ -13,7 +13,6 @@ use quorumscope_engine::check::property::{
     RunStatus,
 };
 use quorumscope_engine::model::protocol::{Claim, NodeId, Voters};
-use quorumscope_engine::scenario::is_fifo;
 use quorumscope_engine::shared::stages::{claimed, witness};
 use quorumscope_engine::text::template::{Fields, say};
 use quorumscope_engine::{t, text};
@@ -68,7 +67,7 @@ fn reliable(faults: &FaultAssumptions) -> Guarantee {
 fn consistent(faults: &FaultAssumptions) -> Guarantee {
     if faults.settings.name("algorithm") == Some("naive") {
         Guarantee::Never(t!("The naive algorithm records no channel state, and does not coordinate the moments of recording.").into())
-    } else if !is_fifo(&faults.settings, true) {
+    } else if !faults.is_fifo {
         Guarantee::Never(t!("The algorithm needs FIFO channels: otherwise a transfer and a marker may overtake each other.").into())
     } else if faults.may_have(FaultEffect::Duplication) {
         Guarantee::NotNow(

@@ -51,12 +51,7 @@ fn loss_action(per_mille: u16) -> Option<FaultInjection> {
     }
     let mut args = Args::default();
     args.0.insert("per_mille", Value::Number(per_mille.into()));
-    Some(FaultInjection {
-        at: Time::ZERO,
-        until: None,
-        fault: actions::find("omit")?,
-        args,
-    })
+    Some(FaultInjection::new(actions::find("omit")?, args))
 }
 
 #[cfg(test)]

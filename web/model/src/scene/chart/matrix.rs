@@ -104,10 +104,9 @@ fn column_labels(scene: &mut Scene, shape: &Matrix, pitch: f32, frame: Frame) {
     let mut last_warning = f32::MIN;
     for (index, column) in shape.columns.iter().enumerate() {
         let x = frame.left + pitch * (index as f32 + 0.5);
-        // A `Head` has only its translated note, and a new field would break programs that build one.
-        let ink = match t(&column.note) {
+        let ink = match column.note.as_str() {
+            _ if column.is_lost => Ink::Bad,
             "" => Ink::Muted,
-            note if note == t!("lost") => Ink::Bad,
             _ => Ink::Warn,
         };
         let mut cells = shape.rows.iter().filter_map(|(_, row)| row.get(index));

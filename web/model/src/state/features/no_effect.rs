@@ -27,7 +27,7 @@ pub(crate) fn script_warning(state: &State) -> Option<Rc<str>> {
             script().filter(|(_, injection)| injection.at == now || Some(injection.at) == reported);
         let never = script().filter(|(_, injection)| {
             start_or_end && injection.at > scenario.until
-                || over && injection.must_act() && !injection.is_resolved()
+                || over && injection.must_act && !injection.is_resolved()
         });
         current.chain(never).find_map(|(index, injection)| {
             let (at, warning) = (injection.at, warning(world, index)?);

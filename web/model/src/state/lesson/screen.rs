@@ -161,10 +161,13 @@ pub(crate) fn open_in_full_page(state: &mut State, step: &Step, run: &Scenario) 
         "" => step.question.plain(&Figures::default()),
         own => own.into(),
     };
-    let text = clipped(&text, Commentary::MAX_DESCRIPTION_CHARACTERS);
-    let (mut commentary, mut run) = (Commentary::default(), run.clone());
-    (commentary.title, commentary.description) = (&title, &text);
-    run.set_commentary(&commentary);
+    let description = clipped(&text, Commentary::MAX_DESCRIPTION_CHARACTERS);
+    let mut run = run.clone();
+    run.commentary = Commentary {
+        title,
+        description,
+        notes: Vec::new(),
+    };
     record_screen(state, step);
     history::arrive(state);
     workspace::explore(state);

@@ -7,13 +7,13 @@ use crate::state::State;
 use crate::state::features::stories;
 use crate::ui::Part;
 use quorumscope_core::engine::base::time::{Span, Time};
-use quorumscope_core::engine::scenario::OwnedNote;
+use quorumscope_core::engine::scenario::Note;
 use std::rc::Rc;
 
 /// The scenario author's timed notes for the main run.
 #[derive(Default)]
 pub(crate) struct Notes {
-    pub(crate) all: Rc<[OwnedNote]>,
+    pub(crate) all: Rc<[Note]>,
     pub(crate) cursor: NoteCursor,
     /// The simulated time for which a note stays after its moment.
     linger: Span,

@@ -38,7 +38,7 @@ impl Page {
 fn crashed(run: &Scenario) -> usize {
     let world = finished(run);
     let begun = world.begun_actions().into_iter();
-    let own = begun.filter(|begun| begun.action.must_act() && begun.has_acted);
+    let own = begun.filter(|begun| begun.action.must_act && begun.has_acted);
     own.filter(|begun| begun.action.fault.name == names::CRASH)
         .count()
 }
